@@ -5,7 +5,7 @@ import { defineConfig } from "vitest/config";
 export default defineConfig({
   resolve: { alias: { "@": fileURLToPath(new URL(".", import.meta.url)) } },
   test: {
-    include: ["lab/**/*.found.test.ts"],
+    include: ["{lab,features}/**/*.found.test.ts"],
     environment: "node",
     fileParallelism: false,
     testTimeout: 900_000,

@@ -257,4 +257,7 @@ export const triedElsewhere: Record<string, string> = {
   "fence-by-reservations": "features/shared-disks/shared-disks.uml.test.ts › by persistent reservations",
   "new-iscsi-target": "features/iscsi-target/iscsi-target.uml.test.ts › a target lets in its initiator",
   "new-remote-site": "features/remote-site/remote-site.uml.test.ts › sites are linked",
+  "pair-applications": "features/planning/planning.e2e.ts › two applications stand by for each other",
+  "set-priorities": "features/planning/planning.e2e.ts › the last node keeps the important group",
+  "schedule-move": "features/planning/planning.e2e.ts › a scheduled move",
 };

@@ -36,6 +36,7 @@ export const longTests: readonly string[] = [
   "features/notifications/maintenance-window.e2e.ts",
   "features/patching/not-back.e2e.ts",
   "features/performance/performance.e2e.ts",
+  "features/planning/planning.e2e.ts",
   "lab/found/found.lab.test.ts",
   "lab/torture/torture.lab.test.ts",
   "server/package/container.lab.test.ts",

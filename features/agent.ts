@@ -14,6 +14,7 @@ import { readTargets } from "@/features/iscsi-target/agent/read-targets";
 import { targetExecutors } from "@/features/iscsi-target/agent/target-tasks";
 import { checkConfiguration } from "@/features/logs/agent/check-configuration";
 import { readLogs } from "@/features/logs/agent/read-logs";
+import { measureUse } from "@/features/mutual-standby/agent/measure-use";
 import { patchingExecutors } from "@/features/patching/agent/update-tasks";
 import { readLoad } from "@/features/performance/agent/read-load";
 import { readReceivedCopies } from "@/features/remote-site/agent/received-copies";
@@ -56,6 +57,7 @@ export const featureExecutors = {
   ...ledgerExecutors,
   ...snapshotExecutors,
   ...remoteSiteExecutors,
+  ...{ "use.measure": measureUse },
 } as const;
 
 /** Fields of the server's report, each with the systemd units whose state it is read from. */

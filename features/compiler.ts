@@ -1,6 +1,11 @@
 import { type EditCheck, type FeatureEditors, withDecisions } from "@/compiler/editing/feature-decisions";
 import { checkOtherEdits, requireNoDiskWitness } from "@/features/disk-witness/compiler/disk-witness-checks";
 import { withDiskWitness } from "@/features/disk-witness/compiler/edit-disk-witness";
+import { pairConflicts, partnerFields, withPartner } from "@/features/mutual-standby/compiler/pairs";
+import { withCapacity, withPriority } from "@/features/priorities/compiler/edit-priorities";
+import { priorityFields } from "@/features/priorities/compiler/read-priorities";
+import { failuresWithRoom, priorityConflicts } from "@/features/priorities/compiler/room";
+import { placementConflicts } from "@/features/rule-conflicts/compiler/placement-conflicts";
 import type { Definition } from "@/protocol/definition";
 
 /** What features add to the compiler: pure functions. One line per feature in each list. */
@@ -9,6 +14,9 @@ import type { Definition } from "@/protocol/definition";
 export const featureEditors: FeatureEditors = {
   "set-disk-witness": (definition, { diskWitness }) => withDiskWitness(definition, diskWitness),
   "set-time": withDecisions,
+  "set-capacity": withCapacity,
+  "set-priority": withPriority,
+  "set-standby-partner": withPartner,
 };
 
 /** What features in use forbid in edits of a witness or a fence device. */
@@ -19,3 +27,12 @@ export const membershipChecks: readonly ((definition: Definition) => void)[] = [
 
 /** Decisions with a fence device of their own: *Go Back* keeps them where it keeps fencing. */
 export const fencingDecisions = ({ diskWitness }: Definition) => ({ diskWitness });
+
+/** Each names rules that contradict each other. */
+export const conflictFinders = [placementConflicts, priorityConflicts, pairConflicts] as const;
+
+/** More properties of a group, for previews. Their labels are in components/i18n, `drift.fields`. */
+export const groupFields = [priorityFields, partnerFields] as const;
+
+/** Each says how many of the given nodes may fail with every group still served. */
+export const failureLimits = [failuresWithRoom] as const;

@@ -47,6 +47,7 @@ import {
   definitionFileCancellations,
   definitionFileOperations,
 } from "@/features/definition-file/protocol";
+import { dependencyMapApi } from "@/features/dependency-map/protocol";
 import {
   diskWitnessAttention,
   diskWitnessDecision,
@@ -61,6 +62,7 @@ import { drillPage } from "@/features/drills/page";
 import { drillCancellations, drillOperations } from "@/features/drills/protocol";
 import { drillApi, drillAudit, type SharedSchemas } from "@/features/drills/protocol-api";
 import { drillPackages, drillTasks } from "@/features/drills/protocol-faults";
+import { commandApi, commandAudit } from "@/features/equivalent-commands/protocol";
 import {
   targetCancellations,
   targetOperations,
@@ -76,6 +78,13 @@ import {
   maintenanceWindowRemedies,
 } from "@/features/maintenance-windows/protocol";
 import { metricsApi } from "@/features/metrics/protocol";
+import {
+  standbyApi,
+  standbyAttention,
+  standbyEdits,
+  standbyRemedies,
+  standbyTasks,
+} from "@/features/mutual-standby/protocol";
 import {
   notificationAudit,
   notificationConfiguration,
@@ -96,6 +105,14 @@ import {
   performanceAttention,
   performanceRemedies,
 } from "@/features/performance/protocol";
+import { planningPage } from "@/features/planning/page";
+import {
+  capacityAttributes,
+  priorityApi,
+  priorityAttention,
+  priorityEdits,
+  priorityRemedies,
+} from "@/features/priorities/protocol";
 import {
   remoteSiteAttention,
   remoteSiteCancellations,
@@ -126,6 +143,13 @@ import {
   upkeepOperations,
   upkeepTasks,
 } from "@/features/replicated-disks/protocol-upkeep";
+import { conflictApi } from "@/features/rule-conflicts/protocol";
+import {
+  scheduledMoveApi,
+  scheduledMoveAttention,
+  scheduledMoveAudit,
+  scheduledMoveRemedies,
+} from "@/features/scheduled-moves/protocol";
 import {
   iscsiReport,
   sharedDiskAttention,
@@ -162,14 +186,19 @@ export const clusterPages = {
   availability: availabilityPage,
   performance: performancePage,
   logs: logPage,
+  planning: planningPage,
 } as const;
 
 /** Pages of the whole console, by their address. */
 export const consolePages = ["notifications", "backups"] as const;
 
 /** Endpoints of the API. Operations and incidents are described with these lists, so their schemas are handed in. */
-export const featureApi = <Operation extends z.ZodType, Incident extends z.ZodType>(
-  shared: SharedSchemas<Operation, Incident>,
+export const featureApi = <
+  Operation extends z.ZodType,
+  Incident extends z.ZodType,
+  Request extends z.ZodType,
+>(
+  shared: SharedSchemas<Operation, Incident> & { request: Request },
 ) =>
   ({
     ...applicationApi,
@@ -184,6 +213,12 @@ export const featureApi = <Operation extends z.ZodType, Incident extends z.ZodTy
     ...notificationsApi,
     ...patchingApi,
     ...replicatedDiskApi,
+    ...priorityApi,
+    ...standbyApi,
+    ...conflictApi,
+    ...dependencyMapApi,
+    ...scheduledMoveApi,
+    ...commandApi(shared.request),
   }) as const;
 
 /** Settings of the console, by environment variables (docs/installation.md). */
@@ -213,6 +248,8 @@ export const featureAudit = {
   ...maintenanceWindowAudit,
   ...notificationAudit,
   ...patchingAudit,
+  ...scheduledMoveAudit,
+  ...commandAudit,
 } as const;
 
 /** Requests of operations. */
@@ -269,6 +306,7 @@ export const featureTasks = <Package extends z.ZodType>(installable: Package) =>
     ...targetTasks,
     ...snapshotTasks,
     ...remoteSiteTasks,
+    ...standbyTasks,
   }) as const;
 
 /** Packages that agents may install. */
@@ -300,7 +338,7 @@ export const featureProperties = {
 } as const;
 
 /** Edits of a definition. Their description says what they change. */
-export const featureEdits = [...diskWitnessEdits, ...timeEdits] as const;
+export const featureEdits = [...diskWitnessEdits, ...timeEdits, ...priorityEdits, ...standbyEdits] as const;
 
 /** Checks across several fields of a definition. */
 export const featureChecks = [checkTime] as const;
@@ -340,6 +378,9 @@ export const featureAttention = {
   ...backupAttention,
   ...snapshotAttention,
   ...remoteSiteAttention,
+  ...priorityAttention,
+  ...standbyAttention,
+  ...scheduledMoveAttention,
 } as const;
 
 /** Buttons of attention items. `do` is the id of the command that the button runs on the named object. */
@@ -348,6 +389,9 @@ export const featureRemedies = [
   ...availabilityRemedies,
   ...maintenanceWindowRemedies,
   ...performanceRemedies,
+  ...priorityRemedies,
+  ...standbyRemedies,
+  ...scheduledMoveRemedies,
 ] as const;
 
 /** Settings that attention items can offer to configure, each with the id of the command that opens its dialog. */
@@ -355,3 +399,6 @@ export const featureSettings = { ...timeSettings, ...backupSettings } as const;
 
 /** How the ids of constraints begin that programs of the nodes add and remove by themselves. */
 export const temporaryConstraints = [DRBD_CONSTRAINT] as const;
+
+/** A node's utilization attributes, from the cluster's options. Agents write them with every change of the CIB. */
+export const nodeUtilization = capacityAttributes;

@@ -15,6 +15,7 @@ import { consolePairOperations } from "@/features/console-pair/server/move-conso
 import { refuseMovedConsole } from "@/features/console-pair/server/moved-mark";
 import { definitionFileHandlers } from "@/features/definition-file/server/definition-file-handlers";
 import { importOperations } from "@/features/definition-file/server/import-operation";
+import { groupRuleHandlers } from "@/features/dependency-map/server/group-rule-handlers";
 import { diskWitnessLost } from "@/features/disk-witness/server/disk-witness-lost";
 import { diskWitnessSettings } from "@/features/disk-witness/server/disk-witness-settings";
 import { diskWitnessPart } from "@/features/disk-witness/server/disk-witness-state";
@@ -23,6 +24,7 @@ import { drillHandlers } from "@/features/drills/server/drill-handlers";
 import { readDrillOutages } from "@/features/drills/server/drill-outages";
 import { deleteDrillSchedules, deleteOldDrills } from "@/features/drills/server/drill-store";
 import { drillOperations, startDrills } from "@/features/drills/server/drills";
+import { commandHandlers } from "@/features/equivalent-commands/server/command-handlers";
 import { targetOperations } from "@/features/iscsi-target/server/target-operations";
 import { logHandlers } from "@/features/logs/server/log-handlers";
 import {
@@ -32,6 +34,7 @@ import {
   startMaintenanceWindows,
 } from "@/features/maintenance-windows/server/maintenance-windows";
 import { metricHandlers } from "@/features/metrics/server/metric-handlers";
+import { standbyHandlers, startMutualStandby } from "@/features/mutual-standby/server/mutual-standby";
 import { notificationHandlers, startNotifications } from "@/features/notifications/server/notifications";
 import { patchingOperations } from "@/features/patching/server/patching-operations";
 import { patchingHandlers } from "@/features/patching/server/update-check";
@@ -46,6 +49,8 @@ import {
   performanceHandlers,
   startPerformance,
 } from "@/features/performance/server/performance";
+import { groupsWithoutRoom } from "@/features/priorities/compiler/room";
+import { capacitySettings, noCapacity, priorityHandlers } from "@/features/priorities/server/priorities";
 import { remoteSiteOperations } from "@/features/remote-site/server/remote-site-operations";
 import { remoteLinksPart } from "@/features/remote-site/server/remote-site-state";
 import { watchRemoteSites } from "@/features/remote-site/server/remote-site-troubles";
@@ -57,6 +62,13 @@ import { newDiskOperations } from "@/features/replicated-disks/server/new-disk";
 import { replicatedDisksPart } from "@/features/replicated-disks/server/replicated-disk-state";
 import { shortTimeouts } from "@/features/replicated-disks/server/short-timeouts";
 import { upkeepOperations } from "@/features/replicated-disks/server/upkeep-operations";
+import { conflictHandlers } from "@/features/rule-conflicts/server/conflict-handlers";
+import {
+  deleteOldMoves,
+  deleteScheduledMoves,
+  scheduledMoveHandlers,
+  startScheduledMoves,
+} from "@/features/scheduled-moves/server/scheduled-moves";
 import { reservationOperations } from "@/features/shared-disks/server/fence-by-reservations";
 import { iscsiOperations } from "@/features/shared-disks/server/iscsi-operations";
 import { newSharedDiskOperations } from "@/features/shared-disks/server/new-shared-disk";
@@ -97,6 +109,12 @@ export const featureHandlers = (parts: FeatureParts) =>
     ...patchingHandlers(parts),
     ...updateWindowHandlers(parts),
     ...copyHandlers(parts),
+    ...priorityHandlers(parts),
+    ...standbyHandlers(parts, groupsWithoutRoom),
+    ...conflictHandlers(parts),
+    ...groupRuleHandlers(parts),
+    ...scheduledMoveHandlers(parts),
+    ...commandHandlers(parts),
   }) as const;
 
 /** Starts what features do by themselves, and returns how each of them ends. One line per feature. */
@@ -110,6 +128,8 @@ export const startFeatures = async (parts: FeatureParts): Promise<Ending[]> => [
   ...startPatching(parts),
   ...startNotifications(parts, plannedFailures(parts.database), maintenanceWindows(parts)),
   ...watchRemoteSites(parts),
+  ...startMutualStandby(parts),
+  ...startScheduledMoves(parts),
 ];
 
 /** What operations do. One line per feature. */
@@ -144,12 +164,21 @@ export const featureConclusions: FeatureConclusions = {
     snapshotDisks: snapshotDisksPart,
     remoteLinks: remoteLinksPart,
   },
-  troubles: [diskWitnessLost, clockWrong, diskNotProtected, diskUnreachable, shortTimeouts, snapshotsAtRisk],
+  troubles: [
+    diskWitnessLost,
+    clockWrong,
+    diskNotProtected,
+    diskUnreachable,
+    shortTimeouts,
+    snapshotsAtRisk,
+    noCapacity,
+  ],
 };
 
 /** Settings of the nodes, in the order in which they are applied. One line per feature. */
 export const featureNodeSettings: readonly NodeSettings[] = [
   timeSettings,
+  capacitySettings,
   // Last: it restarts the cluster service on every node.
   diskWitnessSettings,
 ];
@@ -158,7 +187,7 @@ export const featureNodeSettings: readonly NodeSettings[] = [
 export const featureOutages: readonly ReadOutages[] = [readDrillOutages];
 
 /** What is deleted with states of the same age. One line per feature. */
-export const featureRetention: readonly DeleteOld[] = [deleteOldDrills, deleteOldLoad];
+export const featureRetention: readonly DeleteOld[] = [deleteOldDrills, deleteOldLoad, deleteOldMoves];
 
 /** What is deleted when a cluster ends. One line per feature. */
 export const featureDeletions: readonly DeleteWithCluster[] = [
@@ -166,4 +195,5 @@ export const featureDeletions: readonly DeleteWithCluster[] = [
   deleteUpdateWindow,
   deleteAvailability,
   deleteMaintenanceWindows,
+  deleteScheduledMoves,
 ];

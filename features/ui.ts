@@ -1,4 +1,4 @@
-import { ChartLine, HardDrive, Percent, Siren } from "lucide-react";
+import { ChartLine, HardDrive, Percent, Siren, Workflow } from "lucide-react";
 import type { ComponentType } from "react";
 import type { FeaturePage } from "@/components/frame/place";
 import type { Verb } from "@/components/verbs/verb";
@@ -15,13 +15,18 @@ import { drillVerbs } from "@/features/drills/ui/drill-verbs";
 import { targetVerbs } from "@/features/iscsi-target/ui/iscsi-target-verbs";
 import { logVerbs } from "@/features/logs/ui/log-verbs";
 import { maintenanceWindowVerbs } from "@/features/maintenance-windows/ui/window-verbs";
+import { standbyVerbs } from "@/features/mutual-standby/ui/standby-verbs";
 import { notificationVerbs } from "@/features/notifications/ui/notification-verbs";
 import { patchingVerbs } from "@/features/patching/ui/patching-verbs";
+import { PendingNotice } from "@/features/pending-changes/ui/pending-notice";
 import { performanceVerbs } from "@/features/performance/ui/performance-verbs";
+import { planningVerbs } from "@/features/planning/ui/planning-verbs";
+import { priorityVerbs } from "@/features/priorities/ui/priority-verbs";
 import { remoteSiteVerbs } from "@/features/remote-site/ui/remote-site-verbs";
 import { diskVerbs } from "@/features/replicated-disks/ui/disk-verbs";
 import { ReplicatedDiskLines } from "@/features/replicated-disks/ui/replicated-disk-lines";
 import { upkeepVerbs } from "@/features/replicated-disks/ui/upkeep-verbs";
+import { scheduledMoveVerbs } from "@/features/scheduled-moves/ui/move-verbs";
 import { sharedDiskVerbs } from "@/features/shared-disks/ui/shared-disk-verbs";
 import { storageVerbs } from "@/features/storage/ui/storage-verbs";
 
@@ -36,6 +41,7 @@ export const featurePages: {
   performance: () => import("@/features/performance/ui/performance-page").then((m) => m.PerformancePage),
   notifications: () =>
     import("@/features/notifications/ui/notifications-page").then((m) => m.NotificationsPage),
+  planning: () => import("@/features/ui-planning").then((m) => m.PlanningWithTabs),
   logs: () => import("@/features/logs/ui/logs-page").then((m) => m.LogsPage),
   storage: () => import("@/features/ui-storage").then((m) => m.StorageWithPanels),
   backups: () => import("@/features/backups/ui/backups-page").then((m) => m.BackupsPage),
@@ -47,6 +53,7 @@ export const pageIcons = {
   drills: Siren,
   availability: Percent,
   performance: ChartLine,
+  planning: Workflow,
 } as const;
 
 /** Hints below the clusters on the dashboard. */
@@ -79,6 +86,10 @@ export const featureVerbs: readonly Verb[] = [
   ...backupVerbs,
   ...targetVerbs,
   ...remoteSiteVerbs,
+  ...planningVerbs,
+  ...standbyVerbs,
+  ...priorityVerbs,
+  ...scheduledMoveVerbs,
 ];
 
 /** Lines below the name of a cluster. */
@@ -86,6 +97,9 @@ export const clusterLines = [ClockLine, ReplicatedDiskLines] as const;
 
 /** Notices on a cluster's page. Each replaces the attention items of its kind. */
 export const clusterNotices = [{ kind: "clock-wrong", Notice: ClockNotice }] as const;
+
+/** Notices above every page of a cluster. */
+export const pageNotices = { PendingNotice } as const;
 
 /** Facts of a server. */
 export const serverFacts = [{ name: "time", Label: TimeServiceLabel, Value: TimeWords }] as const;

@@ -31,6 +31,7 @@ import {
   definitionFileOperationTypes,
   definitionFilePhrases,
 } from "@/features/definition-file/words.en";
+import { dependencyMap } from "@/features/dependency-map/words.en";
 import { diskWitness, diskWitnessEditNames, diskWitnessPhrases } from "@/features/disk-witness/words.en";
 import {
   drillActions,
@@ -40,6 +41,7 @@ import {
   drillPhrases,
   drills,
 } from "@/features/drills/words.en";
+import { commandPhrases, equivalentCommands } from "@/features/equivalent-commands/words.en";
 import { iscsiTarget, targetOperationTypes, targetPhrases } from "@/features/iscsi-target/words.en";
 import { logPages, logPhrases, logs } from "@/features/logs/words.en";
 import {
@@ -49,6 +51,12 @@ import {
   maintenanceWindows,
 } from "@/features/maintenance-windows/words.en";
 import { metrics } from "@/features/metrics/words.en";
+import {
+  mutualStandby,
+  standbyEditNames,
+  standbyPhrases,
+  standbyRemedies,
+} from "@/features/mutual-standby/words.en";
 import {
   notificationActions,
   notificationPages,
@@ -62,12 +70,20 @@ import {
   patchingOperationTypes,
   patchingPhrases,
 } from "@/features/patching/words.en";
+import { pendingChanges } from "@/features/pending-changes/words.en";
 import {
   nodePerformance,
   performancePages,
   performancePhrases,
   performanceRemedies,
 } from "@/features/performance/words.en";
+import { planning, planningPages } from "@/features/planning/words.en";
+import {
+  priorities,
+  priorityEditNames,
+  priorityPhrases,
+  priorityRemedies,
+} from "@/features/priorities/words.en";
 import { remoteSite, remoteSiteOperationTypes, remoteSitePhrases } from "@/features/remote-site/words.en";
 import {
   replicatedDiskOperationTypes,
@@ -75,6 +91,13 @@ import {
   replicatedDiskRemedies,
   replicatedDisks,
 } from "@/features/replicated-disks/words.en";
+import { conflictPhrases, ruleConflicts } from "@/features/rule-conflicts/words.en";
+import {
+  scheduledMoveActions,
+  scheduledMovePhrases,
+  scheduledMoveRemedies,
+  scheduledMoves,
+} from "@/features/scheduled-moves/words.en";
 import { sharedDiskOperationTypes, sharedDiskPhrases, sharedDisks } from "@/features/shared-disks/words.en";
 import { snapshotOperationTypes, snapshotPhrases, snapshots } from "@/features/snapshots/words.en";
 import {
@@ -109,6 +132,14 @@ export const featureWords = {
   iscsiTarget,
   snapshots,
   remoteSite,
+  planning,
+  priorities,
+  ruleConflicts,
+  dependencyMap,
+  mutualStandby,
+  scheduledMoves,
+  pendingChanges,
+  equivalentCommands,
 } as const;
 
 /** Sentences that the console and agents send. */
@@ -132,6 +163,11 @@ export const featurePhrases = {
   ...targetPhrases,
   ...snapshotPhrases,
   ...remoteSitePhrases,
+  ...priorityPhrases,
+  ...conflictPhrases,
+  ...standbyPhrases,
+  ...scheduledMovePhrases,
+  ...commandPhrases,
 } as const;
 
 /** Names of operations. */
@@ -162,6 +198,9 @@ export const featureRemedies = {
   ...performanceRemedies,
   ...availabilityRemedies,
   ...maintenanceWindowRemedies,
+  ...priorityRemedies,
+  ...standbyRemedies,
+  ...scheduledMoveRemedies,
 };
 
 /** Buttons that open the dialog of a setting. */
@@ -179,6 +218,7 @@ export const pageTitles = {
   ...logPages,
   ...notificationPages,
   ...backupPages,
+  ...planningPages,
 };
 
 /** Columns that only features' lists have. */
@@ -194,12 +234,15 @@ export const auditActions = {
   ...notificationActions,
   ...patchingActions,
   ...backupActions,
+  ...scheduledMoveActions,
 };
 
 /** What edits of a definition change. */
 export const editNames = {
   ...timeEditNames,
   ...diskWitnessEditNames,
+  ...priorityEditNames,
+  ...standbyEditNames,
 };
 
 /** Why operations cannot be cancelled, by the values of featureCancellations. */

@@ -31,6 +31,7 @@ import {
   definitionFileOperationTypes,
   definitionFilePhrases,
 } from "@/features/definition-file/words.zh";
+import { dependencyMap } from "@/features/dependency-map/words.zh";
 import { diskWitness, diskWitnessEditNames, diskWitnessPhrases } from "@/features/disk-witness/words.zh";
 import {
   drillActions,
@@ -40,6 +41,7 @@ import {
   drillPhrases,
   drills,
 } from "@/features/drills/words.zh";
+import { commandPhrases, equivalentCommands } from "@/features/equivalent-commands/words.zh";
 import { iscsiTarget, targetOperationTypes, targetPhrases } from "@/features/iscsi-target/words.zh";
 import { logPages, logPhrases, logs } from "@/features/logs/words.zh";
 import {
@@ -49,6 +51,12 @@ import {
   maintenanceWindows,
 } from "@/features/maintenance-windows/words.zh";
 import { metrics } from "@/features/metrics/words.zh";
+import {
+  mutualStandby,
+  standbyEditNames,
+  standbyPhrases,
+  standbyRemedies,
+} from "@/features/mutual-standby/words.zh";
 import {
   notificationActions,
   notificationPages,
@@ -62,12 +70,20 @@ import {
   patchingOperationTypes,
   patchingPhrases,
 } from "@/features/patching/words.zh";
+import { pendingChanges } from "@/features/pending-changes/words.zh";
 import {
   nodePerformance,
   performancePages,
   performancePhrases,
   performanceRemedies,
 } from "@/features/performance/words.zh";
+import { planning, planningPages } from "@/features/planning/words.zh";
+import {
+  priorities,
+  priorityEditNames,
+  priorityPhrases,
+  priorityRemedies,
+} from "@/features/priorities/words.zh";
 import { remoteSite, remoteSiteOperationTypes, remoteSitePhrases } from "@/features/remote-site/words.zh";
 import {
   replicatedDiskOperationTypes,
@@ -75,6 +91,13 @@ import {
   replicatedDiskRemedies,
   replicatedDisks,
 } from "@/features/replicated-disks/words.zh";
+import { conflictPhrases, ruleConflicts } from "@/features/rule-conflicts/words.zh";
+import {
+  scheduledMoveActions,
+  scheduledMovePhrases,
+  scheduledMoveRemedies,
+  scheduledMoves,
+} from "@/features/scheduled-moves/words.zh";
 import { sharedDiskOperationTypes, sharedDiskPhrases, sharedDisks } from "@/features/shared-disks/words.zh";
 import { snapshotOperationTypes, snapshotPhrases, snapshots } from "@/features/snapshots/words.zh";
 import {
@@ -111,6 +134,14 @@ export const featureWords: typeof en.featureWords = {
   iscsiTarget,
   snapshots,
   remoteSite,
+  planning,
+  priorities,
+  ruleConflicts,
+  dependencyMap,
+  mutualStandby,
+  scheduledMoves,
+  pendingChanges,
+  equivalentCommands,
 };
 
 export const featurePhrases: Texts<typeof en.featurePhrases> = {
@@ -133,6 +164,11 @@ export const featurePhrases: Texts<typeof en.featurePhrases> = {
   ...targetPhrases,
   ...snapshotPhrases,
   ...remoteSitePhrases,
+  ...priorityPhrases,
+  ...conflictPhrases,
+  ...standbyPhrases,
+  ...scheduledMovePhrases,
+  ...commandPhrases,
 };
 
 export const operationTypes: Texts<typeof en.operationTypes> = {
@@ -160,6 +196,9 @@ export const featureRemedies: Texts<typeof en.featureRemedies> = {
   ...performanceRemedies,
   ...availabilityRemedies,
   ...maintenanceWindowRemedies,
+  ...priorityRemedies,
+  ...standbyRemedies,
+  ...scheduledMoveRemedies,
 };
 
 export const featureSettings: Texts<typeof en.featureSettings> = {
@@ -175,6 +214,7 @@ export const pageTitles: Texts<typeof en.pageTitles> = {
   ...logPages,
   ...notificationPages,
   ...backupPages,
+  ...planningPages,
 };
 
 export const featureColumns: Texts<typeof en.featureColumns> = {
@@ -188,11 +228,14 @@ export const auditActions: Texts<typeof en.auditActions> = {
   ...notificationActions,
   ...patchingActions,
   ...backupActions,
+  ...scheduledMoveActions,
 };
 
 export const editNames: Texts<typeof en.editNames> = {
   ...timeEditNames,
   ...diskWitnessEditNames,
+  ...priorityEditNames,
+  ...standbyEditNames,
 };
 
 export const notCancellable: Texts<typeof en.notCancellable> = {

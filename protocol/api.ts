@@ -437,7 +437,7 @@ export const api = {
   ...peopleApi,
   ...apiTokensApi,
   ...attentionApi,
-  ...featureApi({ operation: operationSchema, incident: incidentSchema }),
+  ...featureApi({ operation: operationSchema, incident: incidentSchema, request: operationRequestSchema }),
   whoAmI: {
     method: "get",
     path: "/api/v1/session",

@@ -42,3 +42,18 @@ export const deletionSchema = z.strictObject({
   mentions: z.array(z.string()),
 });
 export type Deletion = z.infer<typeof deletionSchema>;
+
+const ruleEndSchema = z.strictObject({
+  group: z.string(),
+  object: z.string().describe("the group or one of its members"),
+});
+
+/** `from` starts after `to`, runs together with it, or runs apart from it. */
+export const groupRuleSchema = z.strictObject({
+  id: z.string().describe("of the constraint"),
+  kind: z.enum(["order", "together", "apart"]),
+  isMandatory: z.boolean(),
+  from: ruleEndSchema,
+  to: ruleEndSchema,
+});
+export type GroupRule = z.infer<typeof groupRuleSchema>;

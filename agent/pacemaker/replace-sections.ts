@@ -1,3 +1,4 @@
+import { withUtilization } from "@/agent/pacemaker/node-utilization";
 import { isTemporaryConstraint } from "@/compiler/temporary-constraints";
 import { readXml } from "@/compiler/xml-document/read-xml";
 import { childElements, type XmlElement } from "@/compiler/xml-document/tree";
@@ -10,7 +11,8 @@ const ownedSections: readonly string[] = sectionNameSchema.options;
 
 /**
  * The whole live CIB with some of its sections replaced; `nodes`, `status` and everything else stay to the letter,
- * comments too. Constraints that keep old data from being used stay. A section that is empty and was not there is not added.
+ * comments too, except for the nodes' capacities.
+ * Constraints that keep old data from being used stay. A section that is empty and was not there is not added.
  * @throws ProblemError `cib.not-a-configuration` | `cib.foreign-section` | `cib.not-a-cib` | `xml.not-well-formed`
  */
 export function replaceSections(live: string, wanted: string): string {
@@ -21,7 +23,9 @@ export function replaceSections(live: string, wanted: string): string {
     throw problemError({ code: "cib.not-a-cib" });
   }
   const present = new Set(childElements(configuration).map(({ name }) => name));
+  const options = sections.get("crm_config");
   const kept = configuration.content.map((part) => {
+    if (options && part.kind === "element" && part.name === "nodes") return withUtilization(part, options);
     const section = part.kind === "element" ? sections.get(part.name) : undefined;
     return section && part.kind === "element" ? withTemporary(section, part) : part.source;
   });

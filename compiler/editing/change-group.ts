@@ -7,7 +7,7 @@ import { makeGroup } from "@/compiler/editing/make-group";
 import { withoutNotes } from "@/compiler/editing/notes";
 import { unknownObject } from "@/compiler/editing/unknown-object";
 import { withConfiguration } from "@/compiler/editing/with-configuration";
-import { withoutNamed } from "@/compiler/editing/without-references";
+import { withoutReferences } from "@/compiler/editing/without-references";
 import { atField } from "@/compiler/field-problems";
 import type { Constraint } from "@/protocol/cib-model/constraints";
 import { isNative } from "@/protocol/cib-model/native-part";
@@ -100,8 +100,7 @@ function takenOut(definition: Definition, id: string, alone: boolean): Definitio
       resources: resources.flatMap((resource) => withoutMember(resource, id)),
       constraints: constraints
         // Standing alone it was banned from paused nodes by itself; its group is, from now on.
-        .filter((each) => !alone || !isPause(each, id))
-        .flatMap((each) => (emptied ? withoutNamed(each, [emptied.name]) : [each])),
+        .filter((each) => !alone || !isPause(each, id)),
     }),
   );
   if (!emptied) return without;
@@ -109,7 +108,8 @@ function takenOut(definition: Definition, id: string, alone: boolean): Definitio
   const notes = withoutNotes(without.notes, [name]);
   const failoverLimit = failoverLimitOf(definition, name);
   const waiting = { name, description, preferredOwners, online, failoverLimit, resources: [] };
-  return { ...without, notes: { ...notes, emptyGroups: [...notes.emptyGroups, waiting] } };
+  const configuration = withoutReferences(without.configuration, [name]);
+  return { ...without, configuration, notes: { ...notes, emptyGroups: [...notes.emptyGroups, waiting] } };
 }
 
 const isPause = (constraint: Constraint, id: string) =>

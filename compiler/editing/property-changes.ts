@@ -2,6 +2,7 @@ import { pacemakersOwn } from "@/compiler/drift";
 import { groupProperties, resourceProperties } from "@/compiler/editing/apply-edit";
 import { clusterOptionsOf, fenceDevicesOf, groupsOf } from "@/compiler/editing/cluster-objects";
 import { fenceDeviceProperties } from "@/compiler/editing/fence-devices";
+import { groupFields } from "@/features/compiler";
 import type { PropertyChange } from "@/protocol/configuration-change";
 import type { Definition } from "@/protocol/definition";
 
@@ -64,7 +65,14 @@ function describedIn(definition: Definition): Map<string, Described> {
   for (const { name, kind, online, maintenance, resources } of groupsOf(definition)) {
     const { name: _, ...properties } = groupProperties(definition, name);
     const members = resources.map((resource) => resource.name);
-    add("group", name, { ...properties, online, maintenance, ...(kind !== "single" && { members }) });
+    const more = Object.assign({}, ...groupFields.map((fieldsOf) => fieldsOf(definition, name)));
+    add("group", name, {
+      ...properties,
+      ...more,
+      online,
+      maintenance,
+      ...(kind !== "single" && { members }),
+    });
     for (const resource of resources) {
       const { name: _own, ...own } = resourceProperties(definition, resource.name);
       const { dependsOn } = resource;

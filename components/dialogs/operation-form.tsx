@@ -15,6 +15,7 @@ import { usePasswordAgain } from "@/components/session/use-password-again";
 import { Button } from "@/components/ui/button";
 import { Dialog } from "@/components/ui/dialog";
 import { useRoleReason } from "@/components/verbs/use-role-reason";
+import { OperationNote } from "@/features/ui-forms";
 import type { Operation } from "@/protocol/operation";
 
 interface Props {
@@ -31,6 +32,9 @@ interface Props {
   initialFocus?: RefObject<HTMLElement | null>;
   /** What the console refused already, as it was asked beforehand: field → code. */
   refused?: Record<string, string>;
+  /** A further button, until the operation was accepted. */
+  otherAction?: ReactNode;
+  onAccepted?: (operation: Operation) => void;
   width?: "small" | "medium" | "large";
 }
 
@@ -50,7 +54,8 @@ export function OperationForm(props: Props) {
   const ready = draft !== null && !notAllowed && !sending && Object.keys(faults).length === 0 && again.ready;
   const send = async () => {
     if (!ready || (again.asked && !(await again.give()))) return;
-    await request(draft);
+    const accepted = await request(draft);
+    if (accepted) props.onAccepted?.(accepted);
   };
   const refused = { ...ownFields(problem?.detail.fields ?? {}), ...props.refused, ...faults };
   const failed = operation?.state === "failed";
@@ -64,6 +69,7 @@ export function OperationForm(props: Props) {
     </>
   ) : (
     <>
+      {props.otherAction}
       <Button look={danger ? "danger" : "primary"} disabled={!ready} onClick={() => void send()}>
         {action}
       </Button>
@@ -99,6 +105,7 @@ export function OperationForm(props: Props) {
           ) : problem ? (
             <ProblemView problem={problem} />
           ) : null}
+          {draft && clusterId && !notAllowed ? <OperationNote clusterId={clusterId} draft={draft} /> : null}
           {/* Enter in a field commits, as the button does. */}
           <button type="submit" className="sr-only" tabIndex={-1} aria-hidden>
             {action}

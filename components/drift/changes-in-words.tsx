@@ -13,7 +13,7 @@ interface Props {
 
 /** Fields whose values are names or free text. One of them may be the key of a text: `public` is a usual network name. */
 const freeText =
-  /^(name|description|members|dependsOn|preferredOwners|possibleOwners|watchedNetworks|delay\.node|parameters\.|plugs|pidFile)/;
+  /^(name|description|members|standbyPartner|dependsOn|preferredOwners|possibleOwners|watchedNetworks|delay\.node|parameters\.|plugs|pidFile)/;
 
 /** Differences of a configuration as the forms name them; the elements behind them are folded. */
 export function ChangesInWords({ changes, properties, ours, theirs }: Props) {

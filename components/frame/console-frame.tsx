@@ -34,6 +34,7 @@ import { TipHost } from "@/components/ui/tip-host";
 import { ContextMenuHost } from "@/components/verbs/context-menu-host";
 import { VerbTableContext } from "@/components/verbs/verb-table-context";
 import { verbTable } from "@/components/verbs/verbs";
+import { pageNotices } from "@/features/ui";
 
 /**
  * The window: menu bar, toolbar, tree, contents, status bar. Stays while its contents change. On narrow screens tree and
@@ -92,6 +93,11 @@ function Frame({ children }: { children: ReactNode }) {
                 <FirstPasswordNotice />
                 <ApprovalNotice place={place} />
                 <MaintenanceNotices place={place} />
+                {place && "clusterId" in place
+                  ? Object.entries(pageNotices).map(([name, Notice]) => (
+                      <Notice key={name} clusterId={place.clusterId} />
+                    ))
+                  : null}
                 <div className="min-h-0 flex-1">{children}</div>
               </main>
             </Panel>

@@ -7,6 +7,7 @@ import { NextStepButtons } from "@/components/operation/next-step-buttons";
 import { ProblemView } from "@/components/operation/problem-view";
 import { StepList } from "@/components/operation/step-list";
 import { Spinner } from "@/components/ui/spinner";
+import { OperationNote } from "@/features/ui-forms";
 import type { Operation } from "@/protocol/operation";
 
 /** Most operations never wait: it comes when one does. */
@@ -45,6 +46,9 @@ export function OperationProgress({ operation }: { operation: Operation }) {
       </div>
       {problem && !shownInStep ? <ProblemView problem={problem} /> : null}
       <NextStepButtons operation={operation} />
+      {operation.state === "succeeded" && operation.clusterId ? (
+        <OperationNote operationId={operation.id} />
+      ) : null}
       {operation.state === "accepted" || operation.state === "running" ? (
         <CancelOperation operation={operation} />
       ) : null}

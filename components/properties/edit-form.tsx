@@ -8,8 +8,10 @@ import { TextField } from "@/components/forms/text-field";
 import { ChangePreview } from "@/components/properties/change-preview";
 import { ChangedMeanwhile } from "@/components/properties/changed-meanwhile";
 import { useRoleReason } from "@/components/verbs/use-role-reason";
+import { EditAction } from "@/features/ui-forms";
 import type { Secrets } from "@/protocol/definition";
 import type { Edit } from "@/protocol/edit";
+import type { Operation } from "@/protocol/operation";
 
 interface Props {
   title: string;
@@ -31,6 +33,10 @@ interface Props {
   onFields?: (fields: Record<string, string>) => void;
   /** Shown when it succeeded. */
   next?: () => ReactNode;
+  firstReason?: string;
+  /** Replaces the button that saves the edits for later. */
+  otherAction?: ReactNode;
+  onAccepted?: (operation: Operation) => void;
   children: ReactNode;
 }
 
@@ -39,7 +45,7 @@ export function EditForm(props: Props) {
   const { title, clusterId, revision, edits, secrets = {}, invalid = false, onReload, children } = props;
   const t = useTranslations("properties");
   const [base, setBase] = useState(revision);
-  const [reason, setReason] = useState("");
+  const [reason, setReason] = useState(props.firstReason ?? "");
   const inForce = useCluster(clusterId)?.revision ?? base;
   const [refused, setRefused] = useState<Record<string, string>>({});
   const notAllowed = useRoleReason("previewChange", clusterId);
@@ -65,6 +71,17 @@ export function EditForm(props: Props) {
       action={props.action ?? t("apply")}
       danger={props.danger}
       next={props.next}
+      onAccepted={props.onAccepted}
+      otherAction={
+        props.otherAction ?? (
+          <EditAction
+            {...{ clusterId, title, edits }}
+            revision={base}
+            reason={draft.reason}
+            disabled={!sound || Boolean(notAllowed)}
+          />
+        )
+      }
       width="large"
       refused={told}
       draft={edited && inForce <= base && Object.keys(told).length === 0 ? draft : null}

@@ -17,6 +17,7 @@ const objects: Place[] = [
     (kind) => ({ kind, ...named }),
   ),
   { kind: "server", id: "s" },
+  { kind: "planning", clusterId: "c" },
 ];
 const bars: BarMenu[] = ["file", "view", "drill", "help"];
 const verbsOf = (line: MenuLine) => (typeof line === "string" ? [line] : line.verbs);

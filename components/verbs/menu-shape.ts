@@ -24,7 +24,14 @@ const objectMenus: Partial<Record<Place["kind"], MenuShape>> = {
   cluster: [
     [submenu("new", "new-application", "new-group", "new-resource")],
     ["start-cluster", "stop-cluster", ...maintenance],
-    ["validate", settings, submenu("drill"), submenu("show"), submenu("more", "clean-all")],
+    [
+      "validate",
+      settings,
+
+      submenu("drill"),
+      submenu("show"),
+      submenu("more", "clean-all"),
+    ],
     ["properties"],
   ],
   group: [
@@ -75,8 +82,8 @@ const barMenus = {
   view: [
     ["dashboard", "operations", "approvals", "audit", "people"],
     ["events", "history", "why"],
-    [submenu("more")],
-    ["palette", "refresh"],
+    [submenu("planning"), submenu("more")],
+    ["palette"],
   ],
   drill: [[submenu("more")]],
   help: [["first-steps", "manual", "word-list", "api-description"], [submenu("more")]],
@@ -111,7 +118,11 @@ export function objectMenu(place: Place, creating = false): MenuShape {
     (verb) => verb.on !== "any" && applies(verb, place) && !ofCreation.includes(verb.id),
   );
   const shape = withPlaced(place.kind, objectMenus[place.kind] ?? otherObjects);
-  const meant = place.kind === "cluster" ? own : own.filter(({ on }) => on !== inCluster);
+  // The cluster's menu is full, so the Planning page has its commands in its own.
+  const meant =
+    place.kind === "cluster"
+      ? own.filter(({ menus }) => !menus?.planning)
+      : own.filter(({ on }) => on !== inCluster);
   return filled(onlyOf(shape, own), meant);
 }
 

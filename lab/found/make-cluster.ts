@@ -25,19 +25,11 @@ const start = (host: LabHost) =>
 export const byPcs =
   (transport: "knet" | "udpu"): MakeCluster =>
   async (...hosts) => {
-    const password = randomBytes(12).toString("hex");
     await install(hosts, "pcs");
-    for (const host of hosts) {
-      // Debian's example counts as a cluster for pcs.
-      await host.run(["rm", "--force", CONF]);
-      await host.run(["chpasswd"], { input: `hacluster:${password}\n` });
-      await host.run(["systemctl", "restart", "pcsd"], { timeoutMs: 60_000 });
-    }
+    // Debian's example counts as a cluster for pcs.
+    for (const host of hosts) await host.run(["rm", "--force", CONF]);
     const [first] = hosts;
-    const known = hosts.flatMap(({ name, addresses }) => [name, `addr=${addresses.public}`]);
-    await until("pcs knows the hosts", 60, () =>
-      first.run(["pcs", "host", "auth", ...known, "-u", "hacluster"], { input: `${password}\n` }),
-    );
+    await authorizePcs(first, hosts);
     const nodes = hosts.flatMap(({ name, addresses }) => [
       name,
       `addr=${addresses.private}`,
@@ -117,4 +109,22 @@ export const byHand =
 async function copyKey(from: LabHost, to: LabHost): Promise<void> {
   const key = await from.run(["base64", "/etc/corosync/authkey"]);
   await to.run(["sh", "-c", "base64 --decode > /etc/corosync/authkey"], { input: key });
+}
+
+/** pcs and crm, for a cluster that the console makes afterwards. */
+export async function installTools(hosts: LabHost[]): Promise<void> {
+  for (const tool of ["pcs", "crmsh"]) await install(hosts, tool);
+}
+
+/** Lets pcs on the first host reach all hosts. */
+export async function authorizePcs(first: LabHost, hosts: LabHost[]): Promise<void> {
+  const password = randomBytes(12).toString("hex");
+  for (const host of hosts) {
+    await host.run(["chpasswd"], { input: `hacluster:${password}\n` });
+    await host.run(["systemctl", "restart", "pcsd"], { timeoutMs: 60_000 });
+  }
+  const known = hosts.flatMap(({ name, addresses }) => [name, `addr=${addresses.public}`]);
+  await until("pcs knows the hosts", 60, () =>
+    first.run(["pcs", "host", "auth", ...known, "-u", "hacluster"], { input: `${password}\n` }),
+  );
 }

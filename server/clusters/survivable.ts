@@ -1,3 +1,4 @@
+import { failureLimits } from "@/features/compiler";
 import type { ClusterState, NodeState } from "@/protocol/console-state";
 import type { Definition } from "@/protocol/definition";
 import type { Evidence } from "@/server/clusters/evidence";
@@ -30,7 +31,9 @@ export function survivable(
     active && (!managed || on.some((name) => nodes.get(name)));
   if (chosen.pacemaker.maintenance || chosen.pacemaker.resources.some(left)) return 0;
   const served = failuresServed(definition, parts, chosen.pacemaker.fencingEnabled);
-  return Math.max(0, Math.min(votesToSpare(definition, chosen, states), served));
+  const up = Object.values(parts.nodes).flatMap(({ name, state }) => (state === "up" ? name : []));
+  const limits = failureLimits.map((limitOf) => limitOf(definition, up));
+  return Math.max(0, Math.min(votesToSpare(definition, chosen, states), served, ...limits));
 }
 
 /** How many nodes may fail until the first group that runs now has none left. */

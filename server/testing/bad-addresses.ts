@@ -27,6 +27,7 @@ export const badInAddress: Record<string, string[]> = {
   "params.drill": [...notUuids, nobody],
   "params.schedule": [...notUuids, nobody],
   "params.window": [...notUuids, nobody],
+  "params.move": [...notUuids, nobody],
   "params.type": [...hostile, "nothing"],
   "params.name": names,
   "params.revision": [...notWholeNumberTexts, "0", "2147483648", "77"],
@@ -63,6 +64,6 @@ export const goodInAddress: Record<string, string> = {
   ...{ "params.type": "ocf:pacemaker:Dummy", "params.name": "Web", "params.revision": "1" },
   ...{ "params.session": "x".repeat(32) },
   ...{ "params.section": "tags", "params.element": "Tagged" },
-  ...{ "params.drill": nobody, "params.schedule": nobody, "params.window": nobody },
+  ...{ "params.drill": nobody, "params.schedule": nobody, "params.window": nobody, "params.move": nobody },
   ...{ "query.at": "1", "query.from": "1", "query.to": "2", "query.format": "csv" },
 };

@@ -336,6 +336,29 @@ export const badEdits: Record<string, { good: Record<string, unknown>; bad: Bad 
       "diskWitness.watchdogSeconds": notWholeNumbers(5, 20),
     },
   },
+  "set-capacity": {
+    good: { node: "alpha", capacity: { memoryMib: 4096, cpuPercent: 200 } },
+    bad: {
+      type,
+      node: [...notNodes, MISSING],
+      "capacity.memoryMib": notWholeNumbers(1, 100_000_000),
+      "capacity.cpuPercent": notWholeNumbers(1, 100_000_000),
+    },
+  },
+  "set-priority": {
+    good: { group: "Web", priority: 10, needs: { memoryMib: 0, cpuPercent: 0 } },
+    bad: {
+      type,
+      group: [...groups, "Later"],
+      priority: notWholeNumbers(0, 1_000_000),
+      "needs.memoryMib": [...notWholeNumbers(0, 100_000_000), toldAt("needs", 1)],
+      "needs.cpuPercent": notWholeNumbers(0, 100_000_000),
+    },
+  },
+  "set-standby-partner": {
+    good: { group: "Web", partner: "Alone" },
+    bad: { type, group: [...groups, "Later", "Pool"], partner: [...notNull(groups), "Later", "Pool", "Web"] },
+  },
   "set-time": {
     good: { time: { sources: ["ntp.example.net", "203.0.113.7"] } },
     bad: {

@@ -73,6 +73,12 @@ export const drift = {
       enabled: "Enabled",
       priority: "Priority",
     },
+    priority: "Priority",
+    needs: {
+      memoryMib: "Needed memory (MiB)",
+      cpuPercent: "Needed processor (%)",
+    },
+    standbyPartner: "Mutual standby with",
   },
   values: {
     true: "yes",

@@ -103,6 +103,7 @@ export const verbs = {
   submenu: {
     new: "New",
     settings: "Settings",
+    planning: "Planning",
     drill: "Drill",
     show: "Show",
     more: "More",

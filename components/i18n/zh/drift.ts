@@ -74,6 +74,12 @@ export const drift: typeof en = {
       enabled: "已启用",
       priority: "优先级",
     },
+    priority: "优先级",
+    needs: {
+      memoryMib: "所需内存（MiB）",
+      cpuPercent: "所需处理器（%）",
+    },
+    standbyPartner: "互备对象",
   },
   values: {
     true: "是",

@@ -104,6 +104,7 @@ export const verbs: typeof en = {
   submenu: {
     new: "新建",
     settings: "设置",
+    planning: "规划",
     drill: "演练",
     show: "查看",
     more: "更多",

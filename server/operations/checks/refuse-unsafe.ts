@@ -1,6 +1,7 @@
 import { optionsAgainstWitness } from "@/compiler/corosync-conf/start-options";
 import { withGroup, withMember } from "@/compiler/editing/edit-groups";
 import { dangersOfChange, requireSafe } from "@/compiler/safety/check-safety";
+import { conflictsOfChange } from "@/compiler/safety/conflicts";
 import { fencingStays } from "@/compiler/safety/go-back";
 import type { Definition, ResourceDefinition } from "@/protocol/definition";
 import type { Edit } from "@/protocol/edit";
@@ -53,7 +54,7 @@ export const refuseUnsafeResource = (
 const placeOf = ({ parameters }: ResourceDefinition, field: string) =>
   field in parameters ? `parameters.${field}` : "type";
 
-/** Warnings of a preview: remaining dangers, and settings that an earlier revision does not restore. */
+/** Warnings of a preview: new contradictions, remaining dangers, and settings that an earlier revision does not restore. */
 export function warningsOf(
   before: Definition,
   after: Definition,
@@ -65,6 +66,7 @@ export function warningsOf(
   return [
     ...(stays ? [stays] : []),
     ...(options ? [phrase("witness.needs-restart", { options })] : []),
+    ...conflictsOfChange(before, after),
     ...dangersOfChange(before, after, around).standing.map((danger) => danger.phrase),
   ];
 }

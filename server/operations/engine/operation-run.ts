@@ -148,6 +148,11 @@ export class OperationRun {
     return this.hub.isConnected(participant.serverId);
   }
 
+  /** Whether its agent is connected and speaks an older protocol than this one. */
+  isOlderThan({ serverId }: Participant, protocol: number): boolean {
+    return (this.hub.greetingOf(serverId)?.protocol ?? protocol) < protocol;
+  }
+
   /** There to be updated, whether it and the console understand each other otherwise or not. */
   isReachable(participant: Participant): boolean {
     return this.hub.isReachable(participant.serverId);

@@ -1,0 +1,92 @@
+import { compile } from "@/compiler/compile";
+import { settleLinks } from "@/compiler/corosync-conf/links";
+import { applyEdits } from "@/compiler/editing/apply-edit";
+import { groupsOf } from "@/compiler/editing/cluster-objects";
+import { withoutResource } from "@/compiler/editing/deletion";
+import { withGroup, withMember } from "@/compiler/editing/edit-groups";
+import { withPause } from "@/compiler/editing/edit-nodes";
+import { decisionsOf } from "@/compiler/editing/feature-decisions";
+import { withMaintenance } from "@/compiler/editing/maintenance";
+import { MASK } from "@/compiler/secret-values";
+import { actionCommand } from "@/features/equivalent-commands/compiler/action-commands";
+import { changeCommands } from "@/features/equivalent-commands/compiler/change-commands";
+import { joined } from "@/features/equivalent-commands/compiler/command";
+import type { Scripts } from "@/features/equivalent-commands/protocol";
+import type { Definition } from "@/protocol/definition";
+import type { OperationRequest } from "@/protocol/operation";
+import { phrase } from "@/protocol/phrase";
+
+export interface DefinitionChange {
+  before: Definition;
+  after: Definition;
+}
+
+/** The definition after an operation; null: unknown until it has run. `groupsOn`: what a node runs now. */
+export function definitionAfter(
+  before: Definition,
+  request: OperationRequest,
+  groupsOn: (node: string) => string[],
+): Definition | null {
+  switch (request.type) {
+    case "configuration.change":
+      return settleLinks(before, applyEdits(before, request.edits));
+    case "group.create":
+      return withGroup(before, request.group);
+    case "resource.create":
+      return withMember(before, request.group, request.resource);
+    case "group.delete":
+      return withoutResource(before, request.group);
+    case "resource.delete":
+      return withoutResource(before, request.resource);
+    case "cluster.maintenance":
+      return withMaintenance(before, null, request.on);
+    case "group.maintenance":
+      return withMaintenance(before, request.group, request.on);
+    case "resource.maintenance":
+      return withMaintenance(before, request.resource, request.on);
+    case "node.resume":
+      return withPause(before, request.node, null);
+    case "node.pause": {
+      const keeps = groupsOn(request.node);
+      const bans = groupsOf(before)
+        .filter(({ name, resources }) => resources.length > 0 && !keeps.includes(name))
+        .map(({ name }) => name);
+      return withPause(before, request.node, { keeps, bans });
+    }
+    default:
+      return null;
+  }
+}
+
+/** `request` null: it was recorded in a form that is no longer valid. */
+export function scriptsOf(request: OperationRequest | null, change: DefinitionChange | null): Scripts {
+  const action = request && actionCommand(request);
+  // These commands make their change of the CIB themselves.
+  const isInAction = /\.(bring-online|take-offline)$/.test(request?.type ?? "");
+  const { pcs, crm } = joined([
+    ...(action ? [action] : []),
+    ...(change && !isInAction ? [changeCommands(change.before, change.after)] : []),
+  ]);
+  const isOnlyCib =
+    /^(configuration|definition|group|resource)\.|\.(maintenance|pause|take-over-changes)$/.test(
+      request?.type ?? "",
+    );
+  const isPartial =
+    !action && (!isOnlyCib || (change && outsideCib(change.before) !== outsideCib(change.after)));
+  return {
+    pcs: pcs.join(" &&\n"),
+    crm: crm.join(" &&\n"),
+    notes: [
+      ...(isPartial && change ? [phrase("commands.partial")] : []),
+      ...(/-service$|\.(evict|destroy|replace-key)$/.test(request?.type ?? "")
+        ? [phrase("commands.remote")]
+        : []),
+      ...([...pcs, ...crm].some((line) => line.includes(MASK))
+        ? [phrase("commands.masked", { mask: MASK })]
+        : []),
+    ],
+  };
+}
+
+const outsideCib = (definition: Definition): string =>
+  JSON.stringify([compile(definition, "masked").corosyncConf, decisionsOf(definition)]);

@@ -1,0 +1,62 @@
+import { moveObstacle } from "@/features/scheduled-moves/compiler/move-obstacle";
+import { LATE_MINUTES, type ScheduledMove, scheduledMoveSchema } from "@/features/scheduled-moves/protocol";
+import type { Operation } from "@/protocol/operation";
+import { phrase } from "@/protocol/phrase";
+import { type Phrase, type Problem, toProblem } from "@/protocol/problem";
+import type { FeatureParts } from "@/server/feature-parts";
+
+type Parts = Pick<FeatureParts, "clusters" | "database" | "operations" | "requestFor">;
+export type StoredMove = ScheduledMove & { clusterId: string };
+
+export async function readMoves({ clusters, database }: Parts, clusterId?: string): Promise<StoredMove[]> {
+  const rows = await database.prisma.scheduledMove.findMany({ where: { clusterId }, orderBy: { at: "asc" } });
+  return rows.map(({ clusterId: id, ...row }) => {
+    const problem =
+      row.state === "planned" ? moveObstacle(clusters.require(id).definition, row) : row.problem;
+    return { ...scheduledMoveSchema.parse({ ...row, problem, at: row.at.getTime() }), clusterId: id };
+  });
+}
+
+/** Starts a move that is due, or records how it ended. */
+export async function advanceMove(parts: Parts, move: StoredMove): Promise<void> {
+  if (move.at > Date.now() || (move.state !== "planned" && move.state !== "started")) return;
+  const { prisma } = parts.database;
+  const where = { id: move.id };
+  // The console may have stopped between the request and its record.
+  const isRequested = (await prisma.operation.count({ where })) > 0;
+  const data = isRequested ? outcomeOf(await parts.operations.get(move.id)) : await start(parts, move);
+  if (data.state !== move.state) await prisma.scheduledMove.updateMany({ where, data });
+}
+
+interface Progress {
+  state: ScheduledMove["state"];
+  problem?: Phrase;
+}
+
+function outcomeOf(operation: Operation): Progress {
+  if ("problem" in operation) return { state: "failed", problem: asPhrase(operation.problem) };
+  return { state: operation.state === "succeeded" ? "succeeded" : "started" };
+}
+
+async function start(
+  { clusters, operations, requestFor }: Parts,
+  { id, clusterId, group, node, at, by, problem }: StoredMove,
+): Promise<Progress> {
+  if (problem) return { state: "skipped", problem };
+  if (Date.now() > at + LATE_MINUTES * 60_000)
+    return { state: "skipped", problem: phrase("scheduled-move.late", { node, minutes: LATE_MINUTES }) };
+  const cluster = clusters.state(clusterId);
+  if (cluster?.nodes[node]?.state !== "up" || operations.changeOf(clusterId)) return { state: "planned" };
+  const type = cluster.groups[group]?.kind === "promotable" ? "group.move-promoted" : "group.move";
+  try {
+    await requestFor({ id, type, clusterId, group, node }, by);
+    return { state: "started" };
+  } catch (thrown) {
+    const refusal = toProblem(thrown);
+    return ["operation.busy", "database.down"].includes(refusal.code)
+      ? { state: "planned" }
+      : { state: "skipped", problem: asPhrase(refusal) };
+  }
+}
+
+const asPhrase = ({ code, params, message }: Problem): Phrase => ({ code, params, fallback: message });

@@ -1,0 +1,7 @@
+/** What features add to the platform's dialogs. Separate from ui.ts, whose commands open these dialogs. */
+
+/** Below the form of an operation, and below the steps of one that has succeeded. */
+export { CommandsNote as OperationNote } from "@/features/equivalent-commands/ui/commands-note";
+
+/** Beside *Apply* in forms that edit the definition. */
+export { SavePendingButton as EditAction } from "@/features/pending-changes/ui/save-pending-button";
