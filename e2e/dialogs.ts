@@ -255,6 +255,8 @@ export const triedElsewhere: Record<string, string> = {
   "forget-server": "e2e/create-cluster.e2e.ts › it is destroyed again with its name typed",
   "new-cluster-disk": "features/replicated-disks/failover.lab.test.ts › two empty disks become one",
   "fence-by-reservations": "features/shared-disks/shared-disks.uml.test.ts › by persistent reservations",
+  "synchronise-folder": "features/synced-folders/synced-folders.e2e.ts › 10,000 files are copied",
+  "watch-files": "features/synced-folders/synced-folders.e2e.ts › a watched file that differs",
   "new-iscsi-target": "features/iscsi-target/iscsi-target.uml.test.ts › a target lets in its initiator",
   "new-remote-site": "features/remote-site/remote-site.uml.test.ts › sites are linked",
   "pair-applications": "features/planning/planning.e2e.ts › two applications stand by for each other",

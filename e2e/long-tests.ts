@@ -43,4 +43,5 @@ export const longTests: readonly string[] = [
   "server/package/npm-package.lab.test.ts",
   "server/package/package.lab.test.ts",
   "server/package/power-cut.lab.test.ts",
+  "features/synced-folders/synced-folders.e2e.ts",
 ];

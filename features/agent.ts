@@ -35,6 +35,9 @@ import { sendIfDue } from "@/features/snapshots/agent/send-snapshot";
 import { snapshotCommands } from "@/features/snapshots/agent/snapshot-commands";
 import { snapshotExecutors } from "@/features/snapshots/agent/snapshot-tasks";
 import { rescanDisks } from "@/features/storage/agent/rescan-disks";
+import { folderExecutors, forgetFolders } from "@/features/synced-folders/agent/folder-tasks";
+import { readSyncedFolders, readWatchedPaths } from "@/features/synced-folders/agent/read-folders";
+import { syncFolderCommand } from "@/features/synced-folders/agent/sync-command";
 
 /** What features add to the agent. One line per feature in each list. */
 
@@ -57,6 +60,7 @@ export const featureExecutors = {
   ...ledgerExecutors,
   ...snapshotExecutors,
   ...remoteSiteExecutors,
+  ...folderExecutors,
   ...{ "use.measure": measureUse },
 } as const;
 
@@ -72,10 +76,16 @@ export const featureReaders = {
   iscsiTargets: { units: [], read: readTargets },
   snapshots: { units: [], read: readSnapshots },
   receivedCopies: { units: [], read: readReceivedCopies },
+  syncedFolders: { units: [], read: readSyncedFolders },
+  watchedPaths: { units: [], read: readWatchedPaths },
 } as const;
 
 /** What is undone on a server that leaves its cluster. */
-export const leaveFeatures: readonly ((timeoutMs: number) => Promise<void>)[] = [disableSbd, keepOwnTime];
+export const leaveFeatures: readonly ((timeoutMs: number) => Promise<void>)[] = [
+  disableSbd,
+  keepOwnTime,
+  forgetFolders,
+];
 
 /** Runs when the agent starts: completes or undoes what the previous run left unfinished. Never throws. */
 export const recoverFeatures: readonly (() => Promise<void>)[] = [followConsole, undoLeftFault];
@@ -87,6 +97,7 @@ export const featureCommands: readonly { name: string; about: string; run(): Pro
   compareCommand,
   ...snapshotCommands,
   remoteSiteCommand(sendIfDue),
+  syncFolderCommand,
 ];
 
 /** Services that their packages enable, and that stay disabled until the feature sets them up. */

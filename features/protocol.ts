@@ -63,6 +63,7 @@ import { drillCancellations, drillOperations } from "@/features/drills/protocol"
 import { drillApi, drillAudit, type SharedSchemas } from "@/features/drills/protocol-api";
 import { drillPackages, drillTasks } from "@/features/drills/protocol-faults";
 import { commandApi, commandAudit } from "@/features/equivalent-commands/protocol";
+import { failoverCostApi } from "@/features/failover-cost/protocol";
 import {
   targetCancellations,
   targetOperations,
@@ -176,6 +177,18 @@ import {
   storageReport,
   storageTasks,
 } from "@/features/storage/protocol";
+import {
+  folderApi,
+  folderAttention,
+  folderAudit,
+  folderCancellations,
+  folderOperations,
+  folderPackages,
+  folderRemedies,
+  folderReport,
+  folderState,
+  folderTasks,
+} from "@/features/synced-folders/protocol";
 
 /** What features add to the protocol. One line per feature in each list. */
 
@@ -213,6 +226,8 @@ export const featureApi = <
     ...notificationsApi,
     ...patchingApi,
     ...replicatedDiskApi,
+    ...folderApi,
+    ...failoverCostApi,
     ...priorityApi,
     ...standbyApi,
     ...conflictApi,
@@ -248,6 +263,7 @@ export const featureAudit = {
   ...maintenanceWindowAudit,
   ...notificationAudit,
   ...patchingAudit,
+  ...folderAudit,
   ...scheduledMoveAudit,
   ...commandAudit,
 } as const;
@@ -268,6 +284,7 @@ export const featureOperations = [
   ...targetOperations,
   ...snapshotOperations,
   ...remoteSiteOperations,
+  ...folderOperations,
 ] as const;
 
 /** Whether each operation can be cancelled. */
@@ -286,6 +303,7 @@ export const featureCancellations = {
   ...targetCancellations,
   ...snapshotCancellations,
   ...remoteSiteCancellations,
+  ...folderCancellations,
 } as const;
 
 /** Tasks of agents. `installable`: schema of the packages that agents may install; the list below is part of it. */
@@ -306,6 +324,7 @@ export const featureTasks = <Package extends z.ZodType>(installable: Package) =>
     ...targetTasks,
     ...snapshotTasks,
     ...remoteSiteTasks,
+    ...folderTasks,
     ...standbyTasks,
   }) as const;
 
@@ -318,6 +337,7 @@ export const featurePackages = [
   ...sharedDiskPackages,
   ...storagePackages,
   ...snapshotPackages,
+  ...folderPackages,
 ] as const;
 
 /** What administrators decide: fields of a definition. */
@@ -354,6 +374,7 @@ export const featureReports = {
   ...targetReport,
   ...snapshotReport,
   ...remoteSiteReport,
+  ...folderReport,
 } as const;
 
 /** Fields of a cluster's state. */
@@ -364,6 +385,7 @@ export const featureStates = {
   ...sharedDiskState,
   ...snapshotState,
   ...remoteSiteState,
+  ...folderState,
 } as const;
 
 /** Kinds of attention items, each with the platform's kind that it is listed after (protocol/attention.ts). */
@@ -378,6 +400,7 @@ export const featureAttention = {
   ...backupAttention,
   ...snapshotAttention,
   ...remoteSiteAttention,
+  ...folderAttention,
   ...priorityAttention,
   ...standbyAttention,
   ...scheduledMoveAttention,
@@ -389,6 +412,7 @@ export const featureRemedies = [
   ...availabilityRemedies,
   ...maintenanceWindowRemedies,
   ...performanceRemedies,
+  ...folderRemedies,
   ...priorityRemedies,
   ...standbyRemedies,
   ...scheduledMoveRemedies,

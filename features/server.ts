@@ -25,6 +25,7 @@ import { readDrillOutages } from "@/features/drills/server/drill-outages";
 import { deleteDrillSchedules, deleteOldDrills } from "@/features/drills/server/drill-store";
 import { drillOperations, startDrills } from "@/features/drills/server/drills";
 import { commandHandlers } from "@/features/equivalent-commands/server/command-handlers";
+import { failoverCostHandlers, failoverCosts } from "@/features/failover-cost/server/failover-costs";
 import { targetOperations } from "@/features/iscsi-target/server/target-operations";
 import { logHandlers } from "@/features/logs/server/log-handlers";
 import {
@@ -54,6 +55,7 @@ import { capacitySettings, noCapacity, priorityHandlers } from "@/features/prior
 import { remoteSiteOperations } from "@/features/remote-site/server/remote-site-operations";
 import { remoteLinksPart } from "@/features/remote-site/server/remote-site-state";
 import { watchRemoteSites } from "@/features/remote-site/server/remote-site-troubles";
+import { groupsOnDisk } from "@/features/replicated-disks/model/drbd-resources";
 import { copyHandlers } from "@/features/replicated-disks/server/copy-handlers";
 import { replicatedDiskOperations } from "@/features/replicated-disks/server/data-operations";
 import { deleteDiskOperations } from "@/features/replicated-disks/server/delete-disk";
@@ -78,6 +80,13 @@ import { snapshotDisksPart } from "@/features/snapshots/server/snapshot-state";
 import { snapshotsAtRisk } from "@/features/snapshots/server/snapshots-at-risk";
 import { storageOperations } from "@/features/storage/server/rescan-disks";
 import { undoSetUpOperations } from "@/features/storage/server/undo-set-up";
+import { folderHandlers } from "@/features/synced-folders/server/compare-folder";
+import { folderOperations } from "@/features/synced-folders/server/folder-operations";
+import {
+  folderTroubles,
+  syncedFoldersPart,
+  watchedPathsPart,
+} from "@/features/synced-folders/server/folder-state";
 import type { DeleteWithCluster } from "@/server/clusters/definition-store";
 import type { FeatureConclusions } from "@/server/clusters/state-parts";
 import type { FeatureOperationParts, FeatureParts } from "@/server/feature-parts";
@@ -99,7 +108,8 @@ export const featureHandlers = (parts: FeatureParts) =>
     ...applicationHandlers(parts),
     ...backupHandlers(parts),
     ...definitionFileHandlers(parts),
-    ...drillHandlers(parts),
+    ...drillHandlers(parts, failoverCosts(parts, groupsOnDisk)),
+    ...failoverCostHandlers(failoverCosts(parts, groupsOnDisk)),
     ...logHandlers(parts),
     ...availabilityHandlers(parts, plannedWork(parts)),
     ...maintenanceWindowHandlers(parts),
@@ -109,6 +119,7 @@ export const featureHandlers = (parts: FeatureParts) =>
     ...patchingHandlers(parts),
     ...updateWindowHandlers(parts),
     ...copyHandlers(parts),
+    ...folderHandlers(parts),
     ...priorityHandlers(parts),
     ...standbyHandlers(parts, groupsWithoutRoom),
     ...conflictHandlers(parts),
@@ -138,7 +149,7 @@ export const featureOperations = (parts: FeatureOperationParts): FeatureOperatio
   ...consolePairOperations(parts),
   ...timeOperations(parts),
   ...importOperations,
-  ...drillOperations(parts),
+  ...drillOperations(parts, failoverCosts(parts, groupsOnDisk)),
   ...replicatedDiskOperations(parts),
   ...newDiskOperations(parts),
   ...deleteDiskOperations,
@@ -152,6 +163,7 @@ export const featureOperations = (parts: FeatureOperationParts): FeatureOperatio
   ...targetOperations(parts),
   ...snapshotOperations(parts),
   ...remoteSiteOperations(parts),
+  ...folderOperations(parts),
 });
 
 /** Parts of a cluster's state, and troubles that the console looks for. One line per feature in each list. */
@@ -163,6 +175,8 @@ export const featureConclusions: FeatureConclusions = {
     sharedDisks: sharedDisksPart,
     snapshotDisks: snapshotDisksPart,
     remoteLinks: remoteLinksPart,
+    syncedFolders: syncedFoldersPart,
+    watchedPaths: watchedPathsPart,
   },
   troubles: [
     diskWitnessLost,
@@ -171,6 +185,7 @@ export const featureConclusions: FeatureConclusions = {
     diskUnreachable,
     shortTimeouts,
     snapshotsAtRisk,
+    folderTroubles,
     noCapacity,
   ],
 };

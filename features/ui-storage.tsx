@@ -4,6 +4,7 @@ import { ReplicatedDiskPanels } from "@/features/replicated-disks/ui/replicated-
 import { SharedDiskPanel, TransportPanel } from "@/features/shared-disks/ui/shared-disk-panel";
 import { SnapshotPanels } from "@/features/snapshots/ui/snapshot-panels";
 import { StoragePage } from "@/features/storage/ui/storage-page";
+import { FolderPanels } from "@/features/synced-folders/ui/folder-panels";
 
 /** What features show below the list of disks. One line per feature. Separate from ui.ts, so that it loads with the page. */
 const panels = {
@@ -12,6 +13,7 @@ const panels = {
   TargetPanels,
   SnapshotPanels,
   RemoteSitePanels,
+  FolderPanels,
   TransportPanel,
 };
 

@@ -12,6 +12,7 @@ import { TimeServiceLabel, TimeWords } from "@/features/cluster-time/ui/time-wor
 import { consolePairVerbs } from "@/features/console-pair/ui/console-pair-verbs";
 import { definitionFileVerbs } from "@/features/definition-file/ui/definition-file-verbs";
 import { drillVerbs } from "@/features/drills/ui/drill-verbs";
+import { CostPanel } from "@/features/failover-cost/ui/cost-panel";
 import { targetVerbs } from "@/features/iscsi-target/ui/iscsi-target-verbs";
 import { logVerbs } from "@/features/logs/ui/log-verbs";
 import { maintenanceWindowVerbs } from "@/features/maintenance-windows/ui/window-verbs";
@@ -29,6 +30,7 @@ import { upkeepVerbs } from "@/features/replicated-disks/ui/upkeep-verbs";
 import { scheduledMoveVerbs } from "@/features/scheduled-moves/ui/move-verbs";
 import { sharedDiskVerbs } from "@/features/shared-disks/ui/shared-disk-verbs";
 import { storageVerbs } from "@/features/storage/ui/storage-verbs";
+import { folderVerbs } from "@/features/synced-folders/ui/folder-verbs";
 
 /** What features add to the screens. One line per feature in each list. Pages and dialogs load on demand. */
 
@@ -86,6 +88,7 @@ export const featureVerbs: readonly Verb[] = [
   ...backupVerbs,
   ...targetVerbs,
   ...remoteSiteVerbs,
+  ...folderVerbs,
   ...planningVerbs,
   ...standbyVerbs,
   ...priorityVerbs,
@@ -94,6 +97,9 @@ export const featureVerbs: readonly Verb[] = [
 
 /** Lines below the name of a cluster. */
 export const clusterLines = [ClockLine, ReplicatedDiskLines] as const;
+
+/** Panels below the groups on a cluster's page. */
+export const clusterPanels = [CostPanel] as const;
 
 /** Notices on a cluster's page. Each replaces the attention items of its kind. */
 export const clusterNotices = [{ kind: "clock-wrong", Notice: ClockNotice }] as const;

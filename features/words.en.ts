@@ -42,6 +42,7 @@ import {
   drills,
 } from "@/features/drills/words.en";
 import { commandPhrases, equivalentCommands } from "@/features/equivalent-commands/words.en";
+import { costPhrases, failoverCost } from "@/features/failover-cost/words.en";
 import { iscsiTarget, targetOperationTypes, targetPhrases } from "@/features/iscsi-target/words.en";
 import { logPages, logPhrases, logs } from "@/features/logs/words.en";
 import {
@@ -107,6 +108,12 @@ import {
   storagePages,
   storagePhrases,
 } from "@/features/storage/words.en";
+import {
+  folderOperationTypes,
+  folderPhrases,
+  folderRemedies,
+  syncedFolders,
+} from "@/features/synced-folders/words.en";
 
 /** English texts of features. One line per feature in each list. */
 
@@ -132,6 +139,8 @@ export const featureWords = {
   iscsiTarget,
   snapshots,
   remoteSite,
+  syncedFolders,
+  failoverCost,
   planning,
   priorities,
   ruleConflicts,
@@ -163,6 +172,8 @@ export const featurePhrases = {
   ...targetPhrases,
   ...snapshotPhrases,
   ...remoteSitePhrases,
+  ...folderPhrases,
+  ...costPhrases,
   ...priorityPhrases,
   ...conflictPhrases,
   ...standbyPhrases,
@@ -184,6 +195,7 @@ export const operationTypes = {
   ...targetOperationTypes,
   ...snapshotOperationTypes,
   ...remoteSiteOperationTypes,
+  ...folderOperationTypes,
 };
 
 /** What operations mean, for their confirmation. */
@@ -198,6 +210,7 @@ export const featureRemedies = {
   ...performanceRemedies,
   ...availabilityRemedies,
   ...maintenanceWindowRemedies,
+  ...folderRemedies,
   ...priorityRemedies,
   ...standbyRemedies,
   ...scheduledMoveRemedies,

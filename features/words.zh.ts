@@ -42,6 +42,7 @@ import {
   drills,
 } from "@/features/drills/words.zh";
 import { commandPhrases, equivalentCommands } from "@/features/equivalent-commands/words.zh";
+import { costPhrases, failoverCost } from "@/features/failover-cost/words.zh";
 import { iscsiTarget, targetOperationTypes, targetPhrases } from "@/features/iscsi-target/words.zh";
 import { logPages, logPhrases, logs } from "@/features/logs/words.zh";
 import {
@@ -107,6 +108,12 @@ import {
   storagePages,
   storagePhrases,
 } from "@/features/storage/words.zh";
+import {
+  folderOperationTypes,
+  folderPhrases,
+  folderRemedies,
+  syncedFolders,
+} from "@/features/synced-folders/words.zh";
 import type * as en from "@/features/words.en";
 
 /** Chinese texts of features, with the types of the English ones. One line per feature in each list. */
@@ -134,6 +141,8 @@ export const featureWords: typeof en.featureWords = {
   iscsiTarget,
   snapshots,
   remoteSite,
+  syncedFolders,
+  failoverCost,
   planning,
   priorities,
   ruleConflicts,
@@ -164,6 +173,8 @@ export const featurePhrases: Texts<typeof en.featurePhrases> = {
   ...targetPhrases,
   ...snapshotPhrases,
   ...remoteSitePhrases,
+  ...folderPhrases,
+  ...costPhrases,
   ...priorityPhrases,
   ...conflictPhrases,
   ...standbyPhrases,
@@ -184,6 +195,7 @@ export const operationTypes: Texts<typeof en.operationTypes> = {
   ...targetOperationTypes,
   ...snapshotOperationTypes,
   ...remoteSiteOperationTypes,
+  ...folderOperationTypes,
 };
 
 export const confirmations: Texts<typeof en.confirmations> = {
@@ -196,6 +208,7 @@ export const featureRemedies: Texts<typeof en.featureRemedies> = {
   ...performanceRemedies,
   ...availabilityRemedies,
   ...maintenanceWindowRemedies,
+  ...folderRemedies,
   ...priorityRemedies,
   ...standbyRemedies,
   ...scheduledMoveRemedies,

@@ -10,7 +10,7 @@ import { ClusterPicture } from "@/components/picture/cluster-picture";
 import { WitnessLine } from "@/components/picture/witness-line";
 import { StateBadge } from "@/components/state/state-badge";
 import { TimingNotice } from "@/components/timing/timing-notice";
-import { clusterLines, clusterNotices } from "@/features/ui";
+import { clusterLines, clusterNotices, clusterPanels } from "@/features/ui";
 
 /** Kinds with a detailed notice further down. */
 const shownInFull = ["drift", ...clusterNotices.map(({ kind }) => kind)] as const;
@@ -47,6 +47,9 @@ export function ClusterPage({ clusterId }: { clusterId: string }) {
       <div className="min-h-52 flex-1 border-line border-t">
         <ListPage list="groups" clusterId={clusterId} />
       </div>
+      {clusterPanels.map((Panel) => (
+        <Panel key={Panel.name} clusterId={clusterId} />
+      ))}
     </div>
   );
 }

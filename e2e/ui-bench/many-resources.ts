@@ -44,6 +44,8 @@ export function manyResources(resources: number, groups: number): ConsoleState {
     sharedDisks: [],
     snapshotDisks: [],
     remoteLinks: [],
+    syncedFolders: [],
+    watchedPaths: [],
     dataGaps: [],
     dc: nodeName(0),
     fencing: { enabled: true, devices: {}, history: [] },

@@ -113,6 +113,8 @@ export const drillMeasureSchema = z.strictObject({
   probes: z.array(probeMeasureSchema),
   /** Missing: the groups have no disks. */
   ledgers: z.array(ledgerSchema).optional(),
+  /** Loss and time that the console expected of a node failure just before the drill. */
+  expected: z.array(phraseSchema).optional(),
 });
 export type DrillMeasure = z.infer<typeof drillMeasureSchema>;
 

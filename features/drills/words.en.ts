@@ -151,6 +151,7 @@ export const drills = {
     counts: "{acknowledged, number} acknowledged, {present, number} present, {lost, number} lost",
     unread: "{acknowledged, number} acknowledged; the disk could not be read afterwards",
   },
+  expectedCost: "Expected of a node failure, before the drill",
 };
 
 /** What the console and agents send. */

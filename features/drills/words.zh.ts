@@ -142,6 +142,7 @@ export const drills = {
     counts: "已确认 {acknowledged, number} 次，存在 {present, number} 次，丢失 {lost, number} 次",
     unread: "已确认 {acknowledged, number} 次；演练后无法读取磁盘",
   },
+  expectedCost: "演练前对节点故障的预计",
 };
 
 export const drillPhrases: Record<keyof typeof phrases, string> = {

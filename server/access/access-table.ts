@@ -154,6 +154,8 @@ export const endpointRules: Readonly<Record<EndpointName, Rule>> = {
 
   // The answer has names of users' files.
   readCopies: administrator,
+  compareFolder: operator,
+  listFailoverCosts: viewer,
 
   listAudit: owner,
   exportAudit: owner,
@@ -267,6 +269,9 @@ export const operationRules: { readonly [T in OperationType]: OperationRule<T> }
   "shared-disk.reserve": definer,
   "iscsi-target.create": definer,
   "iscsi-target.set-access": definer,
+  "folder.synchronise": definer,
+  "folder.remove": definer,
+  "folder.watch": definer,
   "snapshot.take": operator,
   "snapshot.export": operator,
   "snapshot.configure": definer,

@@ -21,6 +21,7 @@ const iqn = "iqn.2026-01.com.example:array";
 const nodes: Bad = { node: [...notNodes, MISSING] };
 const notAnyNode = notNodes.filter((node) => node !== "nowhere");
 const notIscsiNames = [...notTexts, "", "array", "iqn.a/../b"];
+const notPaths = [...notTexts, "", "/", "www", "/srv/../etc", "/srv//www", "/a\nb"];
 const newDisk: Bad = { fileSystem: [...notChoices, "ntfs"], owner: notNull(notAnyNode) };
 /** JSON says null for what is no number, and null is valid in these fields. */
 const orNull = (values: readonly unknown[]) =>
@@ -69,6 +70,36 @@ export function badDiskRequests(
         "secrets.chap.user": [...notTexts, MISSING, "", "a b"],
         "secrets.chap.password": [...notTexts, MISSING, "", "a\nb"],
       },
+    },
+    "folder.synchronise": {
+      good: {
+        clusterId,
+        group: "Web",
+        settings: {
+          directory: "/srv/www",
+          direction: "one-way",
+          excludes: ["*.log"],
+          owners: "names",
+          pauseSeconds: 1,
+          port: 22,
+        },
+      },
+      bad: {
+        ...on,
+        group: [...notIds, MISSING],
+        "settings.directory": [...notPaths, MISSING],
+        "settings.direction": notChoices,
+        "settings.owners": notChoices,
+        "settings.excludes": notLists,
+        "settings.excludes.*": ["", "a,b", "a\nb"],
+        "settings.pauseSeconds": notWholeNumbers(1, 3600),
+        "settings.port": notWholeNumbers(1, 65_535),
+      },
+    },
+    "folder.remove": ofDisk(),
+    "folder.watch": {
+      good: { clusterId, group: "Web", paths: ["/etc/nginx"] },
+      bad: { ...on, group: [...notIds, MISSING], paths: [...notLists, MISSING], "paths.*": notPaths },
     },
     "iscsi.disconnect": {
       good: { clusterId, target: "iqn.2026-01.com.example:array" },

@@ -86,6 +86,8 @@ export const exampleState: ConsoleState = {
       sharedDisks: [],
       snapshotDisks: [],
       remoteLinks: [],
+      syncedFolders: [],
+      watchedPaths: [],
       dataGaps: [],
       dc: "alpha",
       fencing: { enabled: true, devices: {}, history: [] },

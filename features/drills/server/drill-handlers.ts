@@ -3,7 +3,9 @@ import type { Drill } from "@/features/drills/protocol";
 import { checkDrill } from "@/features/drills/server/check-drill";
 import { knownClockHosts } from "@/features/drills/server/clock-guard";
 import { DrillStore } from "@/features/drills/server/drill-store";
+import { expectedCosts } from "@/features/drills/server/expected-costs";
 import { requireDrill, requireDrillConfirmed } from "@/features/drills/server/require-drill";
+import type { ReadFailoverCosts } from "@/features/failover-cost/protocol";
 import { problemError } from "@/protocol/phrase";
 import { ProblemError } from "@/protocol/problem";
 import type { FeatureParts } from "@/server/feature-parts";
@@ -14,13 +16,10 @@ const RECORDED_WITHIN_MS = 3000;
 const ASKED_S = 20;
 
 /** The handlers of protocol-api.ts. */
-export function drillHandlers({
-  database,
-  clusters,
-  hub,
-  live,
-  operations,
-}: FeatureParts): Pick<
+export function drillHandlers(
+  { database, clusters, hub, live, operations }: FeatureParts,
+  costsOf: ReadFailoverCosts,
+): Pick<
   Handlers,
   "listDrills" | "getDrill" | "checkDrill" | "listDrillSchedules" | "scheduleDrill" | "removeDrillSchedule"
 > {
@@ -54,7 +53,7 @@ export function drillHandlers({
         plan,
         (on, type, input) => hub.runTask(on.serverId, type, input, { deadlineSeconds: ASKED_S }),
       );
-      return { obstacles, notes };
+      return { obstacles, notes: [...notes, ...expectedCosts(costsOf(id), plan)] };
     },
     listDrillSchedules: ({ params }) => drills.schedules(clusters.require(params.id).id),
     async scheduleDrill({ params, body: { confirmName, ...wanted }, by }) {

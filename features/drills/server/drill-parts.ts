@@ -2,6 +2,7 @@ import type { DrillMeasure } from "@/features/drills/protocol";
 import type { ClockHost } from "@/features/drills/server/clock-guard";
 import type { DrillStore } from "@/features/drills/server/drill-store";
 import type { startProbing } from "@/features/drills/server/probing";
+import type { ReadFailoverCosts } from "@/features/failover-cost/protocol";
 import type { ClusterState } from "@/protocol/console-state";
 import type { ClusterParts } from "@/server/operations/engine/commander";
 
@@ -13,6 +14,7 @@ export type DrillParts = ClusterParts & {
   stateOf(clusterId: string): ClusterState | null;
   drills: Pick<DrillStore, "begin" | "keep">;
   startProbing: typeof startProbing;
+  costsOf: ReadFailoverCosts;
   /** Makes the drill's measurement the duration of these outages everywhere. */
   measureOutages(clusterId: string): Promise<void>;
   clockHostOf(serverId: string): ClockHost;

@@ -6,19 +6,18 @@ import { DrillStore } from "@/features/drills/server/drill-store";
 import { startProbing } from "@/features/drills/server/probing";
 import { requireDrill, requireDrillConfirmed } from "@/features/drills/server/require-drill";
 import { runDrill } from "@/features/drills/server/run-drill";
+import type { ReadFailoverCosts } from "@/features/failover-cost/protocol";
 import type { FeatureOperationParts, FeatureParts } from "@/server/feature-parts";
 import type { ExecutorParts, OperationKinds } from "@/server/operations/engine/operation-kind";
 import type { Ending } from "@/server/shut-down";
 
 /** The operation `drill.run`. */
-export function drillOperations({
-  database,
-  hub,
-  clusters,
-  disconnectFor,
-}: FeatureOperationParts): Pick<OperationKinds, "drill.run"> {
+export function drillOperations(
+  { database, hub, clusters, disconnectFor }: FeatureOperationParts,
+  costsOf: ReadFailoverCosts,
+): Pick<OperationKinds, "drill.run"> {
   const own: Omit<DrillParts, keyof ExecutorParts> = {
-    ...{ drills: new DrillStore(database), startProbing, disconnectFor },
+    ...{ drills: new DrillStore(database), startProbing, disconnectFor, costsOf },
     measureOutages: clusters.measureOutages,
     clockHostOf: knownClockHosts(hub, clusters.report),
   };

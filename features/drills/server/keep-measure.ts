@@ -12,14 +12,14 @@ export async function keepMeasure(
   { clusterId, plan }: { clusterId: string; plan: DrillPlan },
   parts: DrillParts,
   probing: Probing,
-  times: Pick<DrillMeasure, "failedAt" | "undoneAt" | "recoveredAt">,
+  known: Pick<DrillMeasure, "failedAt" | "undoneAt" | "recoveredAt" | "expected">,
   ledgers: Ledger[],
 ): Promise<DrillMeasure> {
   const statuses = probing.status();
-  const from = (times.failedAt ?? 0) - EARLY_MS;
+  const from = (known.failedAt ?? 0) - EARLY_MS;
   const samples = await probing.end();
   const measure: DrillMeasure = {
-    ...times,
+    ...known,
     ...(ledgers.length > 0 && { ledgers }),
     probes: plan.probes.map((probe, index) => {
       const all = samples[index] ?? [];

@@ -4,6 +4,7 @@ import { LEDGER_SINCE } from "@/features/drills/protocol-faults";
 import { checkDrill } from "@/features/drills/server/check-drill";
 import type { PlannedFault } from "@/features/drills/server/drill-fault";
 import type { DrillParts, Failed } from "@/features/drills/server/drill-parts";
+import { expectedCosts } from "@/features/drills/server/expected-costs";
 import { failBy, failHere } from "@/features/drills/server/fail-steps";
 import { forgetCounted } from "@/features/drills/server/forget-counted";
 import { Ledgers } from "@/features/drills/server/keep-ledgers";
@@ -34,6 +35,7 @@ export async function runDrill(
   await parts.drills.begin({ id: run.id, clusterId, plan, by: run.user, scheduled: scheduledAt !== null });
   const fault = await guard(run, request, definition, parts);
   const before = parts.stateOf(clusterId);
+  const expected = expectedCosts(parts.costsOf(clusterId), plan);
   const now = () => parts.stateOf(clusterId);
   const probing = parts.startProbing(plan.probes);
   const failed: Failed = { failedAt: null, undoneAt: null };
@@ -52,13 +54,25 @@ export async function runDrill(
     const written = await ledgers.end();
     if (failed.failedAt === null) await probing.end().catch(() => undefined);
     else
-      await keepMeasure(run.id, request, parts, probing, { ...failed, recoveredAt: null }, written).catch(
-        () => undefined,
-      );
+      await keepMeasure(
+        run.id,
+        request,
+        parts,
+        probing,
+        { ...failed, expected, recoveredAt: null },
+        written,
+      ).catch(() => undefined);
     throw thrown;
   }
   const measure = await run.step(phrase("step.drill-keep"), {}, async () =>
-    keepMeasure(run.id, request, parts, probing, { ...failed, recoveredAt: Date.now() }, await ledgers.end()),
+    keepMeasure(
+      run.id,
+      request,
+      parts,
+      probing,
+      { ...failed, expected, recoveredAt: Date.now() },
+      await ledgers.end(),
+    ),
   );
   return { outageMs: worstOutage({ measure }) };
 }

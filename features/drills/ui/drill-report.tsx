@@ -11,6 +11,7 @@ import { saveHtml, stepLines } from "@/components/operation/save-report";
 import { Button } from "@/components/ui/button";
 import { type Drill, isTrustworthy } from "@/features/drills/protocol";
 import { undoneWord } from "@/features/drills/ui/undone-word";
+import { useExpectedTexts } from "@/features/drills/ui/use-expected-texts";
 import { useFailureText } from "@/features/drills/ui/use-failure-text";
 import { useLedgerTexts } from "@/features/drills/ui/use-ledger-texts";
 import { useVerdictText } from "@/features/drills/ui/use-verdict-text";
@@ -39,6 +40,7 @@ export function DrillReport({
   const took = useDuration();
   const verdictText = useVerdictText();
   const ledgerTexts = useLedgerTexts();
+  const expectedTexts = useExpectedTexts();
   const failure = useFailureText();
   const incidentTitle = useIncidentTitle();
   const { plan, measure } = drill;
@@ -57,6 +59,7 @@ export function DrillReport({
           [t("column.by"), drill.scheduled ? t("byItself", { user: drill.by }) : drill.by],
           [t("column.promised"), took(plan.promisedMs)],
           [t("column.verdict"), verdictText(drill)],
+          ...expectedTexts(drill),
           ...ledgerTexts(drill),
           ...instants.flatMap(([word, at]) => (at ? [[word, exact(at)] as const] : [])),
         ],

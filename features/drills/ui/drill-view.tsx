@@ -18,6 +18,7 @@ import { useDrill } from "@/features/drills/ui/drill-queries";
 import { DrillReport } from "@/features/drills/ui/drill-report";
 import { DrillTimeline } from "@/features/drills/ui/drill-timeline";
 import { ProbeTable } from "@/features/drills/ui/probe-table";
+import { useExpectedTexts } from "@/features/drills/ui/use-expected-texts";
 import { useFailureText } from "@/features/drills/ui/use-failure-text";
 import { useLedgerTexts } from "@/features/drills/ui/use-ledger-texts";
 import { useVerdictText } from "@/features/drills/ui/use-verdict-text";
@@ -31,6 +32,7 @@ export function DrillView({ cluster, id }: { cluster: ClusterState; id: string }
   const exact = useExactInstant();
   const verdictText = useVerdictText();
   const ledgerTexts = useLedgerTexts();
+  const expectedTexts = useExpectedTexts();
   const failure = useFailureText();
   const title = useIncidentTitle();
   const live = useOperation(id);
@@ -70,10 +72,10 @@ export function DrillView({ cluster, id }: { cluster: ClusterState; id: string }
       {drill.measure ? (
         <>
           <ProbeTable drill={drill} />
-          {ledgerTexts(drill).map(([label, counts]) => (
+          {[...expectedTexts(drill), ...ledgerTexts(drill)].map(([label, fact]) => (
             <section key={label}>
               <h3 className="font-semibold">{label}</h3>
-              <p>{counts}</p>
+              <p>{fact}</p>
             </section>
           ))}
           {drill.measure.failedAt === null ? null : (

@@ -15,6 +15,8 @@ const verbs = [
   "connect-iscsi",
   "new-iscsi-target",
   "new-remote-site",
+  "synchronise-folder",
+  "watch-files",
   "rescan-disks",
 ] as const;
 

@@ -1,0 +1,36 @@
+import { z } from "zod";
+import { idSchema } from "@/protocol/names";
+import { phraseSchema } from "@/protocol/problem";
+
+const lossSchema = z.strictObject({
+  source: z
+    .string()
+    .nullable()
+    .describe("a disk, database or folder; null: the console knows no data of the group"),
+  kind: z.enum(["nothing", "limited", "unprotected", "unknown"]),
+  seconds: z.number().optional().describe("the limit, in seconds of writes"),
+  bytes: z.number().optional().describe("the limit, in bytes"),
+});
+export type Loss = z.infer<typeof lossSchema>;
+
+const failoverCostSchema = z.strictObject({
+  group: z.string(),
+  losses: z.array(lossSchema),
+  /** From the last failovers after a node failed. null: none was measured, or no node could take over. */
+  time: z.strictObject({ medianMs: z.number(), longestMs: z.number(), count: z.number() }).nullable(),
+  sentences: z.array(phraseSchema),
+});
+export type FailoverCost = z.infer<typeof failoverCostSchema>;
+export type ReadFailoverCosts = (clusterId: string) => FailoverCost[];
+
+export const failoverCostApi = {
+  /** What each running group would lose if its node failed now, and how soon it would be back. */
+  listFailoverCosts: {
+    method: "get",
+    path: "/api/v1/clusters/{id}/failover-costs",
+    params: z.strictObject({ id: idSchema }),
+    query: z.strictObject({}),
+    body: z.strictObject({}),
+    answer: z.array(failoverCostSchema),
+  },
+} as const;

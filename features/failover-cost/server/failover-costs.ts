@@ -1,0 +1,67 @@
+import type { FailoverCost, Loss, ReadFailoverCosts } from "@/features/failover-cost/protocol";
+import { lossesOf } from "@/features/failover-cost/server/losses";
+import { measuredTime } from "@/features/failover-cost/server/measured-time";
+import { dataGapOf } from "@/protocol/data-gap";
+import type { Definition } from "@/protocol/definition";
+import { phrase } from "@/protocol/phrase";
+import type { Phrase } from "@/protocol/problem";
+import type { FeatureParts } from "@/server/feature-parts";
+import type { Handlers } from "@/server/http/api-routes";
+
+/** The group of a resource, and the groups that must run on the same node. */
+type GroupsWith = (definition: Definition, resource: string) => { name: string }[];
+
+export const failoverCosts =
+  ({ clusters }: Pick<FeatureParts, "clusters">, groupsWith: GroupsWith): ReadFailoverCosts =>
+  (clusterId) => {
+    const { definition } = clusters.require(clusterId);
+    const state = clusters.state(clusterId);
+    if (!state) return [];
+    const users = new Map<string, { name: string }[]>();
+    const uses = (group: string) => (resource: string) => {
+      const groups = users.get(resource) ?? groupsWith(definition, resource);
+      users.set(resource, groups);
+      return groups.some(({ name }) => name === group);
+    };
+    return Object.values(state.groups)
+      .filter(({ kind, owner }) => (kind === "group" || kind === "single") && owner !== null)
+      .map(({ name: group, owner, maintenance }) => {
+        const losses = lossesOf(state, owner, uses(group));
+        const canFailOver =
+          !maintenance &&
+          !state.maintenance &&
+          losses.every(({ kind }) => kind !== "unprotected") &&
+          Object.values(state.nodes).some(
+            (node) =>
+              node.name !== owner && node.state === "up" && !dataGapOf(state.dataGaps, group, node.name),
+          );
+        const time = canFailOver ? measuredTime(clusters.incidents(clusterId), group) : null;
+        const sentences = [
+          ...losses.map((loss) => lossSentence(group, loss)),
+          canFailOver ? timeSentence(group, time) : phrase("cost.no-standby", { group }),
+        ];
+        return { group, losses, time, sentences };
+      });
+  };
+
+export const failoverCostHandlers = (read: ReadFailoverCosts): Pick<Handlers, "listFailoverCosts"> => ({
+  listFailoverCosts: async ({ params }) => read(params.id),
+});
+
+function lossSentence(group: string, { source, kind, seconds, bytes = 0 }: Loss): Phrase {
+  if (source === null) return phrase("cost.no-data", { group });
+  if (kind !== "limited") return phrase(`cost.${kind}`, { group, source });
+  return seconds === undefined
+    ? phrase("cost.bytes", { group, source, mib: Math.ceil(bytes / 2 ** 20) })
+    : phrase("cost.seconds", { group, source, seconds });
+}
+
+const timeSentence = (group: string, time: FailoverCost["time"]): Phrase =>
+  time
+    ? phrase("cost.time", {
+        group,
+        seconds: Math.ceil(time.medianMs / 1000),
+        longest: Math.ceil(time.longestMs / 1000),
+        count: time.count,
+      })
+    : phrase("cost.not-measured", { group });

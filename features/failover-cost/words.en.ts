@@ -1,0 +1,20 @@
+/** English texts about what a failover would cost. */
+export const failoverCost = {
+  title: "If a group's node failed now",
+  age: "Lag is measured every 10 s.",
+  unavailable: "Expected loss and time cannot be read at the moment.",
+};
+
+export const costPhrases = {
+  "cost.no-data": "What {group} would lose is unknown: the console knows no protected data of this group.",
+  "cost.nothing": "{group} would lose nothing that is saved in {source}.",
+  "cost.seconds": "{group} would lose at most {seconds} s of writes in {source}.",
+  "cost.bytes": "{group} would lose at most {mib} MiB of writes in {source}.",
+  "cost.unprotected": "{group} is not protected: no other node has the current data of {source}.",
+  "cost.unknown": "What {group} would lose in {source} is unknown at the moment.",
+  "cost.time":
+    "After a node failure {group} would be back in about {seconds} s (failovers measured: {count}; longest: {longest} s).",
+  "cost.not-measured":
+    "The failover time of {group} has not been measured; a drill that crashes its node measures it.",
+  "cost.no-standby": "No other node could take over {group} now.",
+};

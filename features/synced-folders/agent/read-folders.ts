@@ -1,0 +1,75 @@
+import { readFile } from "node:fs/promises";
+import { uptime } from "node:os";
+import { join } from "node:path";
+import { withoutHanging } from "@/agent/disks/without-hanging";
+import { keptWhileSame } from "@/agent/host/kept";
+import { paths } from "@/agent/paths";
+import { readCib } from "@/compiler/cib-model/read";
+import { ifMissing, placesOf } from "@/features/synced-folders/agent/places";
+import type { Progress } from "@/features/synced-folders/agent/sync-command";
+import { digestOf, entriesOf, walk, walkWatched } from "@/features/synced-folders/agent/tree";
+import { foldersOf, WATCHED_ATTRIBUTE, watchedPathsOf } from "@/features/synced-folders/compiler/folders";
+import type { FolderCopy } from "@/features/synced-folders/protocol";
+import { phrase } from "@/protocol/phrase";
+
+const CIB_FILE = join(paths.cib, "cib.xml");
+const CONFLICTS_NAMED = 10;
+
+const readConfigured = keptWhileSame([CIB_FILE], async () => {
+  const xml = await readFile(CIB_FILE, "utf8").catch(() => "");
+  if (!xml.includes('type="synced-folder"') && !xml.includes(WATCHED_ATTRIBUTE))
+    return { folders: [], watched: [] };
+  const cib = readCib(xml);
+  return {
+    folders: foldersOf(cib).map(({ id }) => {
+      const { conflicts } = placesOf(id);
+      return { id, conflicts: keptWhileSame([conflicts], () => readConflicts(conflicts)) };
+    }),
+    watched: watchedPathsOf(cib).map(({ path }) => ({
+      path,
+      digest: keptWhileSame([path], () => readDigest(path).catch(() => null)),
+    })),
+  };
+});
+
+const readDigest = async (path: string): Promise<string> =>
+  digestOf(await entriesOf(await walkWatched(path), "names"));
+
+async function readConflicts(folder: string) {
+  const files = (await walk({ directory: folder, excludes: [] })).filter(({ stats }) => !stats.isDirectory());
+  return {
+    folder,
+    count: files.length,
+    newest: files
+      .slice(-CONFLICTS_NAMED)
+      .reverse()
+      .map(({ path }) => path),
+  };
+}
+
+async function readCopies(id: string): Promise<FolderCopy[]> {
+  const progress: Progress[] = JSON.parse(
+    await readFile(placesOf(id).progress, "utf8").catch(ifMissing("[]")),
+  );
+  return progress.map(({ node, syncedAt, waits, problem, database }) => ({
+    node,
+    problem: database ? phrase("reason.folder-database", { path: database }) : problem,
+    behindSeconds: syncedAt === null || database ? null : Math.ceil(Math.max(uptime() - syncedAt, ...waits)),
+  }));
+}
+
+export const readSyncedFolders = withoutHanging(async () =>
+  Promise.all(
+    (await readConfigured()).folders.map(async ({ id, conflicts }) => ({
+      id,
+      conflicts: await conflicts(),
+      copies: await readCopies(id),
+    })),
+  ),
+);
+
+export const readWatchedPaths = withoutHanging(async () =>
+  Promise.all(
+    (await readConfigured()).watched.map(async ({ path, digest }) => ({ path, digest: await digest() })),
+  ),
+);

@@ -1,0 +1,97 @@
+import { readFile } from "node:fs/promises";
+import { type CommandOutput, runCommand } from "@/agent/run-command";
+import { placesOf } from "@/features/synced-folders/agent/places";
+import type { Folder } from "@/features/synced-folders/compiler/folders";
+import { CONFLICT_NAME, excludeExpression } from "@/features/synced-folders/compiler/paths";
+import { type Peer, peerSchema } from "@/features/synced-folders/protocol";
+
+const ROUND_MAX_MS = 24 * 3600_000;
+
+/** The way from this node to a peer's copy of a folder. */
+export interface Route extends Folder {
+  node: string;
+  address: string;
+  /** Keeps the SSH connection open for the next round. */
+  isLasting: boolean;
+}
+
+export const readPeers = async (id: string): Promise<Peer[]> =>
+  peerSchema.array().parse(JSON.parse(await readFile(placesOf(id).peers, "utf8")));
+
+function sshArguments({ id, settings, node, address, isLasting }: Route): string[] {
+  const { key, knownHosts, runtime } = placesOf(id);
+  const options = {
+    HostName: address,
+    HostKeyAlias: node.toLowerCase(),
+    Port: settings.port,
+    User: "root",
+    BatchMode: "yes",
+    IdentitiesOnly: "yes",
+    IdentityFile: key,
+    UserKnownHostsFile: knownHosts,
+    StrictHostKeyChecking: "yes",
+    ConnectTimeout: 5,
+    ServerAliveInterval: 3,
+    LogLevel: "ERROR",
+    // The path of a socket is limited to 108 bytes.
+    ...(isLasting && {
+      ControlMaster: "auto",
+      ControlPersist: 60,
+      ControlPath: `${runtime}/${address.slice(-24)}`,
+    }),
+  };
+  return ["-Fnone", ...Object.entries(options).map(([name, value]) => `-o${name}=${value}`)];
+}
+
+/** Exit codes: 0 equal, 1 files skipped, 2 files failed, 3 aborted. */
+export function runUnison(route: Route, options: string[]): Promise<CommandOutput> {
+  const { directory, excludes, owners } = route.settings;
+  return runCommand(
+    "unison",
+    [
+      directory,
+      `ssh://peer/${directory}`,
+      "-sshargs",
+      sshArguments(route).join(" "),
+      "-batch",
+      "-terse",
+      "-log=false",
+      "-times",
+      "-owner",
+      "-group",
+      `-numericids=${owners === "numbers"}`,
+      "-copyonconflict",
+      // A crash leaves locks behind. Pacemaker makes sure that only one node starts rounds.
+      "-ignorelocks",
+      ...[...excludes, CONFLICT_NAME].flatMap((pattern) => [
+        "-ignore",
+        `Regex ${excludeExpression(pattern)}`,
+      ]),
+      ...options,
+    ],
+    { accept: "any", timeoutMs: ROUND_MAX_MS, environment: { UNISON: placesOf(route.id).records } },
+  );
+}
+
+/** Makes the peer move its conflict copies out of the folder, and flush the folder to its disk. */
+export async function settlePeer(route: Route): Promise<void> {
+  await runCommand("ssh", [...sshArguments(route), "peer", "settle"], {
+    input: route.settings.directory,
+    timeoutMs: ROUND_MAX_MS,
+  });
+}
+
+/** The lines of Unison or SSH that say what went wrong. */
+export function reasonOf({ stdout, stderr }: CommandOutput): string {
+  const lines = `${stderr}\n${stdout}`
+    .split(/[\r\n]+/)
+    .filter((line) => line.trim() && !/^\[(BGN|END)\]/.test(line));
+  const first = Math.max(
+    0,
+    lines.findIndex((line) => /^(ssh:|Failed|Fatal|Error|\s+skipped:)|denied/.test(line)),
+  );
+  return lines
+    .slice(first, first + 2)
+    .join(" ")
+    .slice(0, 400);
+}

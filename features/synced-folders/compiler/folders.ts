@@ -1,0 +1,103 @@
+import { withMember } from "@/compiler/editing/edit-groups";
+import { changePrimitive, changeResource } from "@/compiler/editing/find-resource";
+import { valuesOf, withValue } from "@/compiler/editing/name-values";
+import {
+  FOLDER_AGENT,
+  type FolderSettings,
+  folderSettingsSchema,
+  watchedPathsSchema,
+} from "@/features/synced-folders/protocol";
+import type { Definition } from "@/protocol/definition";
+import { idSchema } from "@/protocol/names";
+
+export const WATCHED_ATTRIBUTE = "understudy-watched-paths";
+
+export interface Folder {
+  /** Names keys and records on the nodes. It stays the same when the resource is renamed. */
+  id: string;
+  settings: FolderSettings;
+}
+type PlacedFolder = Folder & { resource: string; group: string };
+type Configured = { configuration: Pick<Definition["configuration"], "resources"> };
+
+const groupsIn = ({ configuration }: Configured) =>
+  (configuration.resources ?? []).filter((each) => each.element === "group");
+
+/** null: the resource's parameters are invalid. */
+export function parseFolder(parameter: (name: string) => string | undefined): Folder | null {
+  const id = idSchema.safeParse(parameter("folder_id")).data;
+  const settings = folderSettingsSchema.safeParse({
+    directory: parameter("directory"),
+    direction: parameter("direction"),
+    excludes: parameter("excludes")?.split(",").filter(Boolean),
+    owners: parameter("owners"),
+    pauseSeconds: Number(parameter("pause") ?? 1),
+    port: Number(parameter("ssh_port") ?? 22),
+  }).data;
+  return id && settings ? { id, settings } : null;
+}
+
+export const foldersOf = (definition: Configured): PlacedFolder[] =>
+  groupsIn(definition).flatMap(({ id: group, members }) =>
+    members.flatMap((member) => {
+      if (member.element !== "primitive" || member.type !== "synced-folder") return [];
+      const folder = parseFolder((name) => valuesOf(member.instanceAttributes)[name]);
+      return folder ? [{ ...folder, resource: member.id, group }] : [];
+    }),
+  );
+
+/** A new folder is the last member of its group, so that no service restarts. */
+export function withFolder(
+  definition: Definition,
+  { id, settings, resource, group }: PlacedFolder,
+): Definition {
+  const { directory, direction, excludes, owners, pauseSeconds, port } = settings;
+  const present = foldersOf(definition).some((each) => each.resource === resource)
+    ? definition
+    : withMember(definition, group, {
+        name: resource,
+        description: "",
+        type: FOLDER_AGENT,
+        parameters: { folder_id: id, directory },
+        dependsOn: [],
+        online: true,
+        monitorSeconds: 30,
+        pendingTimeoutSeconds: 60,
+      });
+  const values = {
+    direction,
+    excludes: excludes.join(",") || null,
+    owners,
+    pause: String(pauseSeconds),
+    ssh_port: String(port),
+  };
+  return changePrimitive(present, resource, (primitive) => ({
+    ...primitive,
+    instanceAttributes: Object.entries(values).reduce(
+      (sets, [name, value]) => withValue(sets, `${resource}.attributes`, name, value),
+      primitive.instanceAttributes,
+    ),
+  }));
+}
+
+export const watchedPathsOf = (definition: Configured): { group: string; path: string }[] =>
+  groupsIn(definition).flatMap(({ id: group, metaAttributes }) => {
+    try {
+      return watchedPathsSchema
+        .parse(JSON.parse(valuesOf(metaAttributes)[WATCHED_ATTRIBUTE] ?? "[]"))
+        .map((path) => ({ group, path }));
+    } catch {
+      return [];
+    }
+  });
+
+export const withWatchedPaths = (definition: Definition, group: string, paths: string[]): Definition =>
+  changeResource(definition, group, (resource) => ({
+    ...resource,
+    metaAttributes: withValue(
+      resource.metaAttributes,
+      `${group}.meta`,
+      WATCHED_ATTRIBUTE,
+      paths.length > 0 ? JSON.stringify([...new Set(paths)]) : null,
+    ),
+  }));

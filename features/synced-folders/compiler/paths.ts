@@ -1,0 +1,69 @@
+import { problemError } from "@/protocol/phrase";
+
+/** Each node needs its own version of these. */
+const OF_THE_NODE = [
+  "/bin",
+  "/boot",
+  "/dev",
+  "/lib",
+  "/lib64",
+  "/proc",
+  "/run",
+  "/sbin",
+  "/sys",
+  "/usr/bin",
+  "/usr/lib",
+  "/usr/sbin",
+  "/root/.ssh",
+  "/etc/corosync",
+  "/etc/lvm",
+  "/etc/iscsi",
+  "/etc/network",
+  "/etc/pacemaker",
+  "/etc/ssh",
+  "/etc/systemd",
+  "/etc/understudy",
+  "/var/lib/corosync",
+  "/var/lib/dpkg",
+  "/var/lib/pacemaker",
+  "/var/lib/systemd",
+  "/var/lib/understudy",
+  "/var/log/journal",
+];
+const OF_DATABASES = [
+  "/var/lib/postgresql",
+  "/var/lib/mysql",
+  "/var/lib/mongodb",
+  "/var/lib/redis",
+  "/var/lib/valkey",
+];
+
+export const overlap = (a: string, b: string): boolean =>
+  `${a}/`.startsWith(`${b}/`) || `${b}/`.startsWith(`${a}/`);
+
+export function requireOrdinaryFolder(path: string): void {
+  const own = OF_THE_NODE.find((each) => overlap(each, path));
+  if (own) throw problemError({ code: "folder.of-the-node", params: { path, own } });
+  if (OF_DATABASES.some((each) => overlap(each, path)))
+    throw problemError({ code: "folder.database", params: { path } });
+}
+
+/** Unison's names for the version that lost a conflict, and for a file in transfer. */
+export const CONFLICT_NAME = "* (conflict*_on_20*)*";
+export const TEMPORARY_NAME = ".unison.*";
+
+/** Matches a whole path within the folder. Unison and JavaScript read it alike. */
+export function excludeExpression(pattern: string): string {
+  const name = pattern.replace(/\/+$/, "");
+  const expression = name
+    .replace(/^\.?\/+/, "")
+    .replace(/[.+?$(){}|[>]/g, "[$&]")
+    .replace(/[\\^]/g, "\\$&")
+    .replace(/\*+/g, "[^/]*");
+  return name.includes("/") ? expression : `(.*/)?${expression}`;
+}
+
+export function matcher(patterns: string[]): (path: string) => boolean {
+  const expressions = patterns.map((pattern) => new RegExp(`^${excludeExpression(pattern)}$`, "s"));
+  return (path) => expressions.some((each) => each.test(path));
+}

@@ -1,0 +1,208 @@
+import { z } from "zod";
+import { publicKeySchema } from "@/features/snapshots/protocol";
+import { cibIdSchema, idSchema, ipAddressSchema, nodeNameSchema } from "@/protocol/names";
+import { phraseSchema } from "@/protocol/problem";
+
+export const FOLDER_AGENT = "ocf:understudy:synced-folder";
+/** The first agent protocol with the tasks below. */
+export const FOLDERS_SINCE = 7;
+export const FILES_MAX = 200_000;
+export const WATCHED_LIMITS = { files: 5000, mib: 100 };
+export const PAUSE_SECONDS = { min: 1, max: 3600 };
+export const folderPackages = ["unison"] as const;
+
+/** Absolute, without `.`, `..` and empty parts. */
+export const pathSchema = z
+  .string()
+  .max(500)
+  .regex(/^(\/(?!\.\.?(\/|$))[^/\p{Cc}\p{Cs}]+)+$/u);
+export const excludesSchema = z
+  .array(
+    z
+      .string()
+      .max(200)
+      .regex(/^[^,\\\p{Cc}\p{Cs}]+$/u),
+  )
+  .max(50)
+  .describe("names, or paths within the folder; * stands for any part of a name");
+export const watchedPathsSchema = z.array(pathSchema).max(20);
+
+export const folderSettingsSchema = z.strictObject({
+  directory: pathSchema,
+  direction: z.enum(["one-way", "both-ways"]).default("one-way"),
+  excludes: excludesSchema.default([]),
+  owners: z
+    .enum(["names", "numbers"])
+    .default("names")
+    .describe("how owners and groups are matched between nodes"),
+  pauseSeconds: z
+    .number()
+    .int()
+    .min(PAUSE_SECONDS.min)
+    .max(PAUSE_SECONDS.max)
+    .default(1)
+    .describe("between two rounds"),
+  port: z.number().int().min(1).max(65_535).default(22).describe("of the SSH servers of all nodes"),
+});
+export type FolderSettings = z.infer<typeof folderSettingsSchema>;
+
+export const peerSchema = z.strictObject({
+  node: nodeNameSchema,
+  /** Tried in this order. */
+  addresses: z.array(ipAddressSchema).min(1).max(8),
+  hostKey: publicKeySchema,
+  publicKey: publicKeySchema,
+});
+export type Peer = z.infer<typeof peerSchema>;
+
+const copySchema = z.strictObject({
+  node: z.string(),
+  /** The node has every change that is older. null: unknown, or no round has ended since the group started here. */
+  behindSeconds: z.number().nullable(),
+  problem: phraseSchema.nullable(),
+});
+export type FolderCopy = z.infer<typeof copySchema>;
+const conflictsSchema = z.strictObject({
+  count: z.number(),
+  folder: z.string(),
+  newest: z.array(z.string()),
+});
+
+export const folderReport = {
+  /** `copies` is empty except on the active node. */
+  syncedFolders: z
+    .array(z.strictObject({ id: z.string(), copies: z.array(copySchema), conflicts: conflictsSchema }))
+    .optional(),
+  /** `digest` is null if the path cannot be read. */
+  watchedPaths: z.array(z.strictObject({ path: z.string(), digest: z.string().nullable() })).optional(),
+} as const;
+
+const syncedFolderSchema = z.strictObject({
+  resource: z.string(),
+  group: z.string(),
+  settings: folderSettingsSchema,
+  /** The node that synchronises it; null: none reports that it does. */
+  active: z.string().nullable(),
+  copies: z.array(copySchema),
+  conflicts: z.array(conflictsSchema.extend({ node: z.string() })),
+});
+export type SyncedFolder = z.infer<typeof syncedFolderSchema>;
+const watchedPathSchema = z.strictObject({
+  group: z.string(),
+  path: z.string(),
+  state: z.enum(["equal", "differs", "unknown"]),
+});
+export type WatchedPath = z.infer<typeof watchedPathSchema>;
+export const folderState = {
+  syncedFolders: z.array(syncedFolderSchema).default([]),
+  watchedPaths: z.array(watchedPathSchema).default([]),
+} as const;
+export const folderAttention = {
+  "folder-behind": "fence-device-untested",
+  "folder-conflicts": "fence-device-untested",
+  "files-differ": "fence-device-untested",
+} as const;
+export const folderRemedies = [z.strictObject({ do: z.literal("storage") })] as const;
+
+const ofCluster = { id: idSchema, clusterId: idSchema };
+export const folderOperations = [
+  /** Synchronises a folder of a group. For a folder that the group already has: changes the settings, and includes new nodes. */
+  z.strictObject({
+    ...ofCluster,
+    type: z.literal("folder.synchronise"),
+    group: cibIdSchema,
+    settings: folderSettingsSchema,
+  }),
+  /** Files and conflict copies stay on all nodes. */
+  z.strictObject({ ...ofCluster, type: z.literal("folder.remove"), resource: cibIdSchema }),
+  /** Replaces the group's list of files and folders that must be equal on all nodes. */
+  z.strictObject({
+    ...ofCluster,
+    type: z.literal("folder.watch"),
+    group: cibIdSchema,
+    paths: watchedPathsSchema,
+  }),
+] as const;
+export const folderCancellations = {
+  "folder.synchronise": "all-or-nothing",
+  "folder.remove": "short",
+  "folder.watch": "short",
+} as const;
+
+const fileSchema = z.strictObject({
+  bytes: z.number(),
+  changedAt: z.number(),
+  /** As in `www-data:www-data 644`. */
+  rights: z.string(),
+});
+const entrySchema = fileSchema.extend({ path: z.string(), digest: z.string() });
+export type Entry = z.infer<typeof entrySchema>;
+
+const comparisonSchema = z.strictObject({
+  at: z.number(),
+  nodes: z.array(z.string()),
+  silent: z.array(z.string()).describe("nodes that were not compared"),
+  count: z.number().describe("files and folders on the node that has the most"),
+  differences: z.array(
+    z.strictObject({
+      path: z.string(),
+      kind: z.enum(["missing", "content", "rights"]),
+      files: z.array(fileSchema.nullable()).describe("in the order of nodes"),
+    }),
+  ),
+  isPartial: z.boolean().describe("there are more differences"),
+});
+export type Comparison = z.infer<typeof comparisonSchema>;
+
+export const folderApi = {
+  /** Compares a synchronised folder or a watched path on all nodes, by content, owner and rights. Changes nothing. */
+  compareFolder: {
+    method: "post",
+    path: "/api/v1/clusters/{id}/folders/compare",
+    params: z.strictObject({ id: idSchema }),
+    query: z.strictObject({}),
+    body: z.strictObject({ path: pathSchema }),
+    answer: comparisonSchema,
+  },
+} as const;
+export const folderAudit = { compareFolder: null } as const;
+
+const nothing = z.strictObject({});
+const ofFolder = z.strictObject({ id: idSchema });
+const treeSchema = folderSettingsSchema.pick({ directory: true, excludes: true, owners: true });
+export type Tree = z.infer<typeof treeSchema>;
+
+export const folderTasks = {
+  /** Fails unless the folder can be synchronised on this server. Changes nothing. */
+  "folder.check": {
+    input: treeSchema,
+    result: z.strictObject({
+      exists: z.boolean(),
+      bytes: z.number(),
+      freeBytes: z.number(),
+      hostKey: publicKeySchema,
+    }),
+  },
+  /** Fails if the path is too large to be watched. */
+  "folder.check-watched": {
+    input: z.strictObject({ path: pathSchema }),
+    result: z.strictObject({ exists: z.boolean() }),
+  },
+  "folder.make-key": { input: ofFolder, result: z.strictObject({ publicKey: publicKeySchema }) },
+  "folder.authorize": { input: ofFolder.extend({ peers: z.array(peerSchema).max(32) }), result: nothing },
+  /** Fails unless Unison here can talk to Unison on every peer. */
+  "folder.connect": { input: ofFolder.extend({ settings: folderSettingsSchema }), result: nothing },
+  /** Deletes keys and Unison's records. */
+  "folder.forget": { input: ofFolder, result: nothing },
+  /** Files are spread over buckets by their path, so that only those of buckets that differ need to be listed. */
+  "folder.digest": {
+    isParallel: true,
+    input: treeSchema,
+    result: z.strictObject({ count: z.number(), buckets: z.array(z.string()) }),
+  },
+  "folder.list": {
+    isParallel: true,
+    input: treeSchema.extend({ buckets: z.array(z.number().int()).max(1000) }),
+    result: z.strictObject({ entries: z.array(entrySchema) }),
+  },
+} as const;

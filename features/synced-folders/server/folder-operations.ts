@@ -1,0 +1,198 @@
+import { groupsOf } from "@/compiler/editing/cluster-objects";
+import { withoutResource } from "@/compiler/editing/deletion";
+import {
+  type Folder,
+  foldersOf,
+  withFolder,
+  withWatchedPaths,
+} from "@/features/synced-folders/compiler/folders";
+import { overlap, requireOrdinaryFolder } from "@/features/synced-folders/compiler/paths";
+import {
+  FOLDERS_SINCE,
+  type FolderSettings,
+  type folderCancellations,
+  folderPackages,
+} from "@/features/synced-folders/protocol";
+import type { Definition } from "@/protocol/definition";
+import type { RequestOf } from "@/protocol/operation";
+import { phrase, problemError } from "@/protocol/phrase";
+import type { AgentHub } from "@/server/agents/agent-hub";
+import type { FeatureOperationParts } from "@/server/feature-parts";
+import { participantsOf } from "@/server/operations/engine/commander";
+import type { OperationKinds } from "@/server/operations/engine/operation-kind";
+import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
+import { Rollback } from "@/server/operations/engine/rollback";
+import { changeDefinition } from "@/server/operations/steps/change-definition";
+import { installOn } from "@/server/operations/steps/on-all-nodes";
+import { waitOffline, waitOnline } from "@/server/operations/steps/wait-resources";
+
+const TASK_S = 300;
+
+export const folderOperations = ({
+  hub,
+}: Pick<FeatureOperationParts, "hub">): Pick<OperationKinds, keyof typeof folderCancellations> => ({
+  "folder.synchronise": {
+    subject: ({ settings }) => settings.directory,
+    check: (request, _parts, { definition }) => requirePlace(definition, request),
+    async execute(run, request, parts) {
+      const { clusterId, group, settings } = request;
+      const { definition } = await parts.definitions.load(clusterId);
+      requirePlace(definition, request);
+      const nodes = requireNodes(hub, definition);
+      const known = foldersOf(definition).find((each) => each.settings.directory === settings.directory);
+      const folder = { id: request.id, resource: freeName(definition, group), group, ...known, settings };
+      const checked = await checkNodes(run, nodes, settings);
+      await installOn(run, nodes, [...folderPackages]);
+      const rollback = new Rollback();
+      if (!known)
+        for (const node of nodes) rollback.add(() => run.task(node, "folder.forget", { id: folder.id }));
+      const isOnline = parts.stateOf(clusterId)?.groups[group]?.state === "online";
+      const { on } = await run
+        .step(phrase("step.connect-folder"), {}, () => connect(run, definition, checked, folder))
+        .then(() =>
+          changeDefinition(run, parts, clusterId, `synchronised ${settings.directory}`, (before) =>
+            withFolder(before, folder),
+          ),
+        )
+        .catch(async (thrown) => {
+          throw await rollback.after(thrown);
+        });
+      if (isOnline && !known) await waitOnline(run, on, [folder.resource]);
+    },
+  },
+  "folder.remove": {
+    async execute(run, { clusterId, resource }, parts) {
+      const { definition } = await parts.definitions.load(clusterId);
+      const folder = foldersOf(definition).find((each) => each.resource === resource);
+      if (!folder) throw problemError({ code: "folder.unknown", params: { path: resource } });
+      const nodes = requireNodes(hub, definition);
+      const { on } = await changeDefinition(
+        run,
+        parts,
+        clusterId,
+        `stopped synchronising ${folder.settings.directory}`,
+        (before) => withoutResource(before, resource),
+      );
+      await waitOffline(run, on, [resource]);
+      for (const node of nodes)
+        await run.step(phrase("step.forget-folder", { node: node.name }), { node: node.name }, () =>
+          run.task(node, "folder.forget", { id: folder.id }, TASK_S),
+        );
+    },
+  },
+  "folder.watch": {
+    check: ({ group }, _parts, { definition }) => requirePlainGroup(definition, group),
+    async execute(run, { clusterId, group, paths }, parts) {
+      const { definition } = await parts.definitions.load(clusterId);
+      for (const path of paths)
+        await run.step(phrase("step.check-folder", { path }), {}, async () => {
+          const found = await Promise.all(
+            requireNodes(hub, definition).map((node) =>
+              run.task(node, "folder.check-watched", { path }, TASK_S),
+            ),
+          );
+          if (!found.some(({ exists }) => exists))
+            throw problemError({ code: "folder.missing", params: { path } });
+        });
+      await changeDefinition(run, parts, clusterId, `changed the watched files of ${group}`, (before) =>
+        withWatchedPaths(before, group, paths),
+      );
+    },
+  },
+});
+
+const resourcesOf = (definition: Definition) => groupsOf(definition).flatMap(({ resources }) => resources);
+
+function requirePlainGroup(definition: Definition, group: string): void {
+  if (!definition.configuration.resources?.some((each) => each.element === "group" && each.id === group))
+    throw problemError({ code: "folder.no-group", params: { group } });
+}
+
+function requirePlace(
+  definition: Definition,
+  { group, settings: { directory: path } }: RequestOf<"folder.synchronise">,
+): void {
+  requirePlainGroup(definition, group);
+  requireOrdinaryFolder(path);
+  if (definition.nodes.length < 2) throw problemError({ code: "folder.one-node" });
+  for (const {
+    group: owner,
+    settings: { directory: other },
+  } of foldersOf(definition))
+    if (overlap(path, other) && (path !== other || owner !== group))
+      throw problemError({ code: "folder.overlaps", params: { path, other, group: owner } });
+  for (const {
+    name: disk,
+    type,
+    parameters: { directory },
+  } of resourcesOf(definition))
+    if (type.endsWith(":Filesystem") && directory && overlap(path, directory.replace(/\/+$/, "")))
+      throw problemError({ code: "folder.on-disk", params: { path, disk } });
+}
+
+function requireNodes(hub: AgentHub, definition: Definition): Participant[] {
+  const nodes = participantsOf(definition);
+  for (const { name: node, serverId } of nodes) {
+    if (!hub.isConnected(serverId)) throw problemError({ code: "folder.needs-node", params: { node } });
+    if ((hub.greetingOf(serverId)?.protocol ?? 0) < FOLDERS_SINCE)
+      throw problemError({ code: "folder.agent-too-old", params: { node } });
+  }
+  return nodes;
+}
+
+function freeName(definition: Definition, group: string): string {
+  const taken = [...groupsOf(definition), ...resourcesOf(definition)].map(({ name }) => name);
+  for (let number = 1; ; number += 1) {
+    const name = `${group.slice(0, 50)}-Sync${number === 1 ? "" : number}`;
+    if (!taken.includes(name)) return name;
+  }
+}
+
+type Checked = { node: Participant; hostKey: string };
+
+async function checkNodes(
+  run: OperationRun,
+  nodes: Participant[],
+  { directory: path, excludes, owners }: FolderSettings,
+): Promise<Checked[]> {
+  const checked = [];
+  for (const node of nodes) {
+    const found = await run.step(phrase("step.check-folder", { path }), { node: node.name }, () =>
+      run.task(node, "folder.check", { directory: path, excludes, owners }, TASK_S),
+    );
+    checked.push({ node, ...found });
+  }
+  if (!checked.some(({ exists }) => exists)) throw problemError({ code: "folder.missing", params: { path } });
+  const largest = Math.max(...checked.map(({ bytes }) => bytes));
+  for (const { node, bytes, freeBytes } of checked)
+    if (largest - bytes > freeBytes)
+      throw problemError({
+        code: "folder.no-room",
+        params: {
+          node: node.name,
+          needed: Math.ceil((largest - bytes) / 2 ** 20),
+          free: Math.floor(freeBytes / 2 ** 20),
+        },
+      });
+  return checked;
+}
+
+/** Any node can become the active one, so each must reach all others. */
+async function connect(
+  run: OperationRun,
+  { networks }: Definition,
+  nodes: Checked[],
+  { id, settings }: Folder,
+): Promise<void> {
+  const interfaces = networks
+    .toSorted((a, b) => Number(b.role === "private") - Number(a.role === "private"))
+    .flatMap((each) => each.interfaces);
+  const all = [];
+  for (const { node, hostKey } of nodes) {
+    const addresses = interfaces.filter((each) => each.node === node.name).map(({ address }) => address);
+    all.push({ node: node.name, hostKey, addresses, ...(await run.task(node, "folder.make-key", { id })) });
+  }
+  for (const { node } of nodes)
+    await run.task(node, "folder.authorize", { id, peers: all.filter((each) => each.node !== node.name) });
+  for (const { node } of nodes) await run.task(node, "folder.connect", { id, settings }, TASK_S);
+}

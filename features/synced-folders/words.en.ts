@@ -1,0 +1,124 @@
+/** English texts about synchronised folders and watched files. */
+export const syncedFolders = {
+  verbs: {
+    "synchronise-folder": "Synchronise Folder…",
+    "watch-files": "Watch Files…",
+  },
+  title: "Synchronised folder {path} ({group})",
+  direction: {
+    "one-way": "From the active node to the others",
+    "both-ways": "Both ways",
+  },
+  inactive: "No node reports that it synchronises this folder. The copies may differ.",
+  behind: "{way}: at most {seconds} s behind (measured every 10 s).",
+  notYet: "{way}: not fully synchronised.",
+  excluded: "Excluded: {names}",
+  conflicts: "Conflict copies on {node}: {count}, in {folder}. Review them there, then delete them.",
+  settings: "Change Settings",
+  save: "Save",
+  group: "Group",
+  noGroup: "Create a group with a resource first.",
+  form: {
+    title: "Synchronise a folder",
+    action: "Synchronise Folder",
+    text: "For web pages, uploads and configuration, but not for databases. Owners and rights are copied too. The first round merges the files of all nodes; where they differ, the active node wins and the other version is kept as a conflict copy.",
+    directory: "Folder",
+    notAPath: "Enter a full path such as /var/www.",
+    taken: "This folder is already synchronised.",
+    direction: "Direction",
+    "one-way":
+      "The direction follows the group. Changes on a standby are reverted and kept as conflict copies.",
+    "both-ways":
+      "Changes and deletions on any node reach all nodes. If two nodes change a file, both versions are kept.",
+    excludes: "Exclude",
+    excludesHint: "Names or paths within the folder, separated by commas: *.log, app/cache",
+    notExcludes: "Enter up to 50 names of up to 200 characters, with / between folders.",
+    numbers: "Match owners by number (UID, GID) instead of by name",
+    pause: "Pause between rounds (s)",
+    port: "SSH port of the nodes",
+    range: "Enter a whole number from {min} to {max}.",
+  },
+  remove: {
+    title: "Stop synchronising {path}",
+    action: "Stop Synchronising",
+    text: "Each node keeps its files and conflict copies. Later changes will be missing after a failover.",
+  },
+  watch: {
+    title: "Watch files",
+    text: "For configuration and certificates that must be equal on all nodes. They are compared every minute, and a difference raises a warning. Nothing is copied.",
+    paths: "Files and folders, one per line",
+    notPaths: "Enter up to 20 full paths such as /etc/nginx.",
+    panel: "Watched: {path} ({group})",
+    equal: "Equal within the last minute",
+    differs: "Differs between nodes",
+    unknown: "Not reported by all nodes",
+  },
+  compare: {
+    action: "Compare Now",
+    running: "Comparing",
+    compared: "Files and folders compared: {count, number} ({at}).",
+    equal: "No differences.",
+    different: "Differences: {count}.",
+    partial: "There are more differences than the {count} shown.",
+    silent: "Not connected, so not compared: {nodes}.",
+    file: "File",
+    difference: "Difference",
+    kind: {
+      missing: "Missing",
+      content: "Content",
+      rights: "Owner or rights",
+    },
+  },
+};
+
+export const folderPhrases = {
+  "step.check-folder": "Check {path}",
+  "step.connect-folder": "Exchange keys and test the connections between the nodes",
+  "step.forget-folder": "Delete the folder's keys on {node}",
+  "folder.of-the-node":
+    "{path} cannot be synchronised, because each node needs its own {own}. Nothing was changed. Choose the application's own folder.",
+  "folder.database":
+    "{path} holds database data. A database that is copied while it is open arrives corrupt. Nothing was changed. Leave the database out, and protect it with a cluster disk or database replication.",
+  "folder.overlaps":
+    "{path} overlaps {other}, which group {group} already synchronises. A synchronised folder cannot lie within another. Nothing was changed.",
+  "folder.on-disk":
+    "{path} overlaps the file system that {disk} mounts, whose files need no synchronisation. Nothing was changed.",
+  "folder.link": "{path} leads through a symbolic link to {real}. Nothing was changed. Enter the real path.",
+  "folder.is-file": "{path} is a file. Nothing was changed. Enter a folder.",
+  "folder.missing": "{path} exists on no node. Nothing was changed. Check the path, or create it first.",
+  "folder.too-many":
+    "{path} has more than {max} files and folders. Nothing was changed. Choose a smaller folder.",
+  "folder.too-large": "{path} is larger than {mib} MiB, too large to be watched. Nothing was changed.",
+  "folder.no-room":
+    "The copy needs {needed} MiB on {node}, but only {free} MiB are free. Nothing was changed.",
+  "folder.no-ssh":
+    "This server has no SSH server with an Ed25519 host key. Nothing was changed. Install openssh-server.",
+  "folder.no-connection":
+    "{node} cannot be reached over SSH. Its SSH server must run and accept keys for root (PermitRootLogin forced-commands-only is enough). Details: {reason}",
+  "folder.no-group":
+    "{group} is not a group with resources that runs on one node at a time. Nothing was changed.",
+  "folder.one-node": "This needs at least two connected nodes. Nothing was changed.",
+  "folder.needs-node": "The agent on {node} is not connected, and all nodes are needed. Nothing was changed.",
+  "folder.agent-too-old": "The agent on {node} is too old for this. Nothing was changed. Update the agents.",
+  "folder.unknown": "{path} is neither synchronised nor watched in this cluster. Nothing was changed.",
+  "reason.folder-failed": "The last round failed: {reason}",
+  "reason.folder-emptied":
+    "The folder is empty or missing on the active node, so the other copies are left as they are. Move the group to restore the files, or create a file in the folder to confirm the deletion.",
+  "reason.folder-new-node": "This node joined later. Save the folder's settings to include it.",
+  "attention.folder-silent":
+    "No node reports that it synchronises {path}. A failover may lose recent changes.",
+  "attention.folder-behind": "{path} is behind on {node}. Recent changes would be missing after a failover.",
+  "attention.folder-conflicts": "{node} keeps conflict copies of files in {path}.",
+  "attention.files-differ":
+    "{path} differs between the nodes. {group} may behave differently after a failover.",
+  "reason.folder-database":
+    "{path} is a database file and is left out, because its copy would be corrupt. Move the database elsewhere, or exclude it.",
+};
+
+export const folderOperationTypes = {
+  "folder/synchronise": "Synchronise folder",
+  "folder/remove": "Stop synchronising folder",
+  "folder/watch": "Watch files",
+};
+
+export const folderRemedies = { storage: "Show Storage" };
