@@ -1,19 +1,26 @@
 import { randomUUID } from "node:crypto";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { applyEdits } from "@/compiler/editing/apply-edit";
+import { withoutNode } from "@/compiler/editing/edit-nodes";
+import { MASK } from "@/compiler/secret-values";
 import { readXml } from "@/compiler/xml-document/read-xml";
 import { childElements, type XmlElement } from "@/compiler/xml-document/tree";
 import { childrenNamed, idOf } from "@/features/equivalent-commands/compiler/elements";
+import { scriptsOf } from "@/features/equivalent-commands/compiler/scripts";
 import { type Tool, tools } from "@/features/equivalent-commands/protocol";
 import { type Example, exampleChanges } from "@/features/equivalent-commands/testing/example-changes";
 import { authorizePcs, installTools } from "@/lab/found/make-cluster";
 import type { LabHost } from "@/lab/lab";
 import type { Stand } from "@/lab/stand/stand";
 import { makeCluster, openStand } from "@/lab/stand/stand";
+import type { Definition } from "@/protocol/definition";
+import type { Edit } from "@/protocol/edit";
 import { type OperationRequestInput, operationRequestSchema } from "@/protocol/operation";
 
 let stand: Stand;
 let clusterId: string;
 let alpha: LabHost;
+let created: Definition;
 
 beforeAll(async () => {
   stand = await openStand({ name: `commands-${process.pid}`, servers: 2 });
@@ -24,6 +31,7 @@ beforeAll(async () => {
     hosts: ["alpha", "bravo"],
     timing: { tokenMs: 5000 },
   }));
+  ({ definition: created } = await stand.client.call("getDefinition", { params: { id: clusterId } }));
   await authorizePcs(alpha, stand.lab.hosts);
   for (const host of stand.lab.hosts) await host.run(["systemctl", "enable", "pcsd"]);
 });
@@ -183,11 +191,29 @@ describe.each(tools)("the commands of %s", (tool) => {
   });
 });
 
-it("pcs replaces the key, evicts a node and destroys the cluster", async () => {
+it("pcs changes links, timing, key and nodes, and destroys and creates the cluster", async () => {
+  const { definition } = await stand.client.call("getDefinition", { params: { id: clusterId } });
+  const restore = (before: Definition | null, after = definition) =>
+    run(scriptsOf(null, { before, after }).pcs.replace(MASK, "any"));
+  const edits: Edit[] = [
+    { type: "remove-network", network: "public" },
+    { type: "set-detection-timing", timing: { ...definition.timing, tokenMs: 6000 } },
+  ];
+  await acts("pcs", edits, bothOnline);
+  expect(await run("corosync-cmapctl -g runtime.config.totem.token")).toContain("6000");
+  expect(await run("corosync-cfgtool -s")).not.toContain(alpha.addresses.public);
+  await restore(applyEdits(definition, edits));
+  expect(await run("corosync-cfgtool -s")).toContain(alpha.addresses.public);
+
   const key = () => run("sha256sum /etc/corosync/authkey");
   const before = await key();
   await acts("pcs", { type: "cluster.replace-key" }, bothOnline);
   expect(await key()).not.toBe(before);
+
   await acts("pcs", { type: "node.evict", ...confirmed }, /1 node configured/);
+  await restore(withoutNode(definition, "bravo"));
+  await shows(bothOnline);
   await acts("pcs", { type: "cluster.destroy", confirmName: "tools" }, /not available|failed|refused/);
+  await restore(null, created);
+  await shows(/Online: \[ alpha bravo \][\s\S]*power-switch/);
 });

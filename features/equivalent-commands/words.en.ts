@@ -7,7 +7,7 @@ export const equivalentCommands = {
 
 export const commandPhrases = {
   "commands.partial":
-    "Only changes of the Pacemaker configuration are shown, not work on the servers such as corosync.conf, packages, files or disks.",
+    "The commands may cover only a part. They leave out packages, files, disks, witnesses and link options, and for crm all of corosync.conf.",
   "commands.remote": "To reach the nodes, pcs needs pcs host auth first.",
   "commands.masked": "Replace {mask} with the password.",
   "commands.afterwards":

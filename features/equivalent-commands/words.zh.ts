@@ -9,7 +9,7 @@ export const equivalentCommands: typeof en.equivalentCommands = {
 
 export const commandPhrases: Record<keyof typeof en.commandPhrases, string> = {
   "commands.partial":
-    "仅显示 Pacemaker 配置的更改，不包括在服务器上对 corosync.conf、软件包、文件或磁盘的操作。",
+    "这些命令可能只涵盖部分工作：不包括软件包、文件、磁盘、见证和链路选项；crm 命令也不包括 corosync.conf。",
   "commands.remote": "访问各节点时，pcs 需要先执行 pcs host auth。",
   "commands.masked": "请将 {mask} 替换为实际密码。",
   "commands.afterwards": "如果它更改了 Pacemaker 配置，操作成功后会显示相应命令。",

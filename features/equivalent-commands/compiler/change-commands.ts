@@ -56,19 +56,21 @@ export function changeCommands(before: Definition, after: Definition): Command {
 const hasOnePlainSet = (section: XmlElement): boolean =>
   childElements(section).length <= 1 && childElements(section).every(isPlainSet);
 
-/** `--force`: the tools do not know the console's own options. */
+/** `--force`: the tools do not know the console's own options. Pacemaker sets `cluster-name` itself. */
 const optionCommands = (options: Values): Command[] =>
-  Object.entries(options).map(([name, value]) =>
-    value === ""
-      ? command(
-          sh`pcs property unset ${name} --force`,
-          sh`crm_attribute --type crm_config --name ${name} --delete`,
-        )
-      : command(
-          sh`pcs property set ${`${name}=${value}`} --force`,
-          sh`crm --force configure property ${`${name}=${value}`}`,
-        ),
-  );
+  Object.entries(options)
+    .filter(([name]) => name !== "cluster-name")
+    .map(([name, value]) =>
+      value === ""
+        ? command(
+            sh`pcs property unset ${name} --force`,
+            sh`crm_attribute --type crm_config --name ${name} --delete`,
+          )
+        : command(
+            sh`pcs property set ${`${name}=${value}`} --force`,
+            sh`crm --force configure property ${`${name}=${value}`}`,
+          ),
+    );
 
 const capacityCommands = (before: Definition, after: Definition): Command[] =>
   after.nodes.flatMap(({ name: node }) =>

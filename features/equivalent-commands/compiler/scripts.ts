@@ -10,14 +10,17 @@ import { withMaintenance } from "@/compiler/editing/maintenance";
 import { MASK } from "@/compiler/secret-values";
 import { actionCommand } from "@/features/equivalent-commands/compiler/action-commands";
 import { changeCommands } from "@/features/equivalent-commands/compiler/change-commands";
-import { joined } from "@/features/equivalent-commands/compiler/command";
+import { command, joined } from "@/features/equivalent-commands/compiler/command";
+import { corosyncCommands } from "@/features/equivalent-commands/compiler/corosync-commands";
 import type { Scripts } from "@/features/equivalent-commands/protocol";
 import type { Definition } from "@/protocol/definition";
+import { decidedConfigurationSchema } from "@/protocol/definition";
 import type { OperationRequest } from "@/protocol/operation";
 import { phrase } from "@/protocol/phrase";
 
 export interface DefinitionChange {
-  before: Definition;
+  /** null: a new cluster. */
+  before: Definition | null;
   after: Definition;
 }
 
@@ -63,22 +66,23 @@ export function scriptsOf(request: OperationRequest | null, change: DefinitionCh
   const action = request && actionCommand(request);
   // These commands make their change of the CIB themselves.
   const isInAction = /\.(bring-online|take-offline)$/.test(request?.type ?? "");
-  const { pcs, crm } = joined([
-    ...(action ? [action] : []),
-    ...(change && !isInAction ? [changeCommands(change.before, change.after)] : []),
-  ]);
+  const corosync = change ? corosyncCommands(change.before, change.after) : command([]);
+  const cib =
+    change && !isInAction ? [changeCommands(change.before ?? emptied(change.after), change.after)] : [];
+  const { pcs, crm } = joined([...(action ? [action] : []), corosync, ...cib]);
   const isOnlyCib =
     /^(configuration|definition|group|resource)\.|\.(maintenance|pause|take-over-changes)$/.test(
       request?.type ?? "",
     );
   const isPartial =
-    !action && (!isOnlyCib || (change && outsideCib(change.before) !== outsideCib(change.after)));
+    !action && (!isOnlyCib || (change?.before && outsideCib(change.before) !== outsideCib(change.after)));
   return {
     pcs: pcs.join(" &&\n"),
-    crm: crm.join(" &&\n"),
+    // Without the action, the rest would mislead.
+    crm: action?.crm.length === 0 ? "" : crm.join(" &&\n"),
     notes: [
       ...(isPartial && change ? [phrase("commands.partial")] : []),
-      ...(/-service$|\.(evict|destroy|replace-key)$/.test(request?.type ?? "")
+      ...(corosync.pcs.length > 0 || /-service$|\.(evict|destroy|replace-key)$/.test(request?.type ?? "")
         ? [phrase("commands.remote")]
         : []),
       ...([...pcs, ...crm].some((line) => line.includes(MASK))
@@ -90,3 +94,9 @@ export function scriptsOf(request: OperationRequest | null, change: DefinitionCh
 
 const outsideCib = (definition: Definition): string =>
   JSON.stringify([compile(definition, "masked").corosyncConf, decisionsOf(definition)]);
+
+const emptied = (definition: Definition): Definition => ({
+  ...definition,
+  secretParameters: {},
+  configuration: decidedConfigurationSchema.parse({}),
+});

@@ -2,7 +2,6 @@ import { goBack } from "@/compiler/safety/go-back";
 import { withoutSecrets } from "@/compiler/secret-values";
 import { actionCommand } from "@/features/equivalent-commands/compiler/action-commands";
 import { definitionAfter, scriptsOf } from "@/features/equivalent-commands/compiler/scripts";
-import { decidedConfigurationSchema } from "@/protocol/definition";
 import { operationRequestSchema } from "@/protocol/operation";
 import { phrase } from "@/protocol/phrase";
 import { groupsOn } from "@/server/clusters/groups-on";
@@ -51,10 +50,7 @@ export const commandHandlers = ({
     });
     if (first === null || last === null || type === "cluster.adopt") return scriptsOf(request, null);
     const after = await clusters.revision(clusterId, last);
-    const before =
-      first > 1
-        ? await clusters.revision(clusterId, first - 1)
-        : { ...after, secretParameters: {}, configuration: decidedConfigurationSchema.parse({}) };
+    const before = first > 1 ? await clusters.revision(clusterId, first - 1) : null;
     return scriptsOf(request, { before, after });
   },
 });
