@@ -233,6 +233,14 @@ export const triedElsewhere: Record<string, string> = {
   "connect-iscsi": "features/shared-disks/shared-disks.uml.test.ts › a LUN of an array",
   "new-shared-disk": "features/shared-disks/shared-disks.uml.test.ts › a LUN of an array",
   "disconnect-iscsi": "features/shared-disks/shared-disks.uml.test.ts › a target that is not in use",
+  "new-database":
+    "features/database-replication/databases.hosts.test.ts › an existing database is replicated",
+  "switch-database": "features/database-replication/databases.hosts.test.ts › asynchronously, a switch-over",
+  "database-mode": "features/database-replication/databases.hosts.test.ts › asynchronously, a switch-over",
+  "promote-database": "features/database-replication/databases.hosts.test.ts › a stale standby",
+  "release-database-log": "features/database-replication/databases.hosts.test.ts › a stale standby",
+  "copy-database": "features/database-replication/databases.hosts.test.ts › a standby is rebuilt",
+  "delete-database": "features/database-replication/databases.hosts.test.ts › removing the replication",
   "new-replicated-disk":
     "features/replicated-disks/failover.lab.test.ts › two empty disks become one that follows its group",
   "delete-replicated-disk":

@@ -5,6 +5,8 @@ import { readTime, timeUnits } from "@/features/cluster-time/agent/read-time";
 import { timeExecutors } from "@/features/cluster-time/agent/time-tasks";
 import { consolePairExecutors } from "@/features/console-pair/agent/console-tasks";
 import { followConsole } from "@/features/console-pair/agent/follow-console";
+import { databaseExecutors } from "@/features/database-replication/agent/database-tasks";
+import { readDatabases } from "@/features/database-replication/agent/read-databases";
 import { diskWitnessExecutors } from "@/features/disk-witness/agent/disk-tasks";
 import { disableSbd, readSbd, sbdService, sbdUnit } from "@/features/disk-witness/agent/sbd-service";
 import { faultTasks } from "@/features/drills/agent/fault-tasks";
@@ -62,6 +64,7 @@ export const featureExecutors = {
   ...remoteSiteExecutors,
   ...folderExecutors,
   ...{ "use.measure": measureUse },
+  ...databaseExecutors,
 } as const;
 
 /** Fields of the server's report, each with the systemd units whose state it is read from. */
@@ -78,6 +81,7 @@ export const featureReaders = {
   receivedCopies: { units: [], read: readReceivedCopies },
   syncedFolders: { units: [], read: readSyncedFolders },
   watchedPaths: { units: [], read: readWatchedPaths },
+  databases: { units: [], read: readDatabases },
 } as const;
 
 /** What is undone on a server that leaves its cluster. */

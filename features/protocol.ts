@@ -42,6 +42,15 @@ import {
   consolePairTasks,
 } from "@/features/console-pair/protocol";
 import {
+  databaseAttention,
+  databaseCancellations,
+  databaseOperations,
+  databaseRemedies,
+  databaseReport,
+  databaseState,
+  databaseTasks,
+} from "@/features/database-replication/protocol";
+import {
   definitionFileApi,
   definitionFileAudit,
   definitionFileCancellations,
@@ -285,6 +294,7 @@ export const featureOperations = [
   ...snapshotOperations,
   ...remoteSiteOperations,
   ...folderOperations,
+  ...databaseOperations,
 ] as const;
 
 /** Whether each operation can be cancelled. */
@@ -304,6 +314,7 @@ export const featureCancellations = {
   ...snapshotCancellations,
   ...remoteSiteCancellations,
   ...folderCancellations,
+  ...databaseCancellations,
 } as const;
 
 /** Tasks of agents. `installable`: schema of the packages that agents may install; the list below is part of it. */
@@ -326,6 +337,7 @@ export const featureTasks = <Package extends z.ZodType>(installable: Package) =>
     ...remoteSiteTasks,
     ...folderTasks,
     ...standbyTasks,
+    ...databaseTasks,
   }) as const;
 
 /** Packages that agents may install. */
@@ -375,6 +387,7 @@ export const featureReports = {
   ...snapshotReport,
   ...remoteSiteReport,
   ...folderReport,
+  ...databaseReport,
 } as const;
 
 /** Fields of a cluster's state. */
@@ -386,6 +399,7 @@ export const featureStates = {
   ...snapshotState,
   ...remoteSiteState,
   ...folderState,
+  ...databaseState,
 } as const;
 
 /** Kinds of attention items, each with the platform's kind that it is listed after (protocol/attention.ts). */
@@ -404,6 +418,7 @@ export const featureAttention = {
   ...priorityAttention,
   ...standbyAttention,
   ...scheduledMoveAttention,
+  ...databaseAttention,
 } as const;
 
 /** Buttons of attention items. `do` is the id of the command that the button runs on the named object. */
@@ -416,6 +431,7 @@ export const featureRemedies = [
   ...priorityRemedies,
   ...standbyRemedies,
   ...scheduledMoveRemedies,
+  ...databaseRemedies,
 ] as const;
 
 /** Settings that attention items can offer to configure, each with the id of the command that opens its dialog. */

@@ -13,6 +13,12 @@ import { timeOperations } from "@/features/cluster-time/server/time-operations";
 import { timeSettings } from "@/features/cluster-time/server/time-settings";
 import { consolePairOperations } from "@/features/console-pair/server/move-console";
 import { refuseMovedConsole } from "@/features/console-pair/server/moved-mark";
+import { databaseOperations } from "@/features/database-replication/server/database-operations";
+import { databasesPart } from "@/features/database-replication/server/database-state";
+import {
+  databaseLogLarge,
+  databaseNotProtected,
+} from "@/features/database-replication/server/database-troubles";
 import { definitionFileHandlers } from "@/features/definition-file/server/definition-file-handlers";
 import { importOperations } from "@/features/definition-file/server/import-operation";
 import { groupRuleHandlers } from "@/features/dependency-map/server/group-rule-handlers";
@@ -164,6 +170,7 @@ export const featureOperations = (parts: FeatureOperationParts): FeatureOperatio
   ...snapshotOperations(parts),
   ...remoteSiteOperations(parts),
   ...folderOperations(parts),
+  ...databaseOperations,
 });
 
 /** Parts of a cluster's state, and troubles that the console looks for. One line per feature in each list. */
@@ -177,6 +184,7 @@ export const featureConclusions: FeatureConclusions = {
     remoteLinks: remoteLinksPart,
     syncedFolders: syncedFoldersPart,
     watchedPaths: watchedPathsPart,
+    databases: databasesPart,
   },
   troubles: [
     diskWitnessLost,
@@ -187,6 +195,8 @@ export const featureConclusions: FeatureConclusions = {
     snapshotsAtRisk,
     folderTroubles,
     noCapacity,
+    databaseNotProtected,
+    databaseLogLarge,
   ],
 };
 

@@ -1,3 +1,4 @@
+import { DatabasePanels } from "@/features/database-replication/ui/database-panels";
 import { TargetPanels } from "@/features/iscsi-target/ui/target-panels";
 import { RemoteSitePanels } from "@/features/remote-site/ui/remote-site-panels";
 import { ReplicatedDiskPanels } from "@/features/replicated-disks/ui/replicated-disk-panels";
@@ -15,6 +16,7 @@ const panels = {
   RemoteSitePanels,
   FolderPanels,
   TransportPanel,
+  DatabasePanels,
 };
 
 export const StorageWithPanels = ({ clusterId }: { clusterId: string }) => (

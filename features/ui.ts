@@ -10,6 +10,7 @@ import { ClockNotice } from "@/features/cluster-time/ui/clock-notice";
 import { timeVerbs } from "@/features/cluster-time/ui/time-verbs";
 import { TimeServiceLabel, TimeWords } from "@/features/cluster-time/ui/time-words";
 import { consolePairVerbs } from "@/features/console-pair/ui/console-pair-verbs";
+import { databaseVerbs } from "@/features/database-replication/ui/database-verbs";
 import { definitionFileVerbs } from "@/features/definition-file/ui/definition-file-verbs";
 import { drillVerbs } from "@/features/drills/ui/drill-verbs";
 import { CostPanel } from "@/features/failover-cost/ui/cost-panel";
@@ -93,6 +94,7 @@ export const featureVerbs: readonly Verb[] = [
   ...standbyVerbs,
   ...priorityVerbs,
   ...scheduledMoveVerbs,
+  ...databaseVerbs,
 ];
 
 /** Lines below the name of a cluster. */

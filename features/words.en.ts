@@ -27,6 +27,12 @@ import {
 } from "@/features/cluster-time/words.en";
 import { consolePair, consolePairOperationTypes, consolePairPhrases } from "@/features/console-pair/words.en";
 import {
+  databaseOperationTypes,
+  databasePhrases,
+  databaseRemedies,
+  databases,
+} from "@/features/database-replication/words.en";
+import {
   definitionFile,
   definitionFileOperationTypes,
   definitionFilePhrases,
@@ -149,6 +155,7 @@ export const featureWords = {
   scheduledMoves,
   pendingChanges,
   equivalentCommands,
+  databases,
 } as const;
 
 /** Sentences that the console and agents send. */
@@ -179,6 +186,7 @@ export const featurePhrases = {
   ...standbyPhrases,
   ...scheduledMovePhrases,
   ...commandPhrases,
+  ...databasePhrases,
 } as const;
 
 /** Names of operations. */
@@ -196,6 +204,7 @@ export const operationTypes = {
   ...snapshotOperationTypes,
   ...remoteSiteOperationTypes,
   ...folderOperationTypes,
+  ...databaseOperationTypes,
 };
 
 /** What operations mean, for their confirmation. */
@@ -214,6 +223,7 @@ export const featureRemedies = {
   ...priorityRemedies,
   ...standbyRemedies,
   ...scheduledMoveRemedies,
+  ...databaseRemedies,
 };
 
 /** Buttons that open the dialog of a setting. */

@@ -27,6 +27,12 @@ import {
 } from "@/features/cluster-time/words.zh";
 import { consolePair, consolePairOperationTypes, consolePairPhrases } from "@/features/console-pair/words.zh";
 import {
+  databaseOperationTypes,
+  databasePhrases,
+  databaseRemedies,
+  databases,
+} from "@/features/database-replication/words.zh";
+import {
   definitionFile,
   definitionFileOperationTypes,
   definitionFilePhrases,
@@ -151,6 +157,7 @@ export const featureWords: typeof en.featureWords = {
   scheduledMoves,
   pendingChanges,
   equivalentCommands,
+  databases,
 };
 
 export const featurePhrases: Texts<typeof en.featurePhrases> = {
@@ -180,6 +187,7 @@ export const featurePhrases: Texts<typeof en.featurePhrases> = {
   ...standbyPhrases,
   ...scheduledMovePhrases,
   ...commandPhrases,
+  ...databasePhrases,
 };
 
 export const operationTypes: Texts<typeof en.operationTypes> = {
@@ -196,6 +204,7 @@ export const operationTypes: Texts<typeof en.operationTypes> = {
   ...snapshotOperationTypes,
   ...remoteSiteOperationTypes,
   ...folderOperationTypes,
+  ...databaseOperationTypes,
 };
 
 export const confirmations: Texts<typeof en.confirmations> = {
@@ -212,6 +221,7 @@ export const featureRemedies: Texts<typeof en.featureRemedies> = {
   ...priorityRemedies,
   ...standbyRemedies,
   ...scheduledMoveRemedies,
+  ...databaseRemedies,
 };
 
 export const featureSettings: Texts<typeof en.featureSettings> = {

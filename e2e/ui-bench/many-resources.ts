@@ -40,6 +40,7 @@ export function manyResources(resources: number, groups: number): ConsoleState {
     witness: null,
     diskWitness: null,
     clock: { decided: null, apartMs: null, wrong: null, otherwise: [] },
+    databases: [],
     replicatedDisks: [],
     sharedDisks: [],
     snapshotDisks: [],

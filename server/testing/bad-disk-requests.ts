@@ -134,6 +134,33 @@ export function badDiskRequests(
         mountPoint: [...notTexts, MISSING, "", "srv", "/", "/etc/x", "/srv/../etc"],
       },
     },
+    "database.create": {
+      good: {
+        clusterId,
+        name: "Shop",
+        engine: "postgresql",
+        source: "alpha",
+        network: "Private",
+        address: "192.0.2.9",
+      },
+      bad: {
+        ...on,
+        name: [...notNames, MISSING],
+        network: [...notNames, MISSING],
+        engine: [...notChoices, MISSING],
+        mode: notChoices,
+        source: [...notAnyNode, MISSING],
+        address: [...notAddresses, MISSING],
+        readAddress: notNull(notAddresses),
+      },
+    },
+    "database.delete": ofDisk(),
+    "database.release-log": ofDisk(),
+    "database.copy": ofDisk(n, nodes),
+    "database.promote": ofDisk(
+      { ...n, acceptLoss: true, reason: "Burnt" },
+      { ...nodes, ...needed, acceptLoss: [false, MISSING] },
+    ),
     "replicated-disk.delete": {
       good: { clusterId, name: "Data" },
       bad: { ...on, name: [...notNames, MISSING] },

@@ -82,6 +82,7 @@ export const exampleState: ConsoleState = {
       witness: null,
       diskWitness: null,
       clock: { decided: null, apartMs: null, wrong: null, otherwise: [] },
+      databases: [],
       replicatedDisks: [],
       sharedDisks: [],
       snapshotDisks: [],

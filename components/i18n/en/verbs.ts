@@ -157,6 +157,7 @@ export const verbs = {
     "agent-unknown": "It is unknown whether this server has the console's agent.",
     "in-cluster": "The server belongs to a cluster. Evict it there first.",
     "server-there": "Its server is connected. To use another server, switch this one off first.",
+    "no-replicated-database": "It is not a replicated database.",
     "data-agrees": "No administrator has to choose between copies of its data.",
     "not-own-disk": "This is not a running replicated disk that the console created.",
     "disk-busy": "Both copies must be connected and complete, with no comparison running.",

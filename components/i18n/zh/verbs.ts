@@ -154,6 +154,7 @@ export const verbs: typeof en = {
     "agent-unknown": "无法确定此服务器是否使用控制台的代理。",
     "in-cluster": "该服务器属于某个群集。请先在该群集中逐出它。",
     "server-there": "它的服务器已连接。如要改用另一台服务器，请先关闭这一台。",
+    "no-replicated-database": "它不是复制数据库。",
     "data-agrees": "它的数据副本之间没有需要人工选择的冲突。",
     "not-own-disk": "这不是由控制台创建且正在运行的复制磁盘。",
     "disk-busy": "两份副本必须已连接且完整，并且没有正在进行的校验。",

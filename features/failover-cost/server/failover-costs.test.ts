@@ -4,7 +4,7 @@ import { measuredTime } from "@/features/failover-cost/server/measured-time";
 import type { ReplicatedDisk } from "@/features/replicated-disks/protocol";
 import { folderSettingsSchema } from "@/features/synced-folders/protocol";
 
-const none: Sources = { replicatedDisks: [], sharedDisks: [], syncedFolders: [] };
+const none: Sources = { replicatedDisks: [], sharedDisks: [], syncedFolders: [], databases: [] };
 const lossOf = (sources: Partial<Sources>) =>
   lossesOf({ ...none, ...sources }, "alpha", (name) => name === "Data")[0];
 const details = { bytes: null, progress: null, lastComparison: null, asynchronous: null };
@@ -83,4 +83,16 @@ it("the time is the median of the last five completed failovers after a node fai
   ];
   expect(measuredTime(incidents, "Web")).toEqual({ medianMs: 4000, longestMs: 12_000, count: 5 });
   expect(measuredTime(incidents, "Mail")).toBeNull();
+});
+
+it.each([
+  ["protected", 0, "nothing"],
+  ["protected", 15, "limited"],
+  ["alone", null, "unprotected"],
+  ["unknown", null, "unknown"],
+] as const)("a database that is %s with a limit of %s s counts as %s", (state, lossSeconds, kind) => {
+  const database = { name: "Data", engine: "postgresql", mode: "synchronous", primary: "alpha" } as const;
+  expect(lossOf({ databases: [{ ...database, state, lossSeconds, groups: [], copies: [] }] })?.kind).toBe(
+    kind,
+  );
 });

@@ -1,3 +1,4 @@
+import type { ReplicatedDatabase } from "@/features/database-replication/protocol";
 import type { Loss } from "@/features/failover-cost/protocol";
 import type { ReplicatedDisk } from "@/features/replicated-disks/protocol";
 import type { SharedDisk } from "@/features/shared-disks/protocol";
@@ -5,7 +6,7 @@ import type { SyncedFolder } from "@/features/synced-folders/protocol";
 import type { ClusterState } from "@/protocol/console-state";
 
 type Amount = Omit<Loss, "source">;
-export type Sources = Pick<ClusterState, "replicatedDisks" | "sharedDisks" | "syncedFolders">;
+export type Sources = Pick<ClusterState, "replicatedDisks" | "sharedDisks" | "syncedFolders" | "databases">;
 
 /** One loss for each place where a group keeps data. `uses`: whether the group has this resource, or runs with it. */
 export function lossesOf(
@@ -20,6 +21,9 @@ export function lossesOf(
     ...sources.sharedDisks
       .filter(({ name }) => uses(name))
       .map((disk) => ({ source: disk.name, ...ofSharedDisk(disk, owner) })),
+    ...sources.databases
+      .filter(({ name }) => uses(name))
+      .map((database) => ({ source: database.name, ...ofDatabase(database) })),
     ...sources.syncedFolders
       .filter(({ resource }) => uses(resource))
       .map((folder) => ({ source: folder.settings.directory, ...ofFolder(folder, owner) })),
@@ -46,4 +50,9 @@ function ofFolder({ active, copies }: SyncedFolder, owner: string | null): Amoun
   const known = copies.flatMap(({ behindSeconds }) => behindSeconds ?? []);
   if (active !== owner || known.length === 0 || known.length < copies.length) return { kind: "unknown" };
   return { kind: "limited", seconds: Math.max(...known) };
+}
+
+function ofDatabase({ state, lossSeconds }: ReplicatedDatabase): Amount {
+  if (lossSeconds === null) return { kind: state === "unknown" ? "unknown" : "unprotected" };
+  return lossSeconds === 0 ? { kind: "nothing" } : { kind: "limited", seconds: lossSeconds };
 }

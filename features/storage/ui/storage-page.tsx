@@ -12,6 +12,7 @@ import type { ClusterState } from "@/protocol/console-state";
 
 const verbs = [
   "new-cluster-disk",
+  "new-database",
   "connect-iscsi",
   "new-iscsi-target",
   "new-remote-site",

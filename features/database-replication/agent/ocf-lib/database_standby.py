@@ -1,0 +1,121 @@
+"""A standby follows the primary, and rejoins it in the background, because a copy can take hours."""
+import os
+import shutil
+import signal
+import subprocess
+import sys
+import time
+from contextlib import suppress
+from pathlib import Path
+
+from database_host import Failure, live_pid, wait_until, write
+from database_node import RUNTIME, Node
+
+RETRY_SECONDS = 10
+STALLED_SECONDS = 20
+
+
+def rejoin_pid(node: Node) -> int | None:
+    return live_pid(RUNTIME / f"{node.kind}.pid", "rejoin")
+
+
+def cancel_rejoin(node: Node) -> None:
+    if pid := rejoin_pid(node):
+        with suppress(ProcessLookupError):
+            os.killpg(pid, signal.SIGKILL)
+
+
+def has_newest_data(node: Node) -> bool:
+    """After all nodes were stopped, only the last primary may serve, and only all nodes together know which it is."""
+    if not node.history.get("wasPrimary") or node.history.get("isIncomplete"):
+        return False
+    others = [node.announced.get(peer) for peer in node.peers]
+    return all(said and not said["eligible"]
+               and (said["generations"][-1:], bool(said["wasPrimary"])) < (node.history["generations"][-1:], True)
+               for said in others)
+
+
+def stand_by(node: Node, streams: bool, is_rejoining: bool) -> None:
+    if not node.primary:
+        node.announce(role="standby", eligible=not is_rejoining and (node.own.get("eligible") or has_newest_data(node)))
+        return
+    primary = node.announced[node.primary]
+    is_joined = (not is_rejoining and not node.memory.get("wantsCopy") and not node.history.get("isIncomplete")
+                 and node.history["generations"] == primary["generations"])
+    # A grant is for one session: a restart or a rejoin can discard what was received.
+    session = (node.own.get("session") or (os.urandom(8).hex() if streams else None)) if is_joined else None
+    eligible = session is not None and primary["granted"].get(node.name) == session
+    node.announce(role="standby", eligible=eligible, session=session, seen=primary["token"], isSole=False, isForced=False)
+    now = time.monotonic()
+    if is_rejoining or eligible or (is_joined and streams):
+        node.memory.save(retryAt=now + RETRY_SECONDS)
+        if eligible and streams:
+            node.report["currentAt"] = int(time.time() * 1000)
+            if node.history.get("error") or node.report["currentAt"] - node.history.get("currentAt", 0) > 60_000:
+                node.history.save(currentAt=node.report["currentAt"], error=None)
+    elif now >= node.memory.get("retryAt", 0) or node.memory.get("tried") != primary["generations"]:
+        node.announce(session=None)
+        action = "rejoin-by-copy" if node.memory.get("wantsCopy") else "rejoin"
+        node.memory.save(retryAt=now + RETRY_SECONDS, tried=primary["generations"], wantsCopy=False)
+        job = subprocess.Popen([sys.argv[0], action], start_new_session=True,
+                               stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+        write(RUNTIME / f"{node.kind}.pid", str(job.pid))
+
+
+def follow(node: Node, primary: str) -> None:
+    node.engine.follow(primary)
+    position = node.engine.status()["position"]
+
+    def keeps_streaming() -> bool:
+        # A stream that the primary rejects looks healthy for a moment.
+        return not wait_until(lambda: not node.engine.status()["streams"], 0.5)
+
+    while not wait_until(keeps_streaming, STALLED_SECONDS):
+        before, position = position, node.engine.status()["position"]
+        if position == before:
+            raise Failure("replication does not start")
+
+
+def copy(node: Node, primary: str, suffix: str) -> None:
+    """Replaces the data. The old folder is kept under its name plus `suffix`."""
+    data = node.engine.data
+    needed = node.engine.greet(primary)
+    if node.history.get("isCopying"):
+        node.engine.stop()
+        shutil.rmtree(data, ignore_errors=True)
+    if shutil.disk_usage(data.parent).free < needed * 1.2:
+        raise Failure(f"{data.parent} has no room for a copy of {needed >> 20} MB")
+    node.history.save(isIncomplete=True)
+    node.engine.stop()
+    if data.exists():
+        kept = Path(f"{data}.{suffix}")
+        shutil.rmtree(kept, ignore_errors=True)
+        node.history.save(keptIn=str(kept))
+        data.rename(kept)
+    node.history.save(isCopying=True)
+    node.engine.copy(primary)
+    follow(node, primary)
+    node.history.save(isCopying=False)
+
+
+def rejoin(node: Node, wants_copy: bool) -> None:
+    if not (primary := node.primary):
+        return
+    generations = node.announced[primary]["generations"]
+    is_related = node.history["generations"][-1] in generations
+    try:
+        # Nothing is touched unless the primary answers.
+        node.engine.greet(primary)
+        how = None
+        if is_related and not wants_copy and not node.history.get("isIncomplete"):
+            with suppress(Failure):
+                node.history.save(isIncomplete=True)
+                was_rewound = node.engine.rewind(primary)
+                follow(node, primary)
+                how = "rewound" if was_rewound else "followed"
+        if not how:
+            copy(node, primary, "previous" if is_related else time.strftime("diverged-%Y%m%d-%H%M%S"))
+        node.history.save(generations=generations, wasPrimary=False, isIncomplete=False, error=None,
+                          rejoin={"how": how or "copied", "at": int(time.time() * 1000)})
+    except (Failure, OSError) as failure:
+        node.history.save(error=str(failure))

@@ -1,0 +1,80 @@
+import { clusterOptionsOf, groupsOf } from "@/compiler/editing/cluster-objects";
+import {
+  DATABASE_AGENT,
+  type Engine,
+  engineNames,
+  type Inspection,
+} from "@/features/database-replication/protocol";
+import type { Definition, NetworkDefinition } from "@/protocol/definition";
+import { problemError } from "@/protocol/phrase";
+import { isHostAddress, isInSubnet } from "@/protocol/subnet";
+
+/** Room for a copy, and for the dump or the log that goes with it. */
+const ROOM_FACTOR = 2;
+const otherAgents = { postgresql: /:(pgsql|postgresql)/, mariadb: /:(mysql|mariadb|galera)/ } as const;
+
+export function requireSuitableCluster(definition: Definition, engine: Engine): void {
+  const { length } = definition.nodes;
+  if (length < 2 || (engine === "mariadb" && length > 2))
+    throw problemError({ code: "replication.node-count" });
+  if (/^(false|no?|off|0)$/i.test(clusterOptionsOf(definition)["stonith-enabled"] ?? ""))
+    throw problemError({ code: "replication.no-fencing" });
+  const user = groupsOf(definition)
+    .flatMap(({ resources }) => resources)
+    .find(({ type, parameters }) =>
+      type === DATABASE_AGENT ? parameters.engine === engine : otherAgents[engine].test(type),
+    );
+  if (user)
+    throw problemError({
+      code: "replication.in-cluster",
+      params: { engine: engineNames[engine], resource: user.name },
+    });
+}
+
+export function replicationAddresses(
+  { nodes, networks }: Definition,
+  network: string,
+): Record<string, string> {
+  const interfaces = networks.find(({ name }) => name === network)?.interfaces;
+  return Object.fromEntries(
+    nodes.map(({ name: node }) => {
+      const address = interfaces?.find((each) => each.node === node)?.address;
+      if (!address) throw problemError({ code: "replication.no-address", params: { node, network } });
+      return [node, address];
+    }),
+  );
+}
+
+export function clientNetwork({ networks }: Definition, addresses: readonly string[]): NetworkDefinition {
+  const network = networks.find(({ subnet }) =>
+    addresses.every((each) => isInSubnet(each, subnet) && isHostAddress(each, subnet)),
+  );
+  if (!network)
+    throw problemError({ code: "replication.no-network", params: { addresses: addresses.join(", ") } });
+  return network;
+}
+
+/** Refuses standbys that cannot take a copy of the source, or whose own data it would replace. */
+export function requireCopyable(found: ReadonlyMap<string, Inspection>, source: string): void {
+  const original = found.get(source);
+  for (const [node, { version, contents, freeBytes, settings }] of found) {
+    if (!original || node === source) continue;
+    if (version !== original.version)
+      throw problemError({
+        code: "replication.versions-differ",
+        params: { node, version, source, wanted: original.version },
+      });
+    if (contents.length > 0)
+      throw problemError({ code: "replication.has-data", params: { node, contents: contents.join(", ") } });
+    const needed = original.bytes * ROOM_FACTOR;
+    if (freeBytes < needed)
+      throw problemError({
+        code: "replication.no-room",
+        params: { node, needed: Math.ceil(needed / 2 ** 20), free: Math.floor(freeBytes / 2 ** 20) },
+      });
+    const names = Object.keys(settings)
+      .filter((name) => settings[name] !== original.settings[name])
+      .join(", ");
+    if (names) throw problemError({ code: "replication.settings-differ", params: { node, source, names } });
+  }
+}

@@ -1,0 +1,49 @@
+import { expect, it } from "vitest";
+import type { CopyReport } from "@/features/database-replication/protocol";
+import { concludeDatabase, type Witnessed } from "@/features/database-replication/server/database-state";
+
+const standby: CopyReport = {
+  engine: "postgresql",
+  at: 1,
+  role: "standby",
+  isEligible: true,
+  isSynchronous: true,
+  timeline: "2",
+  conflicts: 0,
+  standbys: [],
+  currentAt: 1,
+  freeBytes: 1,
+  rejoin: null,
+  keptIn: null,
+  error: null,
+};
+const primary: CopyReport = {
+  ...standby,
+  role: "primary",
+  standbys: [{ node: "bravo", isGranted: true, lagSeconds: 0, lagBytes: 0, logBytes: 0 }],
+};
+const stale = { report: { ...standby, isEligible: false } };
+
+it.each<[string, Partial<Witnessed>, Partial<Witnessed>, string, number | null]>([
+  ["all agree", {}, {}, "protected", 0],
+  [
+    "the primary is still asynchronous",
+    { report: { ...primary, isSynchronous: false } },
+    {},
+    "protected",
+    15,
+  ],
+  ["the standby has given up", {}, stale, "alone", null],
+  ["the standby stopped after its last report", {}, { role: null }, "alone", null],
+  ["the primary is silent", { report: null }, {}, "unknown", null],
+  ["a promotion is due", { role: null }, {}, "unknown", null],
+  ["only a stale standby runs", { role: null }, stale, "no-primary", null],
+  ["nothing runs", { role: null }, { role: null }, "offline", null],
+])("concludes the protection when %s", (_when, alpha, bravo, state, lossSeconds) => {
+  expect(
+    concludeDatabase({ name: "Shop", engine: "postgresql", mode: "synchronous", groups: [] }, [
+      { node: "alpha", role: "primary", report: primary, ...alpha },
+      { node: "bravo", role: "standby", report: standby, ...bravo },
+    ]),
+  ).toMatchObject({ state, lossSeconds });
+});

@@ -1,0 +1,47 @@
+import { expect, it, onTestFinished } from "vitest";
+import { DatabaseClient } from "@/features/database-replication/testing/database-client";
+import { extraPackages, installPackages } from "@/lab/bench-packages";
+import { makeCluster, openStand } from "@/lab/stand/stand";
+import { groupAddress } from "@/lab/stand/web-cluster";
+
+it("an empty PostgreSQL on three nodes survives the crash of a node and of a process", async () => {
+  const stand = await openStand({ name: `three-databases-${process.pid}`, servers: 3 });
+  onTestFinished(() => stand.close());
+  const { lab, client } = stand;
+  const files = await extraPackages(["postgresql"], console.log);
+  await Promise.all(
+    lab.hosts.map(async (host) => {
+      await host.resizeDisk(2 ** 31);
+      await installPackages(host, files);
+      await host.run(["systemctl", "disable", "--now", "postgresql"], { timeoutMs: 60_000 });
+    }),
+  );
+  const { id: clusterId } = await makeCluster(stand, {
+    name: "three",
+    hosts: lab.hosts.map(({ name }) => name),
+  });
+  const shop = new DatabaseClient("postgresql", "Shop", groupAddress(lab), "", lab.host("charlie"));
+  const { name, engine, address } = shop;
+  await client.operate(
+    { type: "database.create", clusterId, name, engine, address, source: "alpha", network: "private" },
+    { seconds: 240 },
+  );
+  const primaryOf = (timeline: string) =>
+    client.waitForState(`two standbys on timeline ${timeline}`, 120, ({ clusters }) => {
+      const database = clusters[clusterId]?.databases[0];
+      const ready = database?.copies.filter(
+        ({ canTakeOver, report }) => canTakeOver && report?.timeline === timeline,
+      );
+      return ready?.length === 2 && database?.primary ? lab.host(database.primary) : undefined;
+    });
+
+  const first = await primaryOf("2");
+  await shop.seed(first);
+  await shop.write(100);
+  await first.crash();
+  const second = await primaryOf("3");
+  await shop.write(100);
+  await second.run(["sh", "-c", "kill -KILL $(head -1 /var/lib/postgresql/*/main/postmaster.pid)"]);
+  await primaryOf("4");
+  expect((await shop.takeLoss()).rows).toBe(0);
+}, 900_000);

@@ -1,0 +1,86 @@
+import { lazyDialog } from "@/components/dialogs/lazy-dialog";
+import { clusterReady } from "@/components/verbs/availability";
+import type { Verb } from "@/components/verbs/verb";
+import { clusterDialog } from "@/components/verbs/verb-actions";
+import type { Target } from "@/components/verbs/verb-target";
+
+const dialogs = () => import("@/features/database-replication/ui/database-dialogs");
+
+const databaseOf = ({ cluster, place }: Target) =>
+  cluster?.databases.find(({ name, groups }) =>
+    place?.kind === "group" ? groups.includes(place.name) : place?.kind === "resource" && name === place.name,
+  );
+
+const onDatabase = (
+  dialog: ReturnType<typeof lazyDialog<{ clusterId: string; resource: string }>>,
+): Pick<Verb, "on" | "unavailable" | "run"> => ({
+  on: ["resource"],
+  unavailable: (target) => clusterReady(target) ?? (databaseOf(target) ? null : "no-replicated-database"),
+  run: (target) => {
+    const { place } = target;
+    if (place?.kind !== "resource" && place?.kind !== "group") return null;
+    const resource = databaseOf(target)?.name ?? place.name;
+    return { do: "dialog", dialog: dialog({ clusterId: place.clusterId, resource }) };
+  },
+});
+
+export const databaseVerbs: readonly Verb[] = [
+  {
+    id: "new-database",
+    label: "databases.verbs.new-database",
+    asks: "database.create",
+    on: ["cluster", "groups", "storage"],
+    section: "make",
+    menus: { cluster: { endOf: "more" } },
+    unavailable: clusterReady,
+    run: clusterDialog("new-database", () =>
+      import("@/features/database-replication/ui/new-database").then((m) => m.NewDatabase),
+    ),
+  },
+  {
+    id: "switch-database",
+    label: "databases.verbs.switch-database",
+    asks: "group.move",
+    section: "state",
+    ...onDatabase(lazyDialog("switch-database", () => dialogs().then((m) => m.SwitchOver))),
+    on: ["group"],
+  },
+  {
+    id: "database-mode",
+    label: "databases.verbs.database-mode",
+    asks: "configuration.change",
+    section: "state",
+    ...onDatabase(lazyDialog("database-mode", () => dialogs().then((m) => m.ChangeMode))),
+    on: ["group"],
+  },
+  {
+    id: "promote-database",
+    label: "databases.verbs.promote-database",
+    asks: "database.promote",
+    section: "state",
+    ...onDatabase(lazyDialog("promote-database", () => dialogs().then((m) => m.ForcePromotion))),
+  },
+  {
+    id: "copy-database",
+    label: "databases.verbs.copy-database",
+    asks: "database.copy",
+    section: "state",
+    ...onDatabase(lazyDialog("copy-database", () => dialogs().then((m) => m.RebuildStandby))),
+  },
+  {
+    id: "release-database-log",
+    label: "databases.verbs.release-database-log",
+    asks: "database.release-log",
+    section: "state",
+    ...onDatabase(lazyDialog("release-database-log", () => dialogs().then((m) => m.ReleaseLog))),
+    on: ["group"],
+  },
+  {
+    id: "delete-database",
+    label: "databases.verbs.delete-database",
+    asks: "database.delete",
+    section: "end",
+    ...onDatabase(lazyDialog("delete-database", () => dialogs().then((m) => m.RemoveReplication))),
+    on: ["group"],
+  },
+];

@@ -1,0 +1,84 @@
+"use client";
+import { useState } from "react";
+import { useTranslations } from "use-intl";
+import { useCluster } from "@/components/console/use-console";
+import { OperationForm } from "@/components/dialogs/operation-form";
+import { TextField } from "@/components/forms/text-field";
+import { useNameError } from "@/components/forms/use-name-error";
+import { VerbButton } from "@/components/verbs/verb-button";
+import { type Engine, engineNames, engineSchema, type Mode } from "@/features/database-replication/protocol";
+import { Choice, ModeChoice } from "@/features/database-replication/ui/database-fields";
+import { ipAddressSchema } from "@/protocol/names";
+
+export function NewDatabase({ clusterId }: { clusterId: string }) {
+  const t = useTranslations("databases.create");
+  const cluster = useCluster(clusterId);
+  const nodes = Object.keys(cluster?.nodes ?? {});
+  const networks = Object.values(cluster?.networks ?? {})
+    .sort((a, b) => a.priority - b.priority)
+    .map(({ name }) => name);
+  const [name, setName] = useState("SQL");
+  const [engine, setEngine] = useState<Engine>("postgresql");
+  const [mode, setMode] = useState<Mode>("synchronous");
+  const [source, setSource] = useState(nodes[0] ?? "");
+  const [network, setNetwork] = useState(networks[0] ?? "");
+  const [address, setAddress] = useState("");
+  const [readAddress, setReadAddress] = useState("");
+  const nameError = useNameError()(name, Object.keys({ ...cluster?.groups, ...cluster?.resources }));
+  const errorOf = (text: string) =>
+    text === "" || ipAddressSchema.safeParse(text).success ? undefined : t("addressInvalid");
+  const isComplete = name && address && !nameError && !errorOf(address) && !errorOf(readAddress);
+  const answers = { name, engine, mode, source, network, address, readAddress: readAddress || null };
+  return (
+    <OperationForm
+      title={t("title")}
+      action={t("action")}
+      next={() => <VerbButton id="storage" on={{ kind: "cluster", clusterId }} />}
+      draft={isComplete ? { type: "database.create", clusterId, ...answers } : null}
+    >
+      <p>{t("text")}</p>
+      <div className="grid grid-cols-2 items-start gap-3 max-md:grid-cols-1">
+        <TextField
+          label={t("name")}
+          field="name"
+          value={name}
+          maxLength={40}
+          error={nameError}
+          onChange={setName}
+          required
+        />
+        <Choice
+          label={t("engine")}
+          options={engineSchema.options}
+          textOf={(each) => engineNames[each]}
+          value={engine}
+          onChange={setEngine}
+        />
+        <Choice
+          label={t("source")}
+          hint={t("sourceHint")}
+          options={nodes}
+          value={source}
+          onChange={setSource}
+        />
+        <Choice label={t("network")} options={networks} value={network} onChange={setNetwork} />
+        <TextField
+          label={t("address")}
+          field="address"
+          value={address}
+          error={errorOf(address)}
+          onChange={(text) => setAddress(text.trim())}
+          required
+        />
+        <TextField
+          label={t("readAddress")}
+          field="readAddress"
+          value={readAddress}
+          error={errorOf(readAddress)}
+          onChange={(text) => setReadAddress(text.trim())}
+        />
+      </div>
+      <ModeChoice value={mode} onChange={setMode} />
+    </OperationForm>
+  );
+}
