@@ -1,0 +1,23 @@
+import { expect, it, vi } from "vitest";
+import { readCmap } from "@/agent/corosync/cmap";
+import { runCommand } from "@/agent/run-command";
+import { ProblemError } from "@/protocol/problem";
+
+vi.mock("@/agent/run-command");
+
+function endsWithOne(stderr: string): void {
+  const detail = { command: { command: "corosync-cmapctl", exitCode: 1, stderr } };
+  vi.mocked(runCommand).mockRejectedValue(
+    new ProblemError({ code: "command.failed", message: stderr, detail }),
+  );
+}
+
+it("a cluster without knet has no statistics of links, which is no failure", async () => {
+  endsWithOne("");
+  expect(await readCmap("stats", "stats.knet")).toEqual(new Map());
+});
+
+it("a Corosync that does not answer is a failure", async () => {
+  endsWithOne("Failed to initialize the cmap API. Error CS_ERR_LIBRARY");
+  await expect(readCmap("stats", "stats.knet")).rejects.toThrow(/CS_ERR_LIBRARY/);
+});
