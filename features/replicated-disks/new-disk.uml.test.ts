@@ -81,6 +81,11 @@ it("a disk with data is never overwritten, but is taken over and copied", async 
   await waitProtected(stand, clusterId);
   await expect(create(["data", "data"])).rejects.toThrow(/in use/);
   const { standby } = await findOwner(stand, mountPoint);
+  await until("Pacemaker's next check has found the copy complete", 90, async () =>
+    (
+      await standby.run(["attrd_updater", "--query", "--name", "master-Data-Copy", "--node", standby.name])
+    ).includes('"10000"'),
+  );
   await stand.client.operate({ type: "group.move", clusterId, group: "Data", node: standby.name });
   expect(await standby.run(["cat", `${mountPoint}/file`])).toBe("kept");
 });

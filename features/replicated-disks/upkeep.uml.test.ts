@@ -123,7 +123,9 @@ it("a failed disk is replaced, but not by a small one", async () => {
     stand.client.operate({ type: "replicated-disk.replace", ...disk, node, device });
   await expect(replace(standby.name, "/dev/lab/spare")).rejects.toThrow(/has not failed/);
   await standby.run(["dmsetup", "wipe_table", "--force", "lab-data"]);
-  await owner.run(["dd", `of=${mountPoint}/file`, "conv=fsync"], { input: "kept" });
+  await owner.run(["dd", `of=${mountPoint}/file`, "conv=fsync"], {
+    input: "written while the disk had failed",
+  });
   await screen.shows(`${standby.name}: disk failed`, "disk-failed");
   await expect(replace(owner.name, "/dev/lab/spare")).rejects.toThrow(/No other node/);
   await expect(replace(standby.name, "/dev/lab/small")).rejects.toThrow(/smaller than 160 MB/);
@@ -132,9 +134,11 @@ it("a failed disk is replaced, but not by a small one", async () => {
   await screen.dialog.getByLabel("Empty disk").selectOption({ label: "lab-spare (160 MiB)" });
   await screen.commit("Replace Disk");
   await isComplete(owner);
-  // ext4 records where it was last mounted. DRBD writes past the page cache.
-  const superblock = await standby.run(["dd", "if=/dev/lab/spare", "bs=4k", "count=1", "iflag=direct"]);
-  expect(superblock).toContain(mountPoint);
+  // DRBD writes past the page cache.
+  await standby.run(["dd", "if=/dev/lab/spare", "of=/root/copy", "bs=1M", "iflag=direct", "conv=sparse"]);
+  expect((await standby.exec(["grep", "-q", "written while the disk had failed", "/root/copy"])).code).toBe(
+    0,
+  );
   const file = ["cat", "/etc/drbd.d/Data.res"];
   expect(await standby.run(file)).toBe(await owner.run(file));
 }, 500_000);
