@@ -1,5 +1,6 @@
 import { readUnfinishedDisks } from "@/agent/disks/unfinished-disks";
 import { checkNode } from "@/features/application-templates/agent/check-node";
+import { readBindings } from "@/features/application-templates/agent/read-bindings";
 import { keepOwnTime } from "@/features/cluster-time/agent/chrony-settings-file";
 import { readTime, timeUnits } from "@/features/cluster-time/agent/read-time";
 import { timeExecutors } from "@/features/cluster-time/agent/time-tasks";
@@ -54,7 +55,7 @@ export const featureExecutors = {
   ...upkeepExecutors,
   ...iscsiExecutors,
   ...sharedDiskExecutors,
-  ...{ "application.check-node": checkNode },
+  ...{ "application.check-node": checkNode, "application.read-bindings": readBindings },
   ...patchingExecutors,
   ...{ "disks.rescan": rescanDisks },
   ...{ "logs.read": readLogs, "service.check-configuration": checkConfiguration },

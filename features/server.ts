@@ -1,5 +1,6 @@
 import { addingOperations } from "@/features/application-templates/server/add-application";
 import { applicationHandlers } from "@/features/application-templates/server/application-handlers";
+import { creatingOperations } from "@/features/application-templates/server/create-application";
 import {
   availabilityHandlers,
   deleteAvailability,
@@ -152,6 +153,7 @@ export const startFeatures = async (parts: FeatureParts): Promise<Ending[]> => [
 /** What operations do. One line per feature. */
 export const featureOperations = (parts: FeatureOperationParts): FeatureOperationKinds => ({
   ...addingOperations,
+  ...creatingOperations,
   ...consolePairOperations(parts),
   ...timeOperations(parts),
   ...importOperations,

@@ -4,14 +4,18 @@ import { basename, join } from "node:path";
 import { cacheFolder, debianCache } from "@/lab/debian-root";
 import type { LabHost } from "@/lab/lab";
 import { privateApt } from "@/lab/private-apt";
-import { defaultSuite } from "@/lab/suite";
+import { defaultSuite, type Suite } from "@/lab/suite";
 
 /**
  * Debian packages that no host of a lab has and only a bench needs, with what they need besides: fetched once from the
  * machine's own package sources. Answers the paths of the files.
  */
-export async function extraPackages(names: string[], say: (line: string) => void): Promise<string[]> {
-  const suite = await defaultSuite();
+export async function extraPackages(
+  names: string[],
+  say: (line: string) => void,
+  chosen?: Suite,
+): Promise<string[]> {
+  const suite = chosen ?? (await defaultSuite());
   const folder = join(cacheFolder(), `extra-${suite}-${names.join("-")}`);
   if (!existsSync(folder)) {
     say(`lab: fetching ${names.join(", ")} (once)`);

@@ -28,7 +28,7 @@ const formsOfVersion: Record<number, string> = {
   4: "4c41f044cef92bed",
   5: "538d0b423f8c7924",
   6: "f86eca799fc09b62",
-  7: "b77be4d1428956ad",
+  7: "80645d7547b90f43",
 };
 
 /** Fields and tasks in a fixed order: their order does not matter on the wire. */

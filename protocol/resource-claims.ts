@@ -54,6 +54,7 @@ export function claimsOf(type: string, parameters: Readonly<Record<string, strin
     return [service(type.replace(/^[^:]*:/, "").replace(/\.service$/, ""))];
   if (standard !== "ocf" || provider !== "heartbeat") return [];
   if (agent === "Filesystem") return fileSystemClaims(parameters);
+  if (agent === "nfsserver") return [service("nfs-server")];
   const port = agent === "pgsql" ? [postgresPort(parameters)] : [];
   const found = (claimed[agent] ?? []).flatMap(({ what, parameter, default: usual }): ResourceClaim[] => {
     const said = (parameters[parameter] || usual || "").trim();

@@ -19,5 +19,7 @@ export const resourceDefinitionSchema = z.strictObject({
   monitorSeconds: z.number().int().min(1).max(86400).default(10),
   /** Timeout of start and stop, seconds ("pending timeout"). null: what the agent's metadata advises. */
   pendingTimeoutSeconds: z.number().int().min(1).max(86400).nullable().default(null),
+  /** It keeps running while it moves, if its agent can do that (Pacemaker's allow-migrate). */
+  liveMigration: z.boolean().optional(),
 });
 export type ResourceDefinition = z.infer<typeof resourceDefinitionSchema>;

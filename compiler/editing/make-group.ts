@@ -36,12 +36,16 @@ export function makePrimitive(resource: ResourceDefinition): Primitive {
     ...(standard === "ocf" ? { provider: rest[0] } : {}),
     type: (standard === "ocf" ? rest.slice(1) : rest).join(":"),
     instanceAttributes: nameValueSets(`${resource.name}.attributes`, resource.parameters),
-    metaAttributes: resource.online ? [] : stopped(resource.name),
+    metaAttributes: nameValueSets(`${resource.name}.meta`, {
+      ...(!resource.online && { "target-role": "Stopped" }),
+      ...(resource.liveMigration && { "allow-migrate": "true" }),
+    }),
     operations: {
       operations: [
         operation("monitor", `${resource.monitorSeconds}s`),
         operation("start", "0s"),
         operation("stop", "0s"),
+        ...(resource.liveMigration ? [operation("migrate_to", "0s"), operation("migrate_from", "0s")] : []),
       ],
     },
   });

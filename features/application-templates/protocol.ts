@@ -1,10 +1,19 @@
 import { z } from "zod";
-import { cibIdSchema, filePathSchema, idSchema, ipAddressSchema } from "@/protocol/names";
+import {
+  cibIdSchema,
+  filePathSchema,
+  idSchema,
+  ipAddressSchema,
+  nodeNameSchema,
+  objectNameSchema,
+} from "@/protocol/names";
 import { phraseSchema } from "@/protocol/problem";
 import { resourceDefinitionSchema } from "@/protocol/resource-definition";
 
 /** The first agent protocol with the task of this feature, and the first agents with its resource agents. */
 export const TEMPLATES_SINCE_PROTOCOL = 6;
+/** The first agent protocol with `application.read-bindings`. */
+export const BINDINGS_SINCE_PROTOCOL = 7;
 
 /** A systemd unit. It is an argument of systemctl, so it must not look like an option. */
 const unitNameSchema = z.string().regex(/^[A-Za-z0-9_][A-Za-z0-9_.@:-]{0,200}$/, { error: "unit.invalid" });
@@ -23,6 +32,9 @@ const unitSchema = z.strictObject({
   package: packageNameSchema.nullable().describe("the Debian package that has it; null: not known"),
 });
 
+const webServerSchema = z.enum(["apache", "tomcat"]);
+export type WebServer = z.infer<typeof webServerSchema>;
+
 /** What an application needs on every node before the cluster can run it. */
 export const nodeNeedsSchema = z.strictObject({
   started: z.array(unitSchema).max(20).describe("only the cluster may start them"),
@@ -36,6 +48,11 @@ export const nodeNeedsSchema = z.strictObject({
   servedPorts: z.array(portSchema).max(20).describe("a service answers there already"),
   paths: z.array(filePathSchema).max(20).describe("must exist"),
   sameFiles: z.array(filePathSchema).max(20).describe("must have the same contents on all nodes"),
+  bindings: z
+    .array(z.strictObject({ server: webServerSchema, address: ipAddressSchema }))
+    .max(2)
+    .optional()
+    .describe("web servers that must use port 80 only at this address"),
 });
 export type NodeNeeds = z.infer<typeof nodeNeedsSchema>;
 
@@ -59,6 +76,9 @@ const foundSchema = z.strictObject({
 });
 export type Found = z.infer<typeof foundSchema>;
 
+const bindingSchema = listenerSchema.pick({ address: true, port: true }).extend({ server: webServerSchema });
+export type Binding = z.infer<typeof bindingSchema>;
+
 export const applicationTasks = {
   /** What is on this server of what an application needs. Changes nothing. */
   "application.check-node": {
@@ -70,6 +90,12 @@ export const applicationTasks = {
       files: z.array(absolutePathSchema).max(20),
     }),
     result: foundSchema,
+  },
+  /** Where the installed web servers are configured to listen. Changes nothing. */
+  "application.read-bindings": {
+    isParallel: true,
+    input: z.strictObject({}),
+    result: z.strictObject({ bindings: z.array(bindingSchema) }),
   },
 } as const;
 
@@ -97,6 +123,8 @@ export const applicationApi = {
   },
 } as const;
 
+const resourcesSchema = z.array(resourceDefinitionSchema).min(1).max(20);
+
 export const applicationOperations = [
   /** Adds an application to a group that exists, such as the one that mounts its disk. All of its resources, or none. */
   z.strictObject({
@@ -104,7 +132,38 @@ export const applicationOperations = [
     clusterId: idSchema,
     type: z.literal("application.add"),
     group: cibIdSchema,
-    resources: z.array(resourceDefinitionSchema).min(1).max(20),
+    resources: resourcesSchema,
+  }),
+  /** Creates an application that has several groups. All of them, or none. */
+  z.strictObject({
+    id: idSchema,
+    clusterId: idSchema,
+    type: z.literal("application.create"),
+    groups: z
+      .array(
+        z.strictObject({
+          name: objectNameSchema,
+          preferredOwners: z.array(nodeNameSchema).max(16).default([]),
+          resources: resourcesSchema,
+        }),
+      )
+      .min(1)
+      .max(4),
+    joins: z
+      .strictObject({ group: cibIdSchema, resources: resourcesSchema })
+      .optional()
+      .describe("resources for a group that exists"),
+    servers: z
+      .strictObject({
+        name: objectNameSchema,
+        resources: resourcesSchema,
+        startsAfter: z.array(cibIdSchema).max(10),
+      })
+      .optional()
+      .describe("run on every node; the new groups run only where they do"),
   }),
 ] as const;
-export const applicationCancellations = { "application.add": "possible" } as const;
+export const applicationCancellations = {
+  "application.add": "possible",
+  "application.create": "possible",
+} as const;

@@ -76,8 +76,27 @@ export const application = {
     checking: "The nodes are being checked.",
     faults: "A node is not ready. The list above says what to do.",
     running: "The application is being created.",
+    sameAddress: "Enter two different addresses.",
   },
   newDiskHint: "This wizard closes. You can start it again when the disk is ready.",
+  addressOf: "Address of {application}",
+  guestAddress: "Address of the virtual machine",
+  guestAddressHint:
+    "Its operating system sets this address. The cluster only checks that the machine answers there. Leave it empty to check only that it runs.",
+  farm: {
+    database: "Database",
+    databaseHint:
+      "When both have to start, the web servers wait for this group. They keep running during its failover.",
+    noDatabase: "None, or outside the cluster",
+    share: "Where are its pages and uploads?",
+    shareHint: "Every web server mounts the share. Create it first with the application “NFS share”.",
+    noShare: "The same on every node",
+    onShare: "On the file server {group} ({source})",
+  },
+  reviewGroup: "Group {name}",
+  reviewServers: "{name}, on every node",
+  copyData: "The disk must contain the data already. The wizard does not copy it from {directory}.",
+  replicateHint: "Use this instead of the wizard to keep a copy of the database on each node.",
 };
 
 /** Sentences about what a node lacks. */
@@ -100,8 +119,13 @@ export const applicationPhrases = {
   "application.file-differs":
     "{file} on {node} is not the same as on {other}. After a failover the application would behave differently.",
   "application.agent-too-old": "The agent on {node} is too old for this application. Update it first.",
+  "application.apache-binding":
+    "Apache on {node} must use port 80 only at its own address. In /etc/apache2/ports.conf, replace the line for port 80 with: Listen {binding}",
+  "application.tomcat-binding":
+    "Tomcat on {node} must use port 80 only at its own address. In /etc/tomcat10/server.xml, give the HTTP Connector these attributes: {attributes}",
 } as const;
 
 export const applicationOperationTypes = {
   "application/add": "Add application",
+  "application/create": "Create application",
 };

@@ -72,8 +72,26 @@ export const application: typeof en = {
     checking: "正在检查节点。",
     faults: "有节点尚未就绪，请按上面的列表处理。",
     running: "正在创建应用程序。",
+    sameAddress: "请输入两个不同的地址。",
   },
   newDiskHint: "此向导将关闭，磁盘就绪后可重新开始。",
+  addressOf: "{application} 的地址",
+  guestAddress: "虚拟机的地址",
+  guestAddressHint:
+    "该地址由虚拟机的操作系统设置，群集只检查虚拟机是否在该地址上响应。留空则只检查虚拟机是否在运行。",
+  farm: {
+    database: "数据库",
+    databaseHint: "两者都需要启动时，Web 服务器会等待该组先启动。该组故障转移期间，Web 服务器继续运行。",
+    noDatabase: "没有，或在群集之外",
+    share: "网页和上传的文件在哪里？",
+    shareHint: "每台 Web 服务器都会挂载该共享。请先通过“NFS 共享”应用程序创建它。",
+    noShare: "每个节点上都有相同的文件",
+    onShare: "在文件服务器 {group} 上（{source}）",
+  },
+  reviewGroup: "组 {name}",
+  reviewServers: "{name}，在每个节点上运行",
+  copyData: "磁盘上必须已有数据。向导不会从 {directory} 复制数据。",
+  replicateHint: "如需在每个节点上保留一份数据库副本，请改用此功能。",
 };
 
 /** Sentences about what a node lacks. */
@@ -96,8 +114,13 @@ export const applicationPhrases: Record<keyof typeof enPhrases, string> = {
   "application.file-differs":
     "{node} 上的 {file} 与 {other} 上的不同。故障转移后，应用程序的行为会发生变化。",
   "application.agent-too-old": "{node} 上的代理版本过旧，不支持此应用程序。请先更新代理。",
+  "application.apache-binding":
+    "{node} 上的 Apache 只能在自己的地址上使用 80 端口。请将 /etc/apache2/ports.conf 中 80 端口所在的行改为：Listen {binding}",
+  "application.tomcat-binding":
+    "{node} 上的 Tomcat 只能在自己的地址上使用 80 端口。请在 /etc/tomcat10/server.xml 中为 HTTP 连接器设置以下属性：{attributes}",
 };
 
 export const applicationOperationTypes: typeof enOperationTypes = {
   "application/add": "添加应用程序",
+  "application/create": "创建应用程序",
 };

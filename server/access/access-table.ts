@@ -227,6 +227,7 @@ export const operationRules: { readonly [T in OperationType]: OperationRule<T> }
   "cluster.replace-key": definer,
   "group.create": definer,
   "application.add": definer,
+  "application.create": definer,
   "group.delete": definer,
   "resource.create": definer,
   "resource.delete": definer,

@@ -74,7 +74,9 @@ const resourceFields: Bad = {
   online: flags,
   monitorSeconds: seconds,
   pendingTimeoutSeconds: orNull(seconds),
+  liveMigration: flags,
 };
+const newResources: Bad = { resources: [...notLists, MISSING, []], ...under("resources.*", resourceFields) };
 const group = (name: string, owner: string) => ({
   ...{ name, description: "", preferredOwners: [owner], online: true },
   failoverLimit: { threshold: 10, periodHours: 6 },
@@ -400,12 +402,43 @@ export function badRequests(known: Known): Record<string, TriedRequest> {
       good: { clusterId, ...g, resources: [resource("Till", ["Address"]), resource("Ask", ["Address"])] },
       bad: {
         ...{ ...on, group: [...notIds, MISSING, unknown, "Server", "Alone", "Pool"] },
-        ...{ resources: [...notLists, MISSING, []], ...under("resources.*", resourceFields) },
+        ...newResources,
         "resources.*.name": [
           ...[...notNames, MISSING, ...taken, "understudy-alert"],
           toldAt("resources.1.name", "Ask"),
         ],
         "resources.*.dependsOn.*": [...notNames, unknown, "Database"],
+      },
+    },
+    "application.create": {
+      good: {
+        ...{ clusterId, joins: { ...g, resources: [resource("Joined", ["Address"])] } },
+        groups: [
+          {
+            name: "Tills",
+            preferredOwners: ["alpha"],
+            resources: [resource("Till", ["Ask"]), resource("Ask")],
+          },
+        ],
+        servers: {
+          name: "Farm",
+          resources: [resource("Page", ["Mount"]), resource("Mount")],
+          startsAfter: [g.group],
+        },
+      },
+      bad: {
+        ...{ ...on, groups: [...notLists, MISSING, []], "joins.group": [...notIds, MISSING, unknown] },
+        ...{
+          ...under("groups.*", newResources),
+          ...under("joins", newResources),
+          ...under("servers", newResources),
+        },
+        ...{
+          "groups.*.name": [...notNames, MISSING, ...taken],
+          "servers.name": [...notNames, MISSING, ...taken],
+        },
+        ...{ "groups.*.preferredOwners": notLists, "groups.*.preferredOwners.*": [...notNodes, unknown] },
+        ...{ "servers.startsAfter": [...notLists, MISSING], "servers.startsAfter.*": [...notIds, unknown] },
       },
     },
     ...badDiskRequests(clusterId, { on, needed }),

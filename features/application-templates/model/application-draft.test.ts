@@ -162,7 +162,7 @@ describe("what the nodes need", () => {
 
 it("templates are found by everyday words in both languages", () => {
   expect(findTemplates("windows folder")).toEqual(["samba"]);
-  expect(findTemplates("数据库")).toEqual(["postgresql", "mariadb", "mysql", "redis", "valkey"]);
+  expect(findTemplates("数据库")).toEqual(["postgresql", "mariadb", "mysql", "redis", "valkey", "webFarm"]);
   expect(findTemplates("")).toContain("nginx");
   expect(findTemplates("no such thing")).toEqual([]);
 });

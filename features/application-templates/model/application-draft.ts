@@ -18,6 +18,11 @@ export interface ApplicationDraft {
   /** A network of the cluster where clients are, and a free address on it. */
   network: string;
   address: string;
+  /** Of the second application of a pair. */
+  secondAddress: string;
+  /** For a farm: the group with its database, and the source of its NFS share. Empty: none. */
+  database: string;
+  share: string;
   /** `systemd:…`, where the template leaves it open. */
   service: string;
   /** Of the template's first part. */
@@ -40,7 +45,16 @@ export type Entered = {
   [Field in keyof ApplicationDraft]: ApplicationDraft[Field] | (Field extends WithDefault ? null : never);
 };
 
-const noAnswers = { service: "", parameters: null, port: null, data: null, directory: null } as const;
+const noAnswers = {
+  service: "",
+  secondAddress: "",
+  database: "",
+  share: "",
+  parameters: null,
+  port: null,
+  data: null,
+  directory: null,
+} as const;
 export const nothingEntered: Entered = {
   ...{ template: "nginx", name: "", network: "", address: "", preferredOwners: [] },
   ...{ diskGroup: "", device: "", fileSystem: "ext4" },
@@ -69,12 +83,14 @@ export interface ApplicationSite {
   /** What groups and nodes use already (`claimKey`) → which one. */
   inUse: ReadonlyMap<string, string>;
   disks: readonly GroupDisk[];
+  /** NFS shares of groups, with what clients mount: `192.0.2.60:/srv/nfs`. */
+  shares: readonly { group: string; source: string }[];
 }
 
 /** The answers with defaults where nothing was entered. */
 export function draftOf(
   entered: Entered,
-  site: ApplicationSite,
+  site: Pick<ApplicationSite, "inUse">,
   release: Release | undefined,
 ): ApplicationDraft {
   const template = templateOf(entered.template);
@@ -83,15 +99,15 @@ export function draftOf(
     ...entered,
     parameters: entered.parameters ?? usualParameters(template, entered.name, site, release),
     port: entered.port ?? String(check?.port ?? ""),
-    data: entered.data ?? (template.data ? "" : "nowhere"),
-    directory: entered.directory ?? template.data?.mountPoint ?? "",
+    data: entered.data ?? (template.data && !template.data.isOptional ? "" : "nowhere"),
+    directory: entered.directory ?? (template.data ?? template.farm)?.mountPoint ?? "",
   };
 }
 
 function usualParameters(
   { parts: [part], beside }: Template,
   name: string,
-  { inUse }: ApplicationSite,
+  { inUse }: Pick<ApplicationSite, "inUse">,
   release: Release | undefined,
 ): Parameters {
   const given = part?.parameters ?? {};
@@ -101,9 +117,9 @@ function usualParameters(
 }
 
 /** The check whose port the wizard asks for; null: the port is known otherwise, or there are several. */
-export function askedCheck({ checks }: Template): NetworkCheck | null {
+export function askedCheck({ checks, pair }: Template): NetworkCheck | null {
   const [check, ...others] = checks;
-  return check && "port" in check && !check.portParameter && others.length === 0 ? check : null;
+  return check && "port" in check && !check.portParameter && others.length === 0 && !pair ? check : null;
 }
 
 /** The port of a check; null: nothing is asked. */
@@ -121,3 +137,25 @@ export const chosenDisk = ({ data, diskGroup }: ApplicationDraft, { disks }: App
 /** Where the data's disk is mounted; empty: there is none. */
 export const mountPointOf = (draft: ApplicationDraft, site: ApplicationSite): string =>
   draft.data === "disk" ? draft.directory.trim() : (chosenDisk(draft, site)?.directory ?? "");
+
+/** One draft for each group: two for a pair, of which the second has its template's defaults. */
+export function groupDrafts(draft: ApplicationDraft): [ApplicationDraft, ApplicationDraft?] {
+  const { pair } = templateOf(draft.template);
+  if (!pair) return [draft];
+  const named = (id: TemplateId) => `${draft.name}-${templateOf(id).name.en}`;
+  const { network, secondAddress: address, preferredOwners } = draft;
+  const second = {
+    ...nothingEntered,
+    template: pair.second,
+    name: named(pair.second),
+    network,
+    address,
+    preferredOwners,
+  };
+  const usual = draftOf(second, { inUse: new Map() }, undefined);
+  const parameters = { ...usual.parameters, ...templateOf(pair.second).atOwnAddress?.(address) };
+  return [
+    { ...draft, name: named(pair.first) },
+    { ...usual, parameters },
+  ];
+}

@@ -5,11 +5,11 @@ import {
   chosenDisk,
   mountPointOf,
 } from "@/features/application-templates/model/application-draft";
-import { membersOf } from "@/features/application-templates/model/application-group";
+import { applicationPlan, plannedGroups } from "@/features/application-templates/model/application-plan";
 import { templateOf } from "@/features/application-templates/templates/all";
 import { ipAddressSchema, objectNameSchema, textSchema } from "@/protocol/names";
 import { claimKey, claimsOf, type ResourceClaim } from "@/protocol/resource-claims";
-import { isHostAddress } from "@/protocol/subnet";
+import { addressForm, isHostAddress } from "@/protocol/subnet";
 import { isInDirectory } from "@/protocol/unmounted-data";
 
 export interface ApplicationFault {
@@ -17,6 +17,7 @@ export interface ApplicationFault {
     | "name"
     | "taken"
     | "address"
+    | "sameAddress"
     | "notOfNetwork"
     | "inUse"
     | "service"
@@ -41,16 +42,15 @@ export function applicationFaults(draft: ApplicationDraft, site: ApplicationSite
   const template = templateOf(draft.template);
   const [part] = template.parts;
   const faults: ApplicationFaults = {};
-  const members = membersOf(draft);
-  const names = draft.name === "" ? [] : [draft.name, ...members.map(({ name }) => name)];
+  const plan = applicationPlan(draft, site);
+  const groups = plannedGroups(plan);
+  const members = groups.flatMap(({ resources }) => resources);
+  const created = [...groups.filter(({ name }) => name !== plan.joins?.group), ...members];
+  const names = draft.name === "" ? [] : [draft.name, ...created.map(({ name }) => name)];
   if (!objectNameSchema.safeParse(draft.name).success || names.some((name) => name.length > 63))
     faults.name = { what: "name" };
   else if (names.some((name) => site.names.includes(name))) faults.name = { what: "taken" };
-  const hasAddress = draft.address !== "" || !template.ownAddress;
-  if (hasAddress && (draft.network === "" || !ipAddressSchema.safeParse(draft.address).success))
-    faults.address = { what: "address" };
-  else if (hasAddress && site.subnet !== "" && !isHostAddress(draft.address, site.subnet))
-    faults.address = { what: "notOfNetwork", value: site.subnet };
+  Object.assign(faults, addressFaults(draft, site));
   if (part?.type === null && !/^systemd:\S+$/.test(draft.service)) faults.service = { what: "service" };
   if (askedCheck(template) && draft.port !== "" && !isPort(draft.port)) faults.port = { what: "port" };
   if (draft.data === "" || (draft.data === "group" && !chosenDisk(draft, site)))
@@ -58,7 +58,8 @@ export function applicationFaults(draft: ApplicationDraft, site: ApplicationSite
   else if (template.data?.isFixed && mountPointOf(draft, site) !== template.data.mountPoint)
     faults.data = { what: "needsDisk", value: template.data.mountPoint };
   if (draft.data === "disk" && !isText(draft.device)) faults.device = { what: "device" };
-  if (draft.data === "disk" && !isPath(draft.directory)) faults.directory = { what: "directory" };
+  if ((draft.data === "disk" || draft.share !== "") && !isPath(draft.directory))
+    faults.directory = { what: "directory" };
   // Those of the application's own parameters are in `parameterFaults`.
   for (const { type, parameters } of members)
     for (const claim of type === part?.type && type.startsWith("ocf:") ? [] : claimsOf(type, parameters)) {
@@ -69,9 +70,27 @@ export function applicationFaults(draft: ApplicationDraft, site: ApplicationSite
   return faults;
 }
 
+function addressFaults(draft: ApplicationDraft, { subnet, inUse }: ApplicationSite): ApplicationFaults {
+  const { ownAddress, guestAddress, pair } = templateOf(draft.template);
+  const faultOf = (address: string): ApplicationFault | undefined => {
+    if (address === "" && ownAddress) return undefined;
+    if (draft.network === "" || !ipAddressSchema.safeParse(address).success) return { what: "address" };
+    if (!guestAddress && subnet !== "" && !isHostAddress(address, subnet))
+      return { what: "notOfNetwork", value: subnet };
+    const value = addressForm(address);
+    const by = inUse.get(claimKey({ what: "address", value }));
+    return by === undefined ? undefined : { what: "inUse", by, value };
+  };
+  const isSame = addressForm(draft.secondAddress) === addressForm(draft.address);
+  const address = faultOf(draft.address);
+  const secondAddress =
+    pair && (faultOf(draft.secondAddress) ?? (isSame && ({ what: "sameAddress" } as const)));
+  return { ...(address && { address }), ...(secondAddress && { secondAddress }) };
+}
+
 /** The wizard's field for each kind of claim. */
 const fieldOf: Partial<Record<ResourceClaim["what"], keyof ApplicationDraft>> = {
-  ...{ address: "address", service: "service", device: "device", directory: "directory" },
+  ...{ service: "service", device: "device", directory: "directory" },
 };
 
 /** What is wrong with the parameters of the first part, except what its agent's metadata says. */

@@ -2,16 +2,19 @@ import {
   type ApplicationDraft,
   type ApplicationSite,
   chosenDisk,
+  mountPointOf,
   portOf,
 } from "@/features/application-templates/model/application-draft";
 import { templateOf } from "@/features/application-templates/templates/all";
-import type { Check } from "@/features/application-templates/templates/template";
+import type { Check, Part } from "@/features/application-templates/templates/template";
 
-interface Member {
+export interface Member {
   name: string;
   type: string;
   parameters: Record<string, string>;
   monitorSeconds?: number;
+  pendingTimeoutSeconds?: number;
+  liveMigration?: boolean;
 }
 
 /** How often an address without a service of its own is checked, seconds. */
@@ -22,11 +25,33 @@ const QUICK_CHECK_SECONDS = 3;
  */
 const PATIENCE_SECONDS = 25;
 
+/** The timeout of a slow application's resources. */
+export function timeoutOf({ template }: ApplicationDraft): Pick<Member, "pendingTimeoutSeconds"> {
+  const { startSeconds } = templateOf(template);
+  return startSeconds ? { pendingTimeoutSeconds: startSeconds } : {};
+}
+
+/** The application's own resources, in start order. */
+export function partsOf(draft: ApplicationDraft, site: ApplicationSite): Member[] {
+  const { parts, partsBefore } = templateOf(draft.template);
+  return [...(partsBefore?.(mountPointOf(draft, site)) ?? []), ...parts].map((part: Part) => {
+    const { suffix, type, parameters, liveMigration } = part;
+    const given = typeof parameters === "function" ? parameters(undefined) : parameters;
+    return {
+      name: `${draft.name}-${suffix}`,
+      type: type ?? draft.service,
+      parameters: { ...(part === parts[0] ? draft.parameters : given) },
+      ...timeoutOf(draft),
+      ...(liveMigration && { liveMigration }),
+    };
+  });
+}
+
 /** Its resources in the order they start; each needs the one before it. */
-export function membersOf(draft: ApplicationDraft, subnet = ""): Member[] {
+export function membersOf(draft: ApplicationDraft, site: ApplicationSite): Member[] {
   const { name } = draft;
   const template = templateOf(draft.template);
-  const prefix = subnet.split("/")[1];
+  const prefix = site.subnet.split("/")[1];
   const address: Member = {
     name: `${name}-Address`,
     type: "ocf:heartbeat:IPaddr2",
@@ -37,15 +62,8 @@ export function membersOf(draft: ApplicationDraft, subnet = ""): Member[] {
     type: "ocf:heartbeat:Filesystem",
     parameters: { device: draft.device.trim(), directory: draft.directory.trim(), fstype: draft.fileSystem },
   };
-  const parts = template.parts.map(({ suffix, type, parameters }, i): Member => {
-    const given = typeof parameters === "function" ? parameters(undefined) : (parameters ?? {});
-    return {
-      name: `${name}-${suffix}`,
-      type: type ?? draft.service,
-      parameters: { ...(i === 0 ? draft.parameters : given) },
-    };
-  });
-  const reached = draft.address === "" && template.ownAddress ? [] : [address];
+  const parts = template.farm ? [] : partsOf(draft, site);
+  const reached = template.guestAddress || (draft.address === "" && template.ownAddress) ? [] : [address];
   const checks = template.checks.flatMap((check): Omit<Member, "name">[] => {
     const parameters = checkParameters(draft, check);
     const isQuick = "port" in check && check.everywhere && template.parts.length === 0;
@@ -53,6 +71,7 @@ export function membersOf(draft: ApplicationDraft, subnet = ""): Member[] {
       ? [
           {
             ...{ type: "ocf:understudy:answer", parameters },
+            ...timeoutOf(draft),
             ...(isQuick ? { monitorSeconds: QUICK_CHECK_SECONDS } : {}),
           },
         ]
@@ -67,7 +86,10 @@ export function membersOf(draft: ApplicationDraft, subnet = ""): Member[] {
 
 /** null: the administrator wants no check. */
 function checkParameters(draft: ApplicationDraft, check: Check): Record<string, string> | null {
-  const patience = { patience: String(PATIENCE_SECONDS) };
+  const { guestAddress, startSeconds } = templateOf(draft.template);
+  if (guestAddress && draft.address === "") return null;
+  // A guest may restart by itself.
+  const patience = { patience: String((guestAddress && startSeconds) || PATIENCE_SECONDS) };
   if ("command" in check) return { command: check.command, ...patience };
   const port = portOf(draft, check);
   if (port === null) return null;
@@ -91,7 +113,7 @@ export function applicationGroup(
   preferredOwners: string[];
   resources: (Member & { dependsOn: string[] })[];
 } {
-  const members = membersOf(draft, site.subnet);
+  const members = membersOf(draft, site);
   const disk = chosenDisk(draft, site);
   const before = [...(disk ? [disk.resource] : []), ...members.map(({ name }) => name)];
   const offset = disk ? 0 : 1;

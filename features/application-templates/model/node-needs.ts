@@ -1,6 +1,7 @@
 import {
   type ApplicationDraft,
   type ApplicationSite,
+  groupDrafts,
   mountPointOf,
   portOf,
 } from "@/features/application-templates/model/application-draft";
@@ -13,6 +14,24 @@ const unitsIn = (units: Readonly<Record<string, string>> = {}) =>
 
 /** What the nodes need for an application. Files on its disk are left out: they are there once it is mounted. */
 export function nodeNeeds(draft: ApplicationDraft, site: ApplicationSite): NodeNeeds {
+  const { pair } = templateOf(draft.template);
+  const [first, second] = groupDrafts(draft);
+  const needs = groupNeeds(first, site);
+  if (!pair || !second) return needs;
+  const more = groupNeeds(second, site);
+  return {
+    ...needs,
+    started: [...needs.started, ...more.started],
+    programs: [...needs.programs, ...more.programs],
+    sameFiles: [...needs.sameFiles, ...more.sameFiles],
+    bindings: [
+      { server: pair.first, address: first.address },
+      { server: pair.second, address: second.address },
+    ],
+  };
+}
+
+function groupNeeds(draft: ApplicationDraft, site: ApplicationSite): NodeNeeds {
   const template = templateOf(draft.template);
   const mountPoint = mountPointOf(draft, site);
   const named = (files: readonly string[] = []) =>
@@ -21,7 +40,7 @@ export function nodeNeeds(draft: ApplicationDraft, site: ApplicationSite): NodeN
       .filter((path) => path.startsWith("/") && !(mountPoint && isInDirectory(path, mountPoint)));
   const checks = template.checks.flatMap((check) => {
     const port = "port" in check ? portOf(draft, check) : null;
-    if (!("port" in check) || port === null) return [];
+    if (!("port" in check) || port === null || template.guestAddress) return [];
     return [{ isServed: check.everywhere ?? false, port, protocol: check.protocol ?? ("tcp" as const) }];
   });
   const ports = (served: boolean) =>
@@ -33,7 +52,11 @@ export function nodeNeeds(draft: ApplicationDraft, site: ApplicationSite): NodeN
     programs: Object.entries({
       ...template.programs,
       // The agent that mounts disks needs them, but its package does not bring them.
-      ...(draft.data === "disk" && { "/usr/bin/fuser": "psmisc", "/usr/sbin/modprobe": "kmod" }),
+      ...((draft.data === "disk" || draft.share !== "") && {
+        "/usr/bin/fuser": "psmisc",
+        "/usr/sbin/modprobe": "kmod",
+      }),
+      ...(draft.share !== "" && { "/sbin/mount.nfs": "nfs-common" }),
     }).map(([path, name]) => ({ path, package: name })),
     address: draft.address || null,
     freePorts: ports(false),

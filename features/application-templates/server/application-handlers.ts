@@ -1,9 +1,16 @@
 import {
+  BINDINGS_SINCE_PROTOCOL,
+  type Binding,
   type Found,
   type NodeNeeds,
   TEMPLATES_SINCE_PROTOCOL,
 } from "@/features/application-templates/protocol";
-import { faultsOf, fileWarnings } from "@/features/application-templates/server/node-faults";
+import {
+  bindingFaults,
+  faultsOf,
+  fileWarnings,
+  withTakenPortsRefused,
+} from "@/features/application-templates/server/node-faults";
 import { phrase } from "@/protocol/phrase";
 import { type Phrase, toProblem } from "@/protocol/problem";
 import type { FeatureParts } from "@/server/feature-parts";
@@ -13,7 +20,7 @@ type Parts = Pick<FeatureParts, "clusters" | "hub">;
 interface Asked {
   node: string;
   /** null: the node did not tell, for the reason below. */
-  found: Found | null;
+  found: (Found & { bindings: Binding[] }) | null;
   isTooOld: boolean;
   unchecked: Phrase | null;
 }
@@ -23,18 +30,22 @@ export const applicationHandlers = (parts: Parts): Pick<Handlers, "checkApplicat
     const { nodes } = parts.clusters.require(params.id).definition;
     const all = await Promise.all(nodes.map((node) => askNode(parts, node, needs)));
     const first = all.find(({ found }) => found !== null);
-    return {
-      nodes: all.map(({ node, found, isTooOld, unchecked }) => {
-        if (!found)
-          return {
-            ...{ node, unchecked, warnings: [] },
-            faults: isTooOld ? [phrase("application.agent-too-old", { node })] : [],
-          };
-        const { faults, warnings } = faultsOf(needs, found, node);
-        const differing = first?.found ? fileWarnings({ node, found }, { ...first, found: first.found }) : [];
-        return { node, unchecked, faults, warnings: [...warnings, ...differing] };
-      }),
-    };
+    const checked = all.map(({ node, found, isTooOld, unchecked }) => {
+      if (!found)
+        return {
+          ...{ node, unchecked, warnings: [] },
+          faults: isTooOld ? [phrase("application.agent-too-old", { node })] : [],
+        };
+      const { faults, warnings } = faultsOf(needs, found, node);
+      const differing = first?.found ? fileWarnings({ node, found }, { ...first, found: first.found }) : [];
+      return {
+        node,
+        unchecked,
+        faults: [...faults, ...bindingFaults(needs, found.bindings, node)],
+        warnings: [...warnings, ...differing],
+      };
+    });
+    return { nodes: withTakenPortsRefused(checked) };
   },
 });
 
@@ -44,7 +55,7 @@ async function askNode(
   needs: NodeNeeds,
 ): Promise<Asked> {
   const greeting = hub.greetingOf(serverId);
-  if (greeting && greeting.protocol < TEMPLATES_SINCE_PROTOCOL)
+  if (greeting && greeting.protocol < (needs.bindings ? BINDINGS_SINCE_PROTOCOL : TEMPLATES_SINCE_PROTOCOL))
     return { node, found: null, isTooOld: true, unchecked: null };
   const input = {
     units: [...needs.started, ...needs.running].map(({ unit }) => unit),
@@ -54,7 +65,10 @@ async function askNode(
   };
   try {
     const found = await hub.runTask(serverId, "application.check-node", input, { deadlineSeconds: 20 });
-    return { node, found, isTooOld: false, unchecked: null };
+    const { bindings } = needs.bindings
+      ? await hub.runTask(serverId, "application.read-bindings", {}, { deadlineSeconds: 20 })
+      : { bindings: [] };
+    return { node, found: { ...found, bindings }, isTooOld: false, unchecked: null };
   } catch (thrown) {
     const { code, params, message } = toProblem(thrown);
     return { node, found: null, isTooOld: false, unchecked: { code, params, fallback: message } };

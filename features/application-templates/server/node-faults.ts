@@ -1,4 +1,5 @@
-import type { Found, NodeNeeds } from "@/features/application-templates/protocol";
+import type { Binding, Found, NodeNeeds } from "@/features/application-templates/protocol";
+import { listenAt } from "@/features/application-templates/templates/template";
 import { phrase } from "@/protocol/phrase";
 import type { Phrase } from "@/protocol/problem";
 import { addressForm } from "@/protocol/subnet";
@@ -69,3 +70,31 @@ export const fileWarnings = (
       ? []
       : [phrase("application.file-differs", { file, node, other: other.node })],
   );
+
+/** Pure: web servers that would not have port 80 at their address, or would take it from the other one. */
+export const bindingFaults = (
+  { bindings = [] }: NodeNeeds,
+  found: readonly Binding[],
+  node: string,
+): Phrase[] =>
+  bindings.flatMap(({ server, address }) => {
+    const own = found.filter((each) => each.server === server && each.port === 80);
+    if (own.length > 0 && own.every((each) => addressForm(each.address) === addressForm(address))) return [];
+    return server === "apache"
+      ? phrase("application.apache-binding", { node, binding: listenAt(address) })
+      : phrase("application.tomcat-binding", { node, attributes: `address="${address}" port="80"` });
+  });
+
+const isPortTaken = ({ code }: Phrase): boolean => code === "application.port-taken";
+
+/** Pure: a port that is in use on every node is a fault, because the application could start nowhere. */
+export function withTakenPortsRefused<Node extends { faults: Phrase[]; warnings: Phrase[] }>(
+  nodes: Node[],
+): Node[] {
+  if (!nodes.every(({ warnings }) => warnings.some(isPortTaken))) return nodes;
+  return nodes.map((node) => ({
+    ...node,
+    faults: [...node.faults, ...node.warnings.filter(isPortTaken)],
+    warnings: node.warnings.filter((warning) => !isPortTaken(warning)),
+  }));
+}

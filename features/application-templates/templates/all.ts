@@ -1,8 +1,10 @@
 import { address } from "@/features/application-templates/templates/address";
 import { apache } from "@/features/application-templates/templates/apache";
+import { apacheAndTomcat } from "@/features/application-templates/templates/apache-and-tomcat";
 import { dhcp } from "@/features/application-templates/templates/dhcp";
 import { dns } from "@/features/application-templates/templates/dns";
 import { docker } from "@/features/application-templates/templates/docker";
+import { liveMachine } from "@/features/application-templates/templates/live-machine";
 import { mail } from "@/features/application-templates/templates/mail";
 import { mariadb } from "@/features/application-templates/templates/mariadb";
 import { mysql } from "@/features/application-templates/templates/mysql";
@@ -20,11 +22,12 @@ import { tomcat } from "@/features/application-templates/templates/tomcat";
 import { understudy } from "@/features/application-templates/templates/understudy";
 import { valkey } from "@/features/application-templates/templates/valkey";
 import { virtualMachine } from "@/features/application-templates/templates/virtual-machine";
+import { webFarm } from "@/features/application-templates/templates/web-farm";
 
 /** Every template, in the order in which they are offered. */
 const all = {
-  ...{ nginx, apache, tomcat, postgresql, mariadb, mysql, redis, valkey },
-  ...{ nfs, samba, mail, dns, dhcp, podman, docker, virtualMachine },
+  ...{ nginx, apache, tomcat, apacheAndTomcat, postgresql, mariadb, mysql, redis, valkey },
+  ...{ webFarm, nfs, samba, mail, dns, dhcp, podman, docker, virtualMachine, liveMachine },
   ...{ service, script, program, address, understudy },
 } as const satisfies Record<string, Template>;
 

@@ -17,7 +17,10 @@ export const apache: Template = {
   // Without it the agent asks the server with curl, over an interface on which the group's address does not answer.
   programs: { "/usr/bin/wget": "wget" },
   sameFiles: ["configfile"],
+  data: { mountPoint: "/var/www", isOptional: true },
   checks: [webCheck],
+  // The resource agent would ask for the status page at localhost.
+  atOwnAddress: (address) => ({ statusurl: `http://${listenAt(address)}/server-status` }),
   beside: (name) => ({ configfile: `/etc/apache2/${name}.conf` }),
   example: ({ name, address }) => `ServerRoot /etc/apache2
 PidFile /run/apache2-${name}.pid

@@ -7,6 +7,10 @@ export const mariadb: Template = {
     en: "A database that MySQL clients can use, on a disk that moves with it.",
     zh: "兼容 MySQL 客户端的数据库，其磁盘随之移动。",
   },
+  advice: {
+    en: "Debian's MariaDB accepts only local clients. On every node, set bind-address = 0.0.0.0.",
+    zh: "Debian 的 MariaDB 默认只接受本机连接。请在每个节点上设置 bind-address = 0.0.0.0。",
+  },
   words: "database sql mysql 数据库",
   parts: [
     {
@@ -23,7 +27,7 @@ export const mariadb: Template = {
   ],
   started: { mariadb: "mariadb-server" },
   sameFiles: ["config"],
-  data: { parameter: "datadir", mountPoint: "/var/lib/mysql" },
+  data: { parameter: "datadir", mountPoint: "/var/lib/mysql", canReplicate: true },
   // Debian's package lets root in without a password.
   checks: [{ command: "/usr/bin/mariadb --batch --execute 'SELECT 1'" }],
 };

@@ -7,14 +7,28 @@ export const nfs: Template = {
     zh: "供 Linux 和 Unix 客户端使用的共享文件夹。",
   },
   words: "file share shared folder file server export 文件共享 文件服务器",
-  parts: [{ suffix: "Share", type: "ocf:heartbeat:exportfs", parameters: { options: "rw" } }],
-  running: { "nfs-server": "nfs-kernel-server" },
+  parts: [
+    {
+      suffix: "Share",
+      type: "ocf:heartbeat:exportfs",
+      parameters: { directory: "/srv/nfs", options: "rw", fsid: "1" },
+    },
+  ],
+  // The server moves too: it keeps the disk busy as long as it runs, and its list of clients lets them keep their locks.
+  partsBefore: (mountPoint) => [
+    {
+      suffix: "Server",
+      type: "ocf:heartbeat:nfsserver",
+      parameters: { ...(mountPoint && { nfs_shared_infodir: `${mountPoint}/.nfs-state` }) },
+    },
+  ],
+  started: { "nfs-server": "nfs-kernel-server" },
   paths: ["directory"],
   data: { parameter: "directory", mountPoint: "/srv/nfs" },
   // The empty call of NFS 4: a record of 40 bytes, then our number and "reply".
   checks: [
     {
-      ...{ port: 2049, everywhere: true },
+      port: 2049,
       send: String.raw`\x80\x00\x00\x28UndS\x00\x00\x00\x00\x00\x00\x00\x02\x00\x01\x86\xa3\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00`,
       expect: String.raw`^.{4}UndS\x00\x00\x00\x01`,
     },

@@ -12,6 +12,7 @@ export const nginx: Template = {
   ],
   started: { nginx: "nginx" },
   sameFiles: ["configfile"],
+  data: { mountPoint: "/var/www", isOptional: true },
   checks: [webCheck],
   beside: (name) => ({ configfile: `/etc/nginx/${name}.conf` }),
   example: ({ name, address }) => `user www-data;

@@ -8,6 +8,7 @@ export const podman: Template = {
   },
   words: "container image oci docker 镜像",
   parts: [{ suffix: "Container", type: "ocf:heartbeat:podman" }],
+  programs: { "/usr/bin/podman": "podman" },
   data: {},
   checks: [{ port: null }],
   ownAddress: true,

@@ -31,11 +31,15 @@ export const postgresql: Template = {
     en: "A database on a disk that moves with it.",
     zh: "PostgreSQL 数据库，其磁盘随之移动。",
   },
+  advice: {
+    en: "Debian's PostgreSQL accepts only local clients. On every node, set listen_addresses = '*' and allow your clients in pg_hba.conf.",
+    zh: "Debian 的 PostgreSQL 默认只接受本机连接。请在每个节点上设置 listen_addresses = '*'，并在 pg_hba.conf 中允许客户端连接。",
+  },
   words: "database sql postgres pgsql 数据库",
   parts: [{ suffix: "Database", type: "ocf:heartbeat:pgsql", parameters: usual }],
   started: { postgresql: "postgresql" },
   sameFiles: ["config"],
-  data: { parameter: "pgdata", mountPoint: "/var/lib/postgresql" },
+  data: { parameter: "pgdata", mountPoint: "/var/lib/postgresql", canReplicate: true },
   // The agent itself runs a query. This tells whether clients reach the server at its address.
   checks: [{ port: 5432, portParameter: "pgport" }],
   /** The directories follow the version as long as they are the usual ones. */

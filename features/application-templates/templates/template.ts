@@ -1,3 +1,5 @@
+import type { WebServer } from "@/features/application-templates/protocol";
+
 /** A text for people, in every language of the console. */
 export type Texts = Readonly<Record<"en" | "zh", string>>;
 export type Parameters = Readonly<Record<string, string>>;
@@ -12,6 +14,8 @@ export interface Part {
   type: string | null;
   /** Initial values. The wizard asks for those of the first part. */
   parameters?: Parameters | ((release: Release | undefined) => Parameters);
+  /** It keeps running while it moves. */
+  liveMigration?: true;
 }
 
 /** How a client asks the application. See the parameters of the resource agent in agent/ocf/answer. */
@@ -41,6 +45,16 @@ export interface Template {
   words: string;
   /** In start order, after the address. */
   parts: readonly Part[];
+  /** Resources that start before the parts, and need no answers. `mountPoint` is empty without a disk. */
+  partsBefore?(mountPoint: string): readonly Part[];
+  /** Seconds that a start or stop may take, if a minute is not enough. */
+  startSeconds?: number;
+  /** What the administrator has to set up, as far as the wizard cannot check it. */
+  advice?: Texts;
+  /** A second application, with a group and an address of its own. Both use port 80, so each must name its address. */
+  pair?: { first: WebServer; second: WebServer };
+  /** The parts run on every node and only the address moves. The wizard asks for a database and a file server. */
+  farm?: { mountPoint: string };
   /** Units that only the cluster may start. */
   started?: Units;
   /** Units that must run on every node all the time. */
@@ -59,16 +73,24 @@ export interface Template {
     mountPoint?: string;
     /** It works only with a disk at `mountPoint`. */
     isFixed?: true;
+    /** The console can also replicate it, without a cluster disk. */
+    canReplicate?: true;
+    /** Most have the same files on every node, so that answer is preset. */
+    isOptional?: true;
   };
   checks: readonly Check[];
   /** Clients may reach it at an address of its own, so the group needs none. */
   ownAddress?: true;
+  /** The application sets the address itself. The cluster only checks it. */
+  guestAddress?: true;
   /** Clients must not find the address before the application runs. */
   addressLast?: true;
   /** Parameters that follow from what was just entered. */
   follow?(parameters: Parameters): Parameters;
   /** Parameters for a second application beside one that uses the usual ones. */
   beside?(name: string): Parameters;
+  /** More parameters if it listens only at this address. */
+  atOwnAddress?(address: string): Parameters;
   /** Contents of its configuration file, for an application with its own address and files. */
   example?(site: { name: string; address: string }): string;
 }

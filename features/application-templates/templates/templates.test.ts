@@ -1,17 +1,16 @@
 import { describe, expect, it } from "vitest";
 import { compile } from "@/compiler/compile";
-import { withGroup } from "@/compiler/editing/edit-groups";
 import { firstQuestions } from "@/components/forms/first-questions";
 import {
   applicationFaults,
   parameterFaults,
 } from "@/features/application-templates/model/application-faults";
-import { applicationGroup } from "@/features/application-templates/model/application-group";
+import { applicationPlan } from "@/features/application-templates/model/application-plan";
 import { nodeNeeds } from "@/features/application-templates/model/node-needs";
 import { nodeNeedsSchema } from "@/features/application-templates/protocol";
 import { type TemplateId, templateIds, templateOf } from "@/features/application-templates/templates/all";
 import { completeDraft, emptySite } from "@/features/application-templates/testing/complete-draft";
-import { groupDefinitionSchema } from "@/protocol/definition";
+import { withPlan } from "@/features/application-templates/testing/with-plan";
 import { sampleDefinition } from "@/server/clusters/sample-reports";
 
 /** Resources of each application, in start order. */
@@ -19,12 +18,21 @@ const made: Record<TemplateId, string[]> = {
   nginx: ["Shop-Address", "Shop-Server nginx", "Shop-Check"],
   apache: ["Shop-Address", "Shop-Server apache", "Shop-Check"],
   tomcat: ["Shop-Address", "Shop-Server tomcat10", "Shop-Check"],
+  apacheAndTomcat: [
+    "Shop-Tomcat-Address",
+    "Shop-Tomcat-Server tomcat10",
+    "Shop-Tomcat-Check",
+    "Shop-Apache-Address",
+    "Shop-Apache-Server apache",
+    "Shop-Apache-Check",
+  ],
+  webFarm: ["Shop-Server apache", "Shop-Address", "Shop-Check"],
   postgresql: ["Shop-Address", "Shop-Database pgsql", "Shop-Check"],
   mariadb: ["Shop-Address", "Shop-Database mysql", "Shop-Check"],
   mysql: ["Shop-Address", "Shop-Database mysql", "Shop-Check"],
   redis: ["Shop-Address", "Shop-Server redis-server", "Shop-Check"],
   valkey: ["Shop-Address", "Shop-Server valkey-server", "Shop-Check"],
-  nfs: ["Shop-Share exportfs", "Shop-Address", "Shop-Check"],
+  nfs: ["Shop-Server nfsserver", "Shop-Share exportfs", "Shop-Address", "Shop-Check"],
   samba: ["Shop-Address", "Shop-Server smbd", "Shop-Check"],
   mail: ["Shop-Address", "Shop-Smtp postfix", "Shop-Imap dovecot", "Shop-Check", "Shop-Check2"],
   dns: ["Shop-Address", "Shop-Server named", "Shop-Check"],
@@ -32,6 +40,7 @@ const made: Record<TemplateId, string[]> = {
   podman: ["Shop-Address", "Shop-Container podman", "Shop-Check"],
   docker: ["Shop-Address", "Shop-Container docker"],
   virtualMachine: ["Shop-Machine VirtualDomain"],
+  liveMachine: ["Shop-Machine VirtualDomain", "Shop-Check"],
   service: ["Shop-Address", "Shop-Service shop", "Shop-Check"],
   script: ["Shop-Address", "Shop-Program program"],
   program: ["Shop-Address", "Shop-Program anything"],
@@ -49,9 +58,11 @@ describe.each(templateIds)("the template %s", (id) => {
   const template = templateOf(id);
   const draft = completeDraft(id);
 
-  it("makes a group that the console accepts and the compiler writes in start order", () => {
-    const group = groupDefinitionSchema.parse(applicationGroup(draft, emptySite));
-    const { configuration } = compile(withGroup(sampleDefinition, group), "masked");
+  it("makes groups that the console accepts and the compiler writes in start order", () => {
+    const { configuration } = compile(
+      withPlan(sampleDefinition, applicationPlan(draft, emptySite)),
+      "masked",
+    );
     const resources = [...configuration.matchAll(/<primitive id="(Shop-[^"]+)"[^>]* type="([^"]+)"/g)];
     expect(
       resources.map(([, name, type]) =>

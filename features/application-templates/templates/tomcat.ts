@@ -8,6 +8,7 @@ export const tomcat: Template = {
   },
   words: "java servlet web server tomcat10 应用服务器",
   parts: [{ suffix: "Server", type: "systemd:tomcat10" }],
+  startSeconds: 100,
   started: { tomcat10: "tomcat10" },
   sameFiles: ["/etc/tomcat10/server.xml"],
   data: { mountPoint: "/var/lib/tomcat10/webapps" },

@@ -20,6 +20,7 @@ export const exampleSite: ApplicationSite = {
     ["device /dev/vg/orders", "Orders"],
   ]),
   disks: [{ group: "Data", resource: "Data-Files", directory: "/srv/data", isReplicated: true }],
+  shares: [{ group: "Data", source: "192.0.2.61:/srv/data" }],
 };
 export const emptySite: ApplicationSite = { ...exampleSite, names: [], inUse: new Map(), disks: [] };
 
@@ -29,6 +30,8 @@ const needed: Partial<Record<TemplateId, Partial<ApplicationDraft>>> = {
   podman: { parameters: { image: "shop:1" }, port: "8080" },
   docker: { parameters: { image: "shop:1" } },
   virtualMachine: { parameters: { config: "/etc/libvirt/qemu/shop.xml" }, address: "" },
+  liveMachine: { parameters: { config: "/etc/libvirt/qemu/shop.xml" }, port: "22" },
+  apacheAndTomcat: { secondAddress: "192.0.2.51" },
   service: { service: "systemd:shop", port: "9000" },
   script: { parameters: { start: "/opt/shop start", stop: "/opt/shop stop", status: "/opt/shop status" } },
   program: { parameters: { binfile: "/opt/shop/server" } },

@@ -1,6 +1,13 @@
-import type { Entered } from "@/features/application-templates/model/application-draft";
 import type { TemplateId } from "@/features/application-templates/templates/all";
+import {
+  append,
+  page,
+  type Question,
+  slow,
+} from "@/features/application-templates/testing/application-scene";
+import type { Fields } from "@/features/application-templates/testing/fill-wizard";
 import type { LabHost } from "@/lab/lab";
+import type { LabOptions } from "@/lab/open-lab";
 
 /** How a template is tried on hosts. */
 export interface TriedApplication {
@@ -10,21 +17,78 @@ export interface TriedApplication {
   /** Debian packages on the client. */
   clients: string[];
   /** Answers beside name and address. */
-  answers?: Partial<Entered>;
+  settings?: Fields;
+  lab?: LabOptions;
   /** The folder with the data: it is moved to the shared disk, which is mounted there. */
   data?: string;
   /** Configures the service on a node, before the cluster has it. */
   prepare?(host: LabHost): Promise<unknown>;
-  /** What a client runs, and how it is answered. The first one may write. */
-  asks: (address: string) => { run: string[]; expect: RegExp }[];
+  /** A client stores an order once, which it must find after every failover. */
+  writes?(address: string): string[];
+  asks(address: string): Question[];
 }
 
-const page = (address: string, port = 80) => ({
-  run: ["curl", "--silent", "--show-error", "--max-time", "3", `http://${address}:${port}/`],
-  expect: /served by (alpha|bravo)/,
+const psql = (address: string, query: string) => [
+  "psql",
+  "--host",
+  address,
+  "--username",
+  "postgres",
+  "--command",
+  query,
+];
+const mariadb = (address: string, query: string) => [
+  "mariadb",
+  "--host",
+  address,
+  "--user",
+  "shop",
+  "--password=lab",
+  "--execute",
+  query,
+];
+const smbclient = (address: string, command: string) => [
+  "smbclient",
+  "--no-pass",
+  `//${address}/orders`,
+  "--command",
+  command,
+];
+const ORDER = "create table orders (item text); insert into orders values ('teapot')";
+
+const keyValueStore = (name: "redis" | "valkey"): TriedApplication => ({
+  ...{ template: name, packages: [`${name}-server`], clients: [`${name}-tools`], data: `/var/lib/${name}` },
+  prepare: (host) =>
+    append(
+      host,
+      `/etc/${name}/${name}.conf`,
+      "bind 0.0.0.0\nprotected-mode no\nappendonly yes\nappendfsync always\n",
+    ),
+  writes: (address) => [`${name}-cli`, "-h", address, "set", "order", "teapot"],
+  asks: (address) => [{ run: [`${name}-cli`, "-h", address, "get", "order"], expect: /teapot/ }],
 });
-const append = (host: LabHost, file: string, text: string) =>
-  host.run(["dd", `of=${file}`, "oflag=append", "conv=notrunc", "status=none"], { input: text });
+
+/** A web server in an image that is made on the node, because lab hosts reach no registry. */
+const container = (engine: "podman" | "docker", packages: string[]): TriedApplication => ({
+  ...{
+    template: engine,
+    packages: [...packages, "busybox-static"],
+    clients: ["curl"],
+    lab: { kernel: "uml" },
+  },
+  settings: { "Container image": "localhost/shop:1", Options: "--network=host", Port: "8080" },
+  async prepare(host) {
+    if (engine === "docker") {
+      await host.writeFile("/etc/docker/daemon.json", JSON.stringify({ iptables: false, bridge: "none" }));
+      await host.run(["systemctl", "reset-failed"]);
+      await host.run(["systemctl", "restart", "docker"], slow);
+    }
+    await host.run(["tar", "--create", "--file=/root/shop.tar", "/bin/busybox", "/var/www/html/index.html"]);
+    const command = JSON.stringify("/bin/busybox httpd -f -p 8080 -h /var/www/html".split(" "));
+    await host.run([engine, "import", `--change=CMD ${command}`, "/root/shop.tar", "localhost/shop:1"], slow);
+  },
+  asks: (address) => [page(`${address}:8080`)],
+});
 
 /** A web server that an administrator's own script starts and stops. */
 const shopScript = `#!/bin/sh
@@ -44,7 +108,7 @@ export const triedApplications: readonly TriedApplication[] = [
     asks: (address) => [page(address)],
   },
   {
-    ...{ template: "postgresql", packages: ["postgresql", "psmisc", "kmod"], clients: ["postgresql-client"] },
+    ...{ template: "postgresql", packages: ["postgresql"], clients: ["postgresql-client"] },
     data: "/var/lib/postgresql",
     async prepare(host) {
       const [version] = (await host.run(["ls", "/etc/postgresql"])).trim().split("\n");
@@ -52,47 +116,52 @@ export const triedApplications: readonly TriedApplication[] = [
       await host.writeFile(`${folder}/conf.d/lab.conf`, "listen_addresses = '*'\n");
       await append(host, `${folder}/pg_hba.conf`, "host all all samenet trust\n");
     },
-    asks: (address) => [
-      {
-        run: [
-          ...["psql", "--host", address, "--username", "postgres", "--tuples-only"],
-          ...["--command", "create table if not exists orders (at timestamptz default now())"],
-          ...["--command", "insert into orders default values", "--command", "select count(*) from orders"],
-        ],
-        expect: /^\s+[1-9]/m,
-      },
-    ],
+    writes: (address) => psql(address, ORDER),
+    asks: (address) => [{ run: psql(address, "select * from orders"), expect: /teapot/ }],
   },
   {
-    ...{ template: "mariadb", packages: ["mariadb-server", "psmisc", "kmod"], clients: ["mariadb-client"] },
+    ...{ template: "mariadb", packages: ["mariadb-server"], clients: ["mariadb-client"] },
     data: "/var/lib/mysql",
     async prepare(host) {
       await host.writeFile("/etc/mysql/mariadb.conf.d/99-lab.cnf", "[mysqld]\nbind-address = 0.0.0.0\n");
       await host.run(["systemctl", "start", "mariadb"], { timeoutMs: 60_000 });
       await host.run(["mariadb", "--execute", "grant all on *.* to shop@'%' identified by 'lab'"]);
     },
-    asks: (address) => [
-      {
-        run: [
-          ...["mariadb", "--host", address, "--user", "shop", "--password=lab", "--batch", "--execute"],
-          "create database if not exists shop; create table if not exists shop.orders (id int); insert into shop.orders values (1); select count(*) from shop.orders",
-        ],
-        expect: /^[1-9]/m,
-      },
-    ],
+    writes: (address) => mariadb(address, `create database shop; use shop; ${ORDER}`),
+    asks: (address) => [{ run: mariadb(address, "select * from shop.orders"), expect: /teapot/ }],
+  },
+  keyValueStore("redis"),
+  { ...keyValueStore("valkey"), lab: { suite: "trixie" } },
+  container("podman", ["podman"]),
+  container("docker", ["docker.io"]),
+  {
+    template: "tomcat",
+    packages: ["tomcat10"],
+    clients: ["curl"],
+    asks: (address) => [page(`${address}:8080`, /It works/)],
   },
   {
-    ...{ template: "redis", packages: ["redis-server"], clients: ["redis-tools"] },
-    prepare: (host) => append(host, "/etc/redis/redis.conf", "bind 0.0.0.0\nprotected-mode no\n"),
-    asks: (address) => [{ run: ["redis-cli", "-h", address, "ping"], expect: /PONG/ }],
+    ...{ template: "service", packages: [], clients: ["curl"] },
+    settings: { Service: "nginx", Port: "80" },
+    asks: (address) => [page(address)],
   },
   {
-    ...{ template: "samba", packages: ["samba"], clients: ["smbclient"] },
+    ...{ template: "program", packages: ["busybox-static"], clients: ["curl"] },
+    settings: { Program: "/bin/busybox", Options: "httpd -f -h /var/www/html", Port: "80" },
+    asks: (address) => [page(address)],
+  },
+  {
+    ...{ template: "samba", packages: ["samba"], clients: ["smbclient"], data: "/srv/samba" },
     async prepare(host) {
-      await host.run(["mkdir", "--parents", "/srv/samba"]);
-      await append(host, "/etc/samba/smb.conf", "\n[orders]\npath = /srv/samba\nguest ok = yes\n");
+      await host.run(["mkdir", "--mode=777", "/srv/samba"]);
+      await append(
+        host,
+        "/etc/samba/smb.conf",
+        "\n[orders]\npath = /srv/samba\nguest ok = yes\nwritable = yes\n",
+      );
     },
-    asks: (address) => [{ run: ["smbclient", "--no-pass", "--list", `//${address}`], expect: /orders/ }],
+    writes: (address) => smbclient(address, "put /etc/hostname order"),
+    asks: (address) => [{ run: smbclient(address, "get order -"), expect: /charlie/ }],
   },
   {
     ...{ template: "mail", packages: ["postfix", "dovecot-imapd"], clients: ["curl"] },
@@ -122,18 +191,18 @@ export const triedApplications: readonly TriedApplication[] = [
   },
   {
     ...{ template: "script", packages: [], clients: ["curl"] },
-    answers: {
-      port: "80",
-      parameters: Object.fromEntries(
-        ["start", "stop", "status"].map((action) => [action, `/usr/local/bin/shop ${action}`]),
-      ),
+    settings: {
+      Port: "80",
+      "Start command": "/usr/local/bin/shop start",
+      "Stop command": "/usr/local/bin/shop stop",
+      "Status command": "/usr/local/bin/shop status",
     },
     prepare: (host) => host.writeFile("/usr/local/bin/shop", shopScript, 0o755),
     asks: (address) => [page(address)],
   },
   {
     ...{ template: "address", packages: [], clients: ["curl"] },
-    answers: { port: "80" },
+    settings: { Port: "80" },
     prepare: (host) => host.run(["systemctl", "enable", "--now", "nginx"]),
     asks: (address) => [page(address)],
   },

@@ -1,85 +1,86 @@
 "use client";
-import { useQuery } from "@tanstack/react-query";
 import { useTranslations } from "use-intl";
-import { callApi } from "@/components/console/api-client";
 import { ProblemView } from "@/components/operation/problem-view";
 import { Field, Input, Select } from "@/components/ui/field";
 import { Spinner } from "@/components/ui/spinner";
 import type { ApplicationDraft } from "@/features/application-templates/model/application-draft";
-import type { ApplicationFault } from "@/features/application-templates/model/application-faults";
-import { templateOf } from "@/features/application-templates/templates/all";
+import type { ApplicationFaults } from "@/features/application-templates/model/application-faults";
+import { type TemplateId, templateOf } from "@/features/application-templates/templates/all";
 import { clientNetworksOf } from "@/features/application-templates/ui/application-site";
+import { useFaultText } from "@/features/application-templates/ui/use-fault-text";
+import type { useFreeAddress } from "@/features/application-templates/ui/use-free-address";
 import type { ClusterState } from "@/protocol/console-state";
 import { toProblem } from "@/protocol/problem";
 
-/** Whether the address is free, asked from every node on the network. */
-export function useFreeAddress(
-  cluster: ClusterState | null,
-  { network, address }: Pick<ApplicationDraft, "network" | "address">,
-  fault: ApplicationFault | undefined,
-) {
-  const adapters = Object.fromEntries(
-    Object.values(cluster?.interfaces ?? {})
-      .filter((entry) => entry.network === network)
-      .flatMap(({ node, adapter }) => {
-        const serverId = cluster?.nodes[node]?.serverId;
-        return serverId ? [[serverId, adapter]] : [];
-      }),
-  );
-  return useQuery({
-    queryKey: ["address-check", address, adapters],
-    queryFn: ({ signal }) => callApi("checkAddress", { body: { adapters, address }, signal }),
-    enabled: Object.keys(adapters).length > 0 && address !== "" && !fault,
-    retry: false,
-    staleTime: 5000,
-  });
-}
-
+type AddressName = "address" | "secondAddress";
 interface Props {
   cluster: ClusterState;
   draft: ApplicationDraft;
-  check: ReturnType<typeof useFreeAddress>;
-  /** Why the address cannot be used; undefined: it can, or nothing was entered yet. */
-  fault: string | undefined;
+  checks: Record<AddressName, ReturnType<typeof useFreeAddress>>;
+  /** Faults to show; fields that were not edited yet have none. */
+  faults: ApplicationFaults;
   onChange: (change: Partial<ApplicationDraft>) => void;
 }
 
-/** The address that clients use, which moves with the application; whether it is free is asked at once. */
-export function AddressChoice({ cluster, draft, check, fault, onChange }: Props) {
+/** The addresses that clients use, which move with the application. */
+export function AddressChoice(props: Props) {
+  const { cluster, draft, onChange } = props;
   const t = useTranslations("application");
   const wizard = useTranslations("wizard.address");
-  const { network, address } = draft;
+  const networks = clientNetworksOf(cluster.networks);
+  const { ownAddress, guestAddress, pair } = templateOf(draft.template);
+  if (guestAddress)
+    return (
+      <AddressField {...props} name="address" label={t("guestAddress")} ifEmpty={t("guestAddressHint")} />
+    );
+  if (networks.length === 0) return <p className="text-warn">{wizard("noNetwork")}</p>;
+  const labelOf = (id: TemplateId) => t("addressOf", { application: templateOf(id).name.en });
+  return (
+    <>
+      <Field label={wizard("network")}>
+        <Select value={draft.network} onChange={(event) => onChange({ network: event.target.value })}>
+          {networks.map(({ name, subnet }) => (
+            <option key={name} value={name}>{`${name} (${subnet})`}</option>
+          ))}
+        </Select>
+      </Field>
+      <AddressField
+        {...props}
+        name="address"
+        label={pair ? labelOf(pair.first) : t("address")}
+        ifEmpty={ownAddress && t("addressOptional")}
+      />
+      {pair ? <AddressField {...props} name="secondAddress" label={labelOf(pair.second)} /> : null}
+    </>
+  );
+}
+
+interface FieldProps extends Props {
+  name: AddressName;
+  label: string;
+  /** What an empty field means; missing: the address is required. */
+  ifEmpty?: string;
+}
+
+function AddressField({ name, label, ifEmpty, draft, checks, faults, onChange }: FieldProps) {
+  const wizard = useTranslations("wizard.address");
+  const faultText = useFaultText();
+  const address = draft[name];
+  const check = checks[name];
   const error =
-    fault ??
+    faultText(faults[name]) ??
     (check.data?.taken
       ? wizard("taken", { address, by: check.data.by ?? "–", from: check.data.seenFrom ?? "–" })
       : undefined);
-  const networks = clientNetworksOf(cluster.networks);
-  const isOptional = templateOf(draft.template).ownAddress ?? false;
-  if (networks.length === 0) return <p className="text-warn">{wizard("noNetwork")}</p>;
   return (
     <>
-      <div className="grid grid-cols-2 items-start gap-3">
-        <Field label={wizard("network")}>
-          <Select value={network} onChange={(event) => onChange({ network: event.target.value })}>
-            {networks.map(({ name, subnet }) => (
-              <option key={name} value={name}>{`${name} (${subnet})`}</option>
-            ))}
-          </Select>
-        </Field>
-        <Field
-          label={t("address")}
-          hint={isOptional ? t("addressOptional") : undefined}
-          error={error}
-          required={!isOptional}
-        >
-          <Input
-            value={address}
-            autoComplete="off"
-            onChange={(event) => onChange({ address: event.target.value.trim() })}
-          />
-        </Field>
-      </div>
+      <Field label={label} hint={ifEmpty} error={error} required={!ifEmpty}>
+        <Input
+          value={address}
+          autoComplete="off"
+          onChange={(event) => onChange({ [name]: event.target.value.trim() })}
+        />
+      </Field>
       {check.isFetching ? <Spinner /> : null}
       {check.error ? <ProblemView problem={toProblem(check.error)} /> : null}
       {check.data && !error && !check.isFetching ? (

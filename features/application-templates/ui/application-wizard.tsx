@@ -16,14 +16,16 @@ import {
   withTemplate,
 } from "@/features/application-templates/model/application-draft";
 import { applicationFaults } from "@/features/application-templates/model/application-faults";
-import { applicationGroup } from "@/features/application-templates/model/application-group";
+import { applicationPlan, requestFor } from "@/features/application-templates/model/application-plan";
 import { nodeNeeds } from "@/features/application-templates/model/node-needs";
-import { AddressChoice, useFreeAddress } from "@/features/application-templates/ui/address-choice";
+import { templateOf } from "@/features/application-templates/templates/all";
+import { AddressChoice } from "@/features/application-templates/ui/address-choice";
 import { clientNetworksOf, siteOf } from "@/features/application-templates/ui/application-site";
 import { ReviewPage } from "@/features/application-templates/ui/review-page";
 import { SettingsPage } from "@/features/application-templates/ui/settings-page";
 import { TemplatePage } from "@/features/application-templates/ui/template-page";
 import { useFaultText } from "@/features/application-templates/ui/use-fault-text";
+import { useFreeAddress } from "@/features/application-templates/ui/use-free-address";
 import { useNodeCheck } from "@/features/application-templates/ui/use-node-check";
 import { usePartParameters } from "@/features/application-templates/ui/use-part-parameters";
 import type { ClusterState } from "@/protocol/console-state";
@@ -52,10 +54,16 @@ function Wizard({ cluster }: { cluster: ClusterState }) {
   const draft = draftOf(entered, site, release);
   const faults = applicationFaults(draft, site);
   const part = usePartParameters(cluster.id, draft, site);
-  const address = useFreeAddress(cluster, draft, faults.address);
+  const { guestAddress } = templateOf(draft.template);
+  const checks = {
+    address: useFreeAddress(guestAddress ? null : cluster, draft, faults.address),
+    secondAddress: useFreeAddress(cluster, { ...draft, address: draft.secondAddress }, faults.secondAddress),
+  };
+  const isFree = (field: keyof typeof checks) =>
+    guestAddress || draft[field] === "" || checks[field].data?.taken === false;
   const isOnSettings = at === 2 && !faults.port && !faults.directory;
   const nodeCheck = useNodeCheck(cluster.id, isOnSettings ? nodeNeeds(draft, site) : null);
-  const group = applicationGroup(draft, site);
+  const plan = applicationPlan(draft, site);
 
   const change = (next: Partial<ApplicationDraft>) => {
     touch(new Set([...touched, ...Object.keys(next)]));
@@ -86,14 +94,9 @@ function Wizard({ cluster }: { cluster: ClusterState }) {
     ),
     page(
       "address",
-      <AddressChoice
-        {...{ cluster, draft }}
-        check={address}
-        fault={faultText(told.address)}
-        onChange={change}
-      />,
-      blockedBy("address") ??
-        (draft.address === "" || address.data?.taken === false ? null : t("fault.notFree")),
+      <AddressChoice {...{ cluster, draft, checks }} faults={told} onChange={change} />,
+      blockedBy("address", "secondAddress") ??
+        (isFree("address") && isFree("secondAddress") ? null : t("fault.notFree")),
     ),
     page(
       "parts",
@@ -107,7 +110,7 @@ function Wizard({ cluster }: { cluster: ClusterState }) {
       operation ? (
         <OperationProgress operation={operation} />
       ) : (
-        <ReviewPage {...{ cluster, draft, group, problem }} onChange={change} />
+        <ReviewPage {...{ cluster, draft, plan, problem }} onChange={change} />
       ),
       sending || operation ? t("fault.running") : null,
     ),
@@ -118,16 +121,7 @@ function Wizard({ cluster }: { cluster: ClusterState }) {
       {...{ pages, at }}
       onGo={go}
       finish={t("create")}
-      onFinish={() =>
-        request(
-          draft.data === "group"
-            ? {
-                ...{ type: "application.add", clusterId: cluster.id },
-                ...{ group: group.name, resources: group.resources },
-              }
-            : { type: "group.create", clusterId: cluster.id, group },
-        )
-      }
+      onFinish={() => request({ ...requestFor(plan), clusterId: cluster.id })}
       closing={
         operation ? (
           <>

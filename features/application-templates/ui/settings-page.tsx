@@ -15,12 +15,14 @@ import type { ApplicationFaults } from "@/features/application-templates/model/a
 import { templateOf } from "@/features/application-templates/templates/all";
 import { AgentCheck, useAgentCheck } from "@/features/application-templates/ui/agent-check";
 import { DataFields } from "@/features/application-templates/ui/data-fields";
+import { FarmFields } from "@/features/application-templates/ui/farm-fields";
 import { NodeCheck } from "@/features/application-templates/ui/node-check";
 import { OwnConfiguration } from "@/features/application-templates/ui/own-configuration";
 import { ServiceField } from "@/features/application-templates/ui/service-field";
 import { useFaultText } from "@/features/application-templates/ui/use-fault-text";
 import type { useNodeCheck } from "@/features/application-templates/ui/use-node-check";
 import type { usePartParameters } from "@/features/application-templates/ui/use-part-parameters";
+import { useTemplateText } from "@/features/application-templates/ui/use-template-text";
 import type { ClusterState } from "@/protocol/console-state";
 import { toProblem } from "@/protocol/problem";
 
@@ -39,6 +41,7 @@ interface Props {
 export function SettingsPage({ cluster, draft, site, faults, part, nodeCheck, onChange }: Props) {
   const t = useTranslations("application");
   const faultText = useFaultText();
+  const textOf = useTemplateText();
   const { type, metadata, errors } = part;
   const { parameters } = draft;
   const template = templateOf(draft.template);
@@ -48,6 +51,7 @@ export function SettingsPage({ cluster, draft, site, faults, part, nodeCheck, on
   const mountPoint = mountPointOf(draft, site);
   return (
     <>
+      {template.advice ? <p className="select-text">{textOf(template.advice)}</p> : null}
       {first?.type === null ? (
         <ServiceField {...{ cluster, draft }} error={faultText(faults.service)} onChange={onChange} />
       ) : null}
@@ -64,7 +68,7 @@ export function SettingsPage({ cluster, draft, site, faults, part, nodeCheck, on
           fresh
         />
       ) : null}
-      {askedCheck(template) ? (
+      {askedCheck(template) && !(template.guestAddress && draft.address === "") ? (
         <Field label={t("port")} hint={t("portHint")} error={faultText(faults.port)}>
           <Input
             inputMode="numeric"
@@ -78,6 +82,16 @@ export function SettingsPage({ cluster, draft, site, faults, part, nodeCheck, on
         <p className="flex flex-wrap items-center gap-2 text-ink-soft text-xs">
           <VerbButton id="new-cluster-disk" on={{ kind: "cluster", clusterId: cluster.id }} />
           {t("newDiskHint")}
+        </p>
+      ) : null}
+      {template.farm ? <FarmFields {...{ cluster, draft, site, faults, onChange }} /> : null}
+      {mountPoint && template.data?.mountPoint && !template.data.isFixed ? (
+        <p className="text-ink-soft text-xs">{t("copyData", { directory: template.data.mountPoint })}</p>
+      ) : null}
+      {template.data?.canReplicate && !mountPoint ? (
+        <p className="flex flex-wrap items-center gap-2 text-ink-soft text-xs">
+          <VerbButton id="new-database" on={{ kind: "cluster", clusterId: cluster.id }} />
+          {t("replicateHint")}
         </p>
       ) : null}
       <NodeCheck check={nodeCheck} />

@@ -1,0 +1,69 @@
+import { expect, it } from "vitest";
+import { type DiskScene, setDiskScene } from "@/e2e/disk-scene";
+import {
+  answer,
+  crashOwner,
+  install,
+  moveAway,
+  onNodes,
+  page,
+  removeWithoutTraces,
+  sceneOptions,
+} from "@/features/application-templates/testing/application-scene";
+import { fillWizard, followAdvice } from "@/features/application-templates/testing/fill-wizard";
+import { groupAddress } from "@/lab/stand/web-cluster";
+
+let scene: DiskScene;
+setDiskScene("two-servers", sceneOptions, (ready) => {
+  scene = ready;
+});
+
+it("a port that is in use on every node stops the wizard", async () => {
+  const { screen, stand } = scene;
+  await onNodes(scene, (host) => host.run(["nginx"]));
+  await fillWizard(scene, {
+    template: "nginx",
+    name: "Shop",
+    addresses: { Address: groupAddress(stand.lab, 20) },
+    settings: {},
+  });
+  await screen.shows("Port 80 on bravo is in use by nginx", "application-port-taken");
+  expect(await screen.dialog.getByRole("button", { name: "Next" }).isEnabled()).toBe(false);
+  await onNodes(scene, (host) => host.run(["nginx", "-s", "stop"]));
+  await screen.page.reload();
+});
+
+it("Apache and Tomcat answer on port 80 of one node after a crash, and move apart", {
+  timeout: 600_000,
+}, async () => {
+  const { screen, stand } = scene;
+  const [apache, tomcat] = [groupAddress(stand.lab, 20), groupAddress(stand.lab, 21)];
+  await install(scene, ["apache2", "wget"]);
+  await install(scene, ["tomcat10"]);
+  await install(scene, ["curl"], ["charlie"]);
+  await fillWizard(scene, {
+    ...{ template: "apacheAndTomcat", name: "Shop" },
+    addresses: { "Address of Apache": apache, "Address of Tomcat": tomcat },
+    settings: { "Where is its data": "nowhere" },
+  });
+  const [listen, connector] = [`Listen ${apache}:80`, `address="${tomcat}" port="80"`];
+  for (const advice of [listen, connector]) await screen.shows(advice, "application-bindings");
+  await onNodes(scene, async (host) => {
+    await host.run(["sed", "-i", `s/^Listen 80$/${listen}/`, "/etc/apache2/ports.conf"]);
+    await host.run(["sed", "-i", `s/port="8080"/${connector}/`, "/etc/tomcat10/server.xml"]);
+  });
+  await followAdvice(scene);
+  await screen.commit("Create");
+
+  const shareANode = async () => {
+    await answer(scene, page(apache));
+    await answer(scene, page(tomcat, /Apache Tomcat/));
+    const sockets = await onNodes(scene, (host) => host.run(["ss", "-Hlnt", "sport = :80"]));
+    return sockets.some((ofNode) => ofNode.includes(apache) && ofNode.includes(tomcat));
+  };
+  await crashOwner(scene, "Shop-Tomcat");
+  expect(await shareANode()).toBe(true);
+  await moveAway(scene, "Shop-Apache");
+  expect(await shareANode()).toBe(false);
+  await removeWithoutTraces(scene, "Shop-Apache", "Shop-Tomcat");
+});

@@ -1,0 +1,22 @@
+import { apache } from "@/features/application-templates/templates/apache";
+import { type Template, webCheck } from "@/features/application-templates/templates/template";
+
+export const webFarm: Template = {
+  ...apache,
+  name: { en: "Web farm", zh: "Web 服务器场" },
+  about: {
+    en: "Apache on every node, over one database and one file server.",
+    zh: "每个节点都运行 Apache，共用一个数据库和一个文件服务器。",
+  },
+  advice: {
+    en: "The address is on one working server at a time. To spread requests, give your load balancer the addresses of the nodes.",
+    zh: "该地址同一时间只位于一台正常的服务器上。如需分担请求，请在负载均衡器中填写各节点的地址。",
+  },
+  farm: { mountPoint: "/var/www/html" },
+  // Its pages wait while the file server fails over and lets clients reclaim their locks.
+  startSeconds: 180,
+  data: undefined,
+  example: undefined,
+  // Reads no page: a failover of the database or the file server is no reason to move the address.
+  checks: [{ ...webCheck, send: String.raw`OPTIONS * HTTP/1.0\r\n\r\n` }],
+};
