@@ -115,9 +115,9 @@ export const applicationPhrases: Record<keyof typeof enPhrases, string> = {
     "{node} 上的 {file} 与 {other} 上的不同。故障转移后，应用程序的行为会发生变化。",
   "application.agent-too-old": "{node} 上的代理版本过旧，不支持此应用程序。请先更新代理。",
   "application.apache-binding":
-    "{node} 上的 Apache 只能在自己的地址上使用 80 端口。请将 /etc/apache2/ports.conf 中 80 端口所在的行改为：Listen {binding}",
+    "{node} 上的 Apache 只能在自己的地址上使用 80 端口。请将 `/etc/apache2/ports.conf` 中 80 端口所在的行改为：`Listen {binding}`",
   "application.tomcat-binding":
-    "{node} 上的 Tomcat 只能在自己的地址上使用 80 端口。请在 /etc/tomcat10/server.xml 中为 HTTP 连接器设置以下属性：{attributes}",
+    "{node} 上的 Tomcat 只能在自己的地址上使用 80 端口。请在 `/etc/tomcat10/server.xml` 中为 HTTP 连接器设置以下属性：{attributes}",
 };
 
 export const applicationOperationTypes: typeof enOperationTypes = {
