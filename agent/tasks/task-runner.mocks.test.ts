@@ -48,7 +48,8 @@ async function inputOf(type: TaskType): Promise<unknown> {
     if (typeof value?.additionalProperties === "object" && !value.properties)
       return { ...value, properties: { alpha: value.additionalProperties }, required: ["alpha"] };
     // What the generator cannot make.
-    return key === "pattern" && value.includes("\\p{") ? "^[a-z]{3,8}$" : value;
+    if (key !== "pattern" || !value.includes("\\p{")) return value;
+    return new RegExp(value, "u").test("name") ? "^[a-z]{3,8}$" : "^/[a-z]{3,8}$";
   });
   for (let round = 0; round < 60; round++) {
     const made = JSON.parse(JSON.stringify(await generator.generate(form)));
