@@ -65,6 +65,14 @@ describe("a replicated disk", () => {
     });
   });
 
+  it("is not protected once the standby reports a failed disk, even before the owner does", () => {
+    const standby = told("protected-bravo").map((volume) => ({ ...volume, disk: "Diskless" }));
+    expect(concluded(told("protected-alpha"), standby)).toMatchObject({
+      state: [{ state: "disk-failed" }],
+      degraded,
+    });
+  });
+
   it("is not protected after a comparison found differences, although DRBD calls both copies up to date", () => {
     const marked = told("protected-alpha").map((volume) => ({
       ...volume,

@@ -86,8 +86,8 @@ function stateWithoutData(copies: readonly Copy[]): Protection {
 
 function stateOf(newest: Copy, copies: readonly Copy[]): Protection {
   if (wereChangedApart(copies)) return "both-changed";
-  if (failed.includes(newest.disk) || newest.peers.some(({ disk }) => failed.includes(disk)))
-    return "disk-failed";
+  // A node may report its own failed disk before the owner does.
+  if ([...copies, ...newest.peers].some(({ disk }) => failed.includes(disk))) return "disk-failed";
   if (newest.disk !== "UpToDate" && !newest.peers.some(({ disk }) => disk === "UpToDate"))
     return "incomplete";
   const connected = newest.peers.filter(({ connection }) => connection === "Connected");
