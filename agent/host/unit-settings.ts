@@ -3,18 +3,21 @@ import { dirname } from "node:path";
 import { runCommand } from "@/agent/run-command";
 import { writeAtomically } from "@/agent/write-atomically";
 
+/** systemd reruns all its generators, which can take more than 10 s on a busy server. */
+const reloadUnits = () => runCommand("systemctl", ["daemon-reload"], { timeoutMs: 60_000 });
+
 /** systemd runs a unit with these settings of ours besides its own (systemd.unit(5), "drop-in"). */
 export async function keepUnitSettings(file: string, settings: string): Promise<void> {
   if ((await readFile(file, "utf8").catch(() => null)) === settings) return;
   await mkdir(dirname(file), { recursive: true });
   await writeAtomically(file, settings, 0o644);
-  await runCommand("systemctl", ["daemon-reload"]);
+  await reloadUnits();
 }
 
 /** The unit is as its package has it again. Answers whether it was not. */
 export async function removeUnitSettings(file: string): Promise<boolean> {
   if ((await readFile(file).catch(() => null)) === null) return false;
   await rm(file, { force: true });
-  await runCommand("systemctl", ["daemon-reload"]);
+  await reloadUnits();
   return true;
 }
