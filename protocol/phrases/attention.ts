@@ -4,6 +4,7 @@ export const attention = {
   "attention.group-failed": "{group} is down: {resources} failed on {nodes}.",
   "attention.group-waits": "{group} is down: no node can run it now.",
   "attention.group-partial": "{group} runs only in part. Not running: {resources}.",
+  "attention.group-not-promoted": "{group} has no primary.",
   "attention.group-not-everywhere": "{group} is not running on all of its nodes.",
   "attention.group-no-standby": "{group} has no standby. If {owner} fails, it goes down.",
   "attention.groups-no-standby": "{count} groups on {owner} have no standby. If {owner} fails, they go down.",

@@ -53,6 +53,11 @@ export function resourceState(name: string, evidence: Evidence, wanted: Wanted):
     instanceState(seen, name, evidence, chosen, wanted),
   );
   const worst = judged.reduce((a, b) => (severity.indexOf(b.state) < severity.indexOf(a.state) ? b : a));
+  const lacksPromoted =
+    promotedOn.length === 0 &&
+    active.some(({ role, targetRole }) => role === "unpromoted" && targetRole !== role);
+  if (worst.state === "online" && lacksPromoted)
+    return { ...worst, reason: phrase(NOT_PROMOTED), owner, nodes, promotedOn };
   const up = chosen.pacemaker.nodes.filter((node) => node.online && !node.standby && !node.maintenance);
   const expected = Math.min(instances.length, up.length);
   if (wanted.everywhere && worst.state === "online" && nodes.length < expected) {
@@ -63,6 +68,7 @@ export function resourceState(name: string, evidence: Evidence, wanted: Wanted):
 }
 
 const NOT_EVERYWHERE = "reason.not-everywhere";
+const NOT_PROMOTED = "reason.not-promoted";
 /** A resource that is only monitored: its failure stops neither it nor its group. */
 const IGNORED = "reason.failure-ignored";
 
@@ -195,7 +201,9 @@ export function groupState(
       : online.length > 0 && broken.reason?.code === IGNORED;
     return { state: othersServe ? "partially-online" : "failed", reason: because(broken), ...where };
   }
-  const partial = members.find((member) => member.reason?.code === NOT_EVERYWHERE);
+  const partial = members.find(
+    ({ reason }) => reason?.code === NOT_EVERYWHERE || reason?.code === NOT_PROMOTED,
+  );
   if (partial) return { state: "partially-online", reason: partial.reason, ...where };
   const unmanaged = first("unmanaged");
   if (online.length === members.length)

@@ -55,6 +55,16 @@ it("the instances of a clone are one resource", () => {
   expect(groups.mail).toMatchObject({ kind: "promotable", resources: ["mail"], promotedOn: ["beta"] });
 });
 
+it("a promotable clone without a promoted instance is not green, unless it was demoted on purpose", () => {
+  const groupWith = (wanted: Partial<ViewResource>) =>
+    stateWith(
+      ["alpha", "beta"].map((node) => ({ role: "unpromoted", nodes: [node], ...wanted })),
+      { hasDrift: true },
+    ).groups.mail;
+  expect(groupWith({})).toMatchObject({ state: "partially-online", reason: { code: "reason.not-promoted" } });
+  expect(groupWith({ targetRole: "unpromoted" })?.state).toBe("online");
+});
+
 it("a resource that the model only carries is shown with its state", () => {
   const xml = '<primitive id="mail" class="systemd" type="postfix" unknown="attribute"/>';
   expect(stateWith([stopped], { xml }).groups.mail).toMatchObject({ state: "offline", readOnly: true });

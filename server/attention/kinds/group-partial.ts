@@ -15,13 +15,16 @@ export const groupPartial: FindTrouble = ({ cluster, definition, now }) =>
         return resource?.state !== "online" && resource?.reason?.code !== "reason.taken-offline";
       });
       const [first] = missing;
-      if (first === undefined && reason?.code !== "reason.not-everywhere") return [];
+      const lacksPromoted = reason?.code === "reason.not-promoted";
+      if (first === undefined && !lacksPromoted && reason?.code !== "reason.not-everywhere") return [];
       return [
         {
           ...{ kind: "group-partial", level: "at-risk", about: { kind: "group", name }, since },
           phrase:
             first === undefined
-              ? phrase("attention.group-not-everywhere", { group: name })
+              ? phrase(lacksPromoted ? "attention.group-not-promoted" : "attention.group-not-everywhere", {
+                  group: name,
+                })
               : phrase("attention.group-partial", { group: name, resources: missing.join(", ") }),
           causes: [(first === undefined ? reason : cluster.resources[first]?.reason) ?? []].flat(),
           remedies: [

@@ -5,6 +5,7 @@ export const attention: Record<keyof typeof english, string> = {
   "attention.group-failed": "{group} 已中断：{resources} 在 {nodes} 上发生故障。",
   "attention.group-waits": "{group} 已中断：目前没有节点可以运行它。",
   "attention.group-partial": "{group} 仅部分联机。未运行：{resources}。",
+  "attention.group-not-promoted": "{group} 没有主节点。",
   "attention.group-not-everywhere": "{group} 未在应运行的所有节点上运行。",
   "attention.group-no-standby": "{group} 没有备用节点。如果 {owner} 发生故障，它将中断。",
   "attention.groups-no-standby": "{owner} 上的 {count} 个组没有备用节点。如果 {owner} 发生故障，它们将中断。",
