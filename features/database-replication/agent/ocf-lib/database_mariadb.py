@@ -4,6 +4,7 @@ import re
 import signal
 import subprocess
 import tempfile
+from contextlib import suppress
 from pathlib import Path
 
 from database_host import ACCOUNT, ENVIRONMENT, Failure, Json, live_pid, run, succeeds, wait_until, write
@@ -98,7 +99,8 @@ class MariaDB:
         found = {}
         for node in self.settings["nodes"].keys() - {self.settings["node"]}:
             row: dict[str, str] = {}
-            succeeds(lambda: row.update(self.row("show slave status", node, 2)))
+            with suppress(Failure):
+                row = self.row("show slave status", node, 2)
             received = position_of(row["Master_Log_File"], row["Read_Master_Log_Pos"]) if self.streams(row) else None
             lag = received and sum(max(0, min(position, at + size) - max(received, at)) for at, size in logs.items())
             found[node] = {"received": received, "lagBytes": lag, "logBytes": sum(logs.values())}

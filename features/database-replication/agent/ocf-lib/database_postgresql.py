@@ -1,10 +1,11 @@
 """PostgreSQL's streaming replication, in Debian's layout."""
 import json
 import re
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-from database_host import ACCOUNT, Failure, Json, live_pid, run, succeeds, wait_until, write
+from database_host import ACCOUNT, Failure, Json, live_pid, run, wait_until, write
 
 MARK = " # understudy"
 REWIND_FUNCTIONS = ("pg_ls_dir(text, boolean, boolean), pg_stat_file(text, boolean), pg_read_binary_file(text), "
@@ -72,7 +73,8 @@ class PostgreSQL:
         # A fast shutdown sends all WAL to the connected standbys.
         for mode in ("fast", "immediate"):
             if self.pid():
-                succeeds(lambda: self.tool("pg_ctl", "stop", "-D", self.data, "-m", mode, "-t", 50, timeout=None))
+                with suppress(Failure):
+                    self.tool("pg_ctl", "stop", "-D", self.data, "-m", mode, "-t", 50, timeout=None)
         if not wait_until(lambda: not self.pid(), 5):
             raise Failure("PostgreSQL does not stop")
 

@@ -85,7 +85,7 @@ def release(node: Node, _request: Json) -> Json:
             node.engine.drop_account()
             node.engine.stop()
     for name in (f"understudy-{node.kind}", f"readable-{node.kind}"):
-        succeeds(lambda: run("attrd_updater", "--delete", "--name", name))
+        succeeds(lambda name=name: run("attrd_updater", "--delete", "--name", name))
     for record in (node.report, node.memory, node.history, node.settings):
         record.delete()
     return {}
