@@ -1,4 +1,5 @@
 import { type EditCheck, type FeatureEditors, withDecisions } from "@/compiler/editing/feature-decisions";
+import { requireNoDatabase } from "@/features/database-replication/compiler/fixed-nodes";
 import { checkOtherEdits, requireNoDiskWitness } from "@/features/disk-witness/compiler/disk-witness-checks";
 import { withDiskWitness } from "@/features/disk-witness/compiler/edit-disk-witness";
 import { pairConflicts, partnerFields, withPartner } from "@/features/mutual-standby/compiler/pairs";
@@ -24,6 +25,9 @@ export const editChecks: readonly EditCheck[] = [checkOtherEdits];
 
 /** Checks before a node is added or removed. Each throws if a feature in use does not allow it. */
 export const membershipChecks: readonly ((definition: Definition) => void)[] = [requireNoDiskWitness];
+
+/** More checks before a node is added. */
+export const newNodeChecks: readonly ((definition: Definition) => void)[] = [requireNoDatabase];
 
 /** Decisions with a fence device of their own: *Go Back* keeps them where it keeps fencing. */
 export const fencingDecisions = ({ diskWitness }: Definition) => ({ diskWitness });

@@ -5,6 +5,7 @@ import {
   type DatabaseClient,
 } from "@/features/database-replication/testing/database-client";
 import { DatabaseScene } from "@/features/database-replication/testing/database-scene";
+import type { LabHost } from "@/lab/lab";
 import { openStand, type Stand } from "@/lab/stand/stand";
 import { until } from "@/lab/stand/until";
 
@@ -48,6 +49,11 @@ const refused = ({ name, engine, address }: DatabaseClient, sentence: RegExp, so
     ),
   ).rejects.toThrow(sentence);
 
+const fillDisk = (host: LabHost, freeKiB: number) =>
+  host.run(["sh", "-c", `fallocate -l $(($(df --output=avail /var | tail -1) - ${freeKiB}))K /var/filler`], {
+    timeoutMs: 60_000,
+  });
+
 async function expectNoTraces() {
   expect(
     (
@@ -76,10 +82,7 @@ it("bad input is refused with its cause, and leaves nothing behind", async () =>
   await refused(mariadb, /refuses the local administrator.*Access denied/);
   await bravo.run(["mariadb", "-pother", "-e", "alter user root@localhost identified via unix_socket"]);
 
-  await bravo.run(
-    ["sh", "-c", "fallocate -l $(($(df --output=avail /var | tail -1) - 40000))K /var/filler"],
-    { timeoutMs: 60_000 },
-  );
+  await fillDisk(bravo, 40_000);
   await refused(postgresql, /bravo has no room for a copy/);
   await bravo.run(["rm", "/var/filler"]);
 
@@ -196,6 +199,50 @@ it("a stale standby is promoted only by a person who accepts the loss", async ()
   expect((await scene.settled()).primary).toBe(standby);
   await scene.expectEqualCopies();
   await screen.shows(/\.diverged-/, "databases-diverged");
+});
+
+it("a query that replication cancels is shown, and a MariaDB standby in conflict is rebuilt", async () => {
+  const [postgresql, mariadb] = scene.clients;
+  const { standby } = await scene.settled();
+  const onStandby = (sql: string) => asAdministrator(standby, "postgresql", sql);
+  await onStandby("alter system set max_standby_streaming_delay = 0;\nselect pg_reload_conf();");
+  const query = onStandby("\\c shop\nselect pg_sleep(25) from orders limit 1").catch(String);
+  await until("the long query", 15, async () =>
+    (await onStandby("select wait_event from pg_stat_activity")).includes("PgSleep"),
+  );
+  await postgresql.ask("alter table orders rename to old; alter table old rename to orders");
+  expect(await query).toContain("conflict with recovery");
+  await screen.shows("cancelled by replication conflicts: 1", "databases-conflict");
+
+  const since = Date.now();
+  await asAdministrator(standby, "mariadb", "set sql_log_bin = 0; insert into shop.orders values (-2), (-3)");
+  await until("the conflicting row", 60, () =>
+    mariadb.ask("insert ignore into orders values (-2); select 1"),
+  );
+  await scene.shown("protected", ({ engine, copies }) =>
+    copies.some(({ report }) => engine !== "mariadb" || (report?.rejoin?.at ?? 0) > since),
+  );
+  await scene.expectEqualCopies();
+});
+
+it("a slot that fills the disk is reported, and its button releases it", async () => {
+  const { primary, standby } = await scene.settled();
+  const onPrimary = (sql: string) => asAdministrator(primary, "postgresql", sql);
+  await standby.unplug("private");
+  await scene.shown("alone");
+  await onPrimary("select pg_logical_emit_message(false, 'a', 'b'), pg_switch_wal();\n".repeat(5));
+  await fillDisk(primary, 200_000);
+  const storage = screen.page.url();
+  await screen.page.goto(stand.console.url);
+  await screen.shows(/Shop-Database keeps \d+ MB of log/, "databases-log-large");
+  await screen.page.getByRole("button", { name: /Release Retained Log/ }).click();
+  await screen.commit("Release Log");
+  expect(await onPrimary("select slot_name from pg_replication_slots")).toBe("");
+  await primary.run(["rm", "/var/filler"]);
+  await standby.plug("private");
+  await screen.page.goto(storage);
+  await scene.shown("protected");
+  await scene.expectEqualCopies();
 });
 
 it("a standby is rebuilt on request", async () => {

@@ -145,6 +145,8 @@ export const databasePhrases = {
   "replication.address-taken": "Another machine uses {address}. Choose a free address.",
   "replication.not-ready":
     "{database} is configured, but not ready after {seconds} s. The Storage page shows its state.",
+  "replication.fixed-nodes":
+    "{database} is replicated between a fixed set of nodes. Remove the replication, add the node, then set it up again.",
   "replication.node-count":
     "PostgreSQL replication needs two or more nodes. MariaDB replication needs exactly two.",
   "replication.no-fencing":

@@ -141,6 +141,7 @@ export const databasePhrases: typeof en.databasePhrases = {
   "replication.node-away": "此操作需要所有节点在线，但 {node} 未正常运行。",
   "replication.address-taken": "{address} 已被其他机器使用。请选择空闲地址。",
   "replication.not-ready": "{database} 已配置，但 {seconds} 秒后仍未就绪。请在“存储”页面查看其状态。",
+  "replication.fixed-nodes": "{database} 只在固定的节点之间复制。请先移除复制，添加节点后再重新设置。",
   "replication.node-count": "PostgreSQL 复制至少需要两个节点，MariaDB 复制必须是两个节点。",
   "replication.no-fencing": "复制数据库需要隔离，否则两个节点可能同时接受写入。请先配置隔离。",
   "replication.in-cluster": "资源 {resource} 已在此群集中使用 {engine}。请在该实例中创建数据库。",
