@@ -3,6 +3,8 @@ import { defineConfig } from "vitest/config";
 
 /** It limits an outage, so no other lab may slow its hosts. */
 const alone = "features/patching/patching.lab.test.ts";
+/** It needs no running hosts. `npm test` gives it idle time only, so it may take long. */
+const scheduler = "lab/cib-law/law.lab.test.ts";
 
 /** Tests on real hosts: they need root and a machine that carries the lab. Each file has its own lab. */
 export default defineConfig({
@@ -14,9 +16,10 @@ export default defineConfig({
         test: {
           name: "hosts",
           include: ["{lab,compiler,agent,features,server}/**/*.lab.test.ts"],
-          exclude: [alone],
+          exclude: [alone, scheduler],
         },
       },
+      { extends: true, test: { name: "scheduler", include: [scheduler], testTimeout: 3_600_000 } },
       { extends: true, test: { name: "alone", include: [alone], sequence: { groupOrder: 1 } } },
     ],
     environment: "node",

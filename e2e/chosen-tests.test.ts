@@ -13,13 +13,25 @@ const files = [
 
 it("runs everything but the long tests without a name", () => {
   expect(chosenTests([], files)).toEqual({
-    ...{ checks: [], unit: [], hosts: ["agent/agent.lab.test.ts"], browser: ["e2e/why.e2e.ts"] },
+    ...{
+      checks: [],
+      unit: [],
+      scheduler: [],
+      hosts: ["agent/agent.lab.test.ts"],
+      browser: ["e2e/why.e2e.ts"],
+    },
   });
   expect(longTests.filter((file) => !existsSync(file))).toEqual([]);
 });
 
 it("runs everything with the name all", () => {
-  expect(chosenTests(["all"], files)).toEqual({ checks: [], unit: [], hosts: [], browser: [] });
+  expect(chosenTests(["all"], files)).toEqual({
+    checks: [],
+    unit: [],
+    scheduler: [],
+    hosts: [],
+    browser: [],
+  });
 });
 
 it("runs the files that a name matches, each in its part", () => {

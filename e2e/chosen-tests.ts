@@ -1,6 +1,6 @@
 import { longTests } from "@/e2e/long-tests";
 
-export const partNames = ["checks", "unit", "hosts", "browser"] as const;
+export const partNames = ["checks", "unit", "scheduler", "hosts", "browser"] as const;
 export type PartName = (typeof partNames)[number];
 
 /** Which parts run, each with the files it is limited to; empty: all of its files. */
@@ -8,6 +8,7 @@ export type Chosen = Partial<Record<PartName, string[]>>;
 
 const partOf = (file: string): PartName | null => {
   if (file.endsWith(".e2e.ts")) return "browser";
+  if (file === "lab/cib-law/law.lab.test.ts") return "scheduler";
   if (file.endsWith(".lab.test.ts")) return "hosts";
   return /\.test\.tsx?$/.test(file) && !file.endsWith(".uml.test.ts") ? "unit" : null;
 };
@@ -22,7 +23,7 @@ export function chosenTests(names: readonly string[], files: readonly string[]):
   if (names.length === 0) {
     const short = (part: PartName) =>
       files.filter((file) => partOf(file) === part && !longTests.includes(file)).sort();
-    return { checks: [], unit: [], hosts: short("hosts"), browser: short("browser") };
+    return { checks: [], unit: [], scheduler: [], hosts: short("hosts"), browser: short("browser") };
   }
   const chosen: Chosen = {};
   const whole = partNames.filter((part) => names.includes(part));

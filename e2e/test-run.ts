@@ -1,9 +1,9 @@
-import { spawn } from "node:child_process";
 import { readdirSync } from "node:fs";
 import { mkdir, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { type Chosen, chosenTests, type PartName, partNames } from "@/e2e/chosen-tests";
+import { type Chosen, chosenTests, type PartName } from "@/e2e/chosen-tests";
 import { failedBrowserTests, failedVitestTests } from "@/e2e/failed-tests";
+import { type Run, run, runWhenIdle } from "@/e2e/run-program";
 import { missingForLab } from "@/lab/fitness";
 import { installSystemPackages } from "@/lab/system-packages";
 
@@ -22,15 +22,6 @@ const total: Counts = { passed: 0, failed: 0, skipped: 0 };
 const summary: string[] = [];
 /** Names of what failed, with the first words of why: who reads only the end of the output finds them there. */
 const failures: string[] = [];
-
-function run(program: string, args: string[]): Promise<boolean> {
-  console.log(`\n── ${program} ${args.join(" ")}`);
-  return new Promise((resolve) => {
-    const child = spawn(program, args, { stdio: ["ignore", "inherit", "inherit"] });
-    child.once("error", () => resolve(false));
-    child.once("exit", (code) => resolve(code === 0));
-  });
-}
 
 /** Runs one part; `count` reads what its runner recorded. */
 async function part(name: string, work: () => Promise<boolean>, count: (ok: boolean) => Promise<Counts>) {
@@ -73,37 +64,30 @@ async function browserCounts(): Promise<Counts> {
   return { passed: stats.expected, failed: stats.unexpected + stats.flaky, skipped: stats.skipped };
 }
 
-const vitest = (config: string, file: string, only: string[]) =>
-  run("npx", [
-    "vitest",
-    "run",
-    "--config",
-    config,
-    "--reporter=default",
-    "--reporter=json",
-    `--outputFile.json=${file}`,
-    ...only,
-  ]);
+type RunPart = (only: string[], how: Run) => Promise<boolean>;
 
-/** The parts in their order. `only`: files to which the part is limited. */
-const parts: Record<PartName, (only: string[]) => Promise<boolean>> = {
-  checks: () => part("checks", () => run("npm", ["run", "--silent", "check"]), oneTest),
-  unit: (only) =>
-    part(
-      "unit",
-      () => vitest("vitest.config.ts", `${results}/unit.json`, only),
-      vitestCounts(`${results}/unit.json`),
-    ),
-  hosts: (only) =>
-    part(
-      "hosts",
-      () => vitest("vitest.lab.config.ts", `${results}/hosts.json`, only),
-      vitestCounts(`${results}/hosts.json`),
-    ),
-  browser: (only) =>
+const vitestPart =
+  (name: PartName, options: string[]): RunPart =>
+  (only, how) => {
+    const file = `${results}/${name}.json`;
+    const reporters = ["--reporter=default", "--reporter=json", `--outputFile.json=${file}`];
+    return part(
+      name,
+      () => how("npx", ["vitest", "run", ...options, ...reporters, ...only]),
+      vitestCounts(file),
+    );
+  };
+
+/** `only`: files to which the part is limited. */
+const parts: Record<PartName, RunPart> = {
+  checks: (_, how) => part("checks", () => how("npm", ["run", "--silent", "check"]), oneTest),
+  unit: vitestPart("unit", []),
+  scheduler: vitestPart("scheduler", ["--config=vitest.lab.config.ts", "--project=scheduler"]),
+  hosts: vitestPart("hosts", ["--config=vitest.lab.config.ts", "--project=!scheduler"]),
+  browser: (only, how) =>
     part(
       "browser",
-      () => run("npx", ["playwright", "test", "--config", "e2e/playwright.config.ts", ...only]),
+      () => how("npx", ["playwright", "test", "--config", "e2e/playwright.config.ts", ...only]),
       browserCounts,
     ),
 };
@@ -133,6 +117,14 @@ function chosen(): Chosen {
 }
 
 const toRun = chosen();
+
+async function runParts(names: PartName[], how: Run): Promise<void> {
+  for (const name of names) {
+    const only = toRun[name];
+    if (only) await parts[name](only, how);
+  }
+}
+
 await rm(results, { recursive: true, force: true });
 await mkdir(results, { recursive: true });
 await installSystemPackages("test", (line) => console.log(line));
@@ -144,10 +136,9 @@ if (missing.length > 0) {
 }
 
 await part("build", () => run("npm", ["run", "--silent", "build"]), oneTest);
-for (const name of partNames) {
-  const only = toRun[name];
-  if (only) await parts[name](only);
-}
+await runParts(["unit"], run);
+// Tests on hosts often wait for the cluster. Work that only computes fills these gaps.
+await Promise.all([runParts(["hosts", "browser"], run), runParts(["checks", "scheduler"], runWhenIdle)]);
 
 for (const failure of failures) console.log(`failed: ${failure}`);
 console.log(`\n${summary.join("\n")}`);

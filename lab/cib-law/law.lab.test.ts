@@ -24,7 +24,7 @@ test("every CIB that Pacemaker tests its scheduler with runs the same after adop
   const share = sum("modelled") / (sum("modelled") + sum("carried"));
   console.log(`modelled: ${sum("modelled")} elements, carried: ${sum("carried")}`);
   expect(share).toBeGreaterThanOrEqual(0.95);
-}, 600_000);
+});
 
 test("cases damaged at random run the same too, or are refused alike", async () => {
   const cases = await schedulerCases(console.log);
@@ -40,7 +40,7 @@ test("cases damaged at random run the same too, or are refused alike", async () 
   await rm(folder, { recursive: true });
   expect(verdicts.filter(({ failure }) => failure !== null)).toEqual([]);
   expect(verdicts.some(({ coverage }) => coverage.carried > 0)).toBe(true);
-}, 120_000);
+});
 
 test("the scheduler is asked for real: another CIB gives another answer, a refused one is refused", async () => {
   const cib = (type: string) => `<cib validate-with="pacemaker-3.0" admin_epoch="0" epoch="1" num_updates="0">

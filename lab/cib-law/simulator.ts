@@ -56,8 +56,8 @@ export async function openSimulator(say: (line: string) => void): Promise<Simula
         ...(at ? [`--set-datetime=${at}`] : []),
         "--xml-pipe",
       ];
-      const { code, stdout, stderr } = await tryCommand(argv, { input: cib, timeoutMs: 120_000 });
-      if (code === 124) throw new Error("crm_simulate did not end within two minutes");
+      const { code, stdout, stderr } = await tryCommand(argv, { input: cib, timeoutMs: 900_000 });
+      if (code === 124) throw new Error("crm_simulate did not end within 15 minutes");
       const graphFile = join(place.folderHere, name);
       const graph = await readFile(graphFile, "utf8").catch(() => "");
       await rm(graphFile, { force: true });
