@@ -12,6 +12,7 @@ import { alertCollection } from "@/agent/events/alert-collection";
 import { EventDelivery } from "@/agent/events/event-delivery";
 import { EventSpool } from "@/agent/events/spool";
 import { limitWatch } from "@/agent/failover-limit/limit-watch";
+import { rebootWatch } from "@/agent/fencing/reboot-watch";
 import { reportHost } from "@/agent/host/report-host";
 import { readBootId } from "@/agent/host/system";
 import type { Identity } from "@/agent/join/identity";
@@ -45,8 +46,14 @@ export async function runAgent(identity: Identity): Promise<() => void> {
   const host = reportHost({ clock: offset, reporter, events });
   const sources = startViewSources({ events, reporter, changed: () => view.trigger() });
   const limits = limitWatch({ reporter, events });
-  const view = new ViewWatch({ sources, reporter, events, host, limits });
-  const alerts = alertCollection({ spool, events, pacemakerChanged: () => view.triggerPacemaker() });
+  const reboot = rebootWatch({ reporter, events });
+  const view = new ViewWatch({ sources, reporter, events, host, followers: [reboot, limits] });
+  const alerts = alertCollection({
+    spool,
+    events,
+    waker: sources.waker,
+    pacemakerChanged: () => view.triggerPacemaker(),
+  });
   const tasks = tasksFromConsole({ link, taskEnds, view, host });
 
   const stopTriggers = await watchForChanges({ sources, view, host, alerts });
@@ -60,7 +67,7 @@ export async function runAgent(identity: Identity): Promise<() => void> {
   return () => {
     stopTriggers();
     stopPulse();
-    for (const job of [host, view, limits, alerts, events, taskEnds, renewal]) job.stop();
+    for (const job of [host, view, limits, reboot, alerts, events, taskEnds, renewal]) job.stop();
     stopViewSources(sources);
     link.close();
     spool.close();

@@ -7,6 +7,8 @@ export const paths = {
   /** Where Pacemaker's alert agent leaves a file per alert. */
   alerts: "/var/lib/understudy/alerts",
   events: "/var/lib/understudy/events",
+  /** Names the other node while Pacemaker reboots it. */
+  unfinishedReboot: "/var/lib/understudy/unfinished-reboot.json",
   /** Tells when processes end; comes with the agent. */
   processEnds: "/usr/lib/understudy/process-ends",
   /** The agent itself, for systemd to run without it. */
@@ -25,6 +27,7 @@ export const paths = {
   pacemakerReader: "/usr/lib/understudy/pacemaker-reader",
   /** Pacemaker's own log, at its default path. */
   pacemakerLog: "/var/log/pacemaker/pacemaker.log",
+  pacemakerProcesses: "/sys/fs/cgroup/system.slice/pacemaker.service/cgroup.procs",
   corosyncConf: "/etc/corosync/corosync.conf",
   corosyncUnitSettings: "/etc/systemd/system/corosync.service.d/understudy.conf",
   pacemakerUnitSettings: "/etc/systemd/system/pacemaker.service.d/understudy.conf",

@@ -3,6 +3,7 @@
  * whose rules unit tests cover. Every capability has a test that always runs.
  */
 export const longTests: readonly string[] = [
+  "agent/fencing/two-nodes.lab.test.ts",
   "e2e/add-node.e2e.ts",
   "e2e/bad-values.e2e.ts",
   "e2e/broken-situations.e2e.ts",

@@ -11,6 +11,7 @@ export const eventKindSchema = z.enum([
   "node-lost", // Pacemaker's node alert: lost
   "fenced", // Pacemaker's fencing alert, success
   "fencing-failed",
+  "switched-on", // by the agent of the other node, after both nodes had fenced each other
   "resource-started",
   "resource-stopped",
   "resource-failed", // an action or monitor failed

@@ -2,7 +2,7 @@ import { chmod, chown, mkdir, readdir, unlink } from "node:fs/promises";
 import { join } from "node:path";
 import { type AlertVariables, alertEvent, compareAlerts, parseAlert } from "@/agent/events/alert-event";
 import { readLeftFile } from "@/agent/events/read-left-file";
-import type { EventSpool, NewEvent } from "@/agent/events/spool";
+import type { NewEvent } from "@/agent/events/spool";
 import { keptWhileSame } from "@/agent/host/kept";
 import { log } from "@/agent/log";
 import { paths } from "@/agent/paths";
@@ -32,7 +32,10 @@ const MAX_BYTES = 2 ** 21;
  * can write here whatever it likes: what is no alert is removed and told of, so that it holds up no other. Folders stay
  * where they are, as root would have to trust names in them to remove them.
  */
-export async function emptyAlertInbox(spool: EventSpool, directory: string = paths.alerts): Promise<number> {
+export async function emptyAlertInbox(
+  spool: { append(event: NewEvent): void },
+  directory: string = paths.alerts,
+): Promise<number> {
   const entries = await readdir(directory, { withFileTypes: true });
   const alerts: { path: string; alert: AlertVariables; event: NewEvent | null }[] = [];
   for (const { name } of entries.filter((each) => /^\d+-\d+$/.test(each.name) && !each.isDirectory())) {

@@ -1,3 +1,4 @@
+import { fencingOptions } from "@/agent/fencing/fencing-options";
 import { parseAgentMetadata } from "@/agent/pacemaker/agent-metadata";
 import { runCommand } from "@/agent/run-command";
 import type { AgentMetadata } from "@/protocol/agent-metadata";
@@ -20,8 +21,9 @@ export function mergeOptions(documents: readonly string[]): AgentMetadata {
   };
 }
 
-/** `pacemaker-schedulerd metadata` and its siblings. @throws ProblemError `command.*` */
+/** `pacemaker-schedulerd metadata` and its siblings, with the agent's own options. @throws ProblemError `command.*` */
 export async function readClusterOptions(): Promise<AgentMetadata> {
   const said = await Promise.all(daemons.map((daemon) => runCommand(daemon, ["metadata"])));
-  return mergeOptions(said.map(({ stdout }) => stdout));
+  const merged = mergeOptions(said.map(({ stdout }) => stdout));
+  return { ...merged, parameters: [...merged.parameters, ...fencingOptions] };
 }

@@ -61,11 +61,13 @@ async function readPacemaker({
   processes,
   networks,
   pacemaker,
+  waker,
 }: ViewSources): Promise<NonNullable<ClusterView["pacemaker"]>> {
   const { status, cib } = (await pacemaker.read()) ?? (await askPrograms());
   // The epoch is unknown without the live CIB.
   const epoch = cib && `${cib.attributes.admin_epoch}.${cib.attributes.epoch}.${cib.attributes.num_updates}`;
   if (!cib) return { ...status, epoch };
+  waker.follow(cib);
   return {
     ...{ ...status, epoch, failoverCounts: failoverCounts(cib, Date.now()) },
     paths: networks.follow(cib, ownName.now),

@@ -3,6 +3,7 @@ import type { Reporter } from "@/agent/connection/reporter";
 import { CorosyncReader } from "@/agent/corosync/corosync-reader";
 import type { EventDelivery } from "@/agent/events/event-delivery";
 import { pathEvent } from "@/agent/events/view-events";
+import { ControllerWaker } from "@/agent/fencing/controller-waker";
 import { FitnessWatch } from "@/agent/fitness/fitness-watch";
 import { log } from "@/agent/log";
 import { logReadFailure } from "@/agent/log-read-failure";
@@ -20,6 +21,7 @@ export interface ViewSources {
   fitness: FitnessWatch;
   corosync: CorosyncReader;
   pacemaker: PacemakerReader;
+  waker: ControllerWaker;
   /** From the latest host report. */
   services(): HostReport["services"] | null;
 }
@@ -59,6 +61,7 @@ export function startViewSources({ events, reporter, changed }: Parts): ViewSour
   shareReader(pacemaker);
   return {
     ...{ processes, networks, fitness, corosync, pacemaker },
+    waker: new ControllerWaker(),
     services: () => reporter.host?.services ?? null,
   };
 }

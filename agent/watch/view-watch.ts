@@ -20,7 +20,7 @@ interface Parts {
   events: EventDelivery;
   host: HostWatch;
   /** Triggered after each reading. */
-  limits: Pick<DebouncedJob, "trigger">;
+  followers: Pick<DebouncedJob, "trigger">[];
 }
 
 /** Reads this node's view of the cluster, reports it, and records the events that follow from its changes. */
@@ -58,7 +58,7 @@ export class ViewWatch {
   }
 
   async #read(): Promise<void> {
-    const { sources, reporter, events, host, limits } = this.parts;
+    const { sources, reporter, events, host, followers } = this.parts;
     const before = reporter.view;
     const now = await this.#reading.watch(readClusterView(sources, before), () => {
       if (before) reporter.takeView({ ...before, overdue: true });
@@ -72,6 +72,6 @@ export class ViewWatch {
     }
     reporter.takeView(now);
     events.trigger();
-    limits.trigger();
+    for (const follower of followers) follower.trigger();
   }
 }

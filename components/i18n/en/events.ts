@@ -24,6 +24,7 @@ export const events = {
     "quorum-lost": "Quorum lost",
     "witness-votes": "Witness votes",
     "witness-lost": "Witness lost",
+    "switched-on": "Switched on after interrupted fencing",
     "clock-set": "Clock was set",
     "engine-started": "Cluster service started",
     "engine-stopped": "Cluster service stopped",

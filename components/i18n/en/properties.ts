@@ -114,5 +114,5 @@ export const properties = {
   quorum: "Quorum",
   quorumHint: "To change who votes, use Configure Quorum in the cluster's menu.",
   options: "Options",
-  optionsHint: "Empty fields use Pacemaker's default value, shown in grey.",
+  optionsHint: "Empty fields use the default value, shown in grey.",
 };

@@ -23,6 +23,7 @@ export const events: typeof en = {
     "quorum-lost": "失去仲裁",
     "witness-votes": "见证投票",
     "witness-lost": "失去见证",
+    "switched-on": "隔离中断后已自动上电",
     "clock-set": "时钟被设置",
     "engine-started": "群集服务已启动",
     "engine-stopped": "群集服务已停止",

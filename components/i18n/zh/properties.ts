@@ -109,5 +109,5 @@ export const properties: typeof en = {
   quorum: "仲裁",
   quorumHint: "如要更改投票方式，请使用群集菜单中的“配置仲裁”。",
   options: "选项",
-  optionsHint: "留空的项使用 Pacemaker 的默认值，以灰色显示。",
+  optionsHint: "留空的项使用默认值，以灰色显示。",
 };
