@@ -5,9 +5,10 @@ import { useCluster } from "@/components/console/use-console";
 import { OperationForm } from "@/components/dialogs/operation-form";
 import { ReasonForm } from "@/components/dialogs/reason-form";
 import { useInstant } from "@/components/i18n/use-instant";
+import { Choice } from "@/components/ui/choice";
 import { Checkbox } from "@/components/ui/field";
 import { ASYNCHRONOUS_LOSS_SECONDS, type ReplicatedDatabase } from "@/features/database-replication/protocol";
-import { Choice, ModeChoice } from "@/features/database-replication/ui/database-fields";
+import { ModeChoice } from "@/features/database-replication/ui/database-fields";
 
 interface Props {
   clusterId: string;

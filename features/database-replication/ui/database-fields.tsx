@@ -1,39 +1,9 @@
 "use client";
 import { useTranslations } from "use-intl";
-import { Field, Select } from "@/components/ui/field";
+import { Choice } from "@/components/ui/choice";
 import { ASYNCHRONOUS_LOSS_SECONDS, type Mode, modeSchema } from "@/features/database-replication/protocol";
 
-interface Props<Value> {
-  label: string;
-  hint?: string;
-  options: readonly Value[];
-  textOf?: (value: Value) => string;
-  value: Value;
-  onChange: (value: Value) => void;
-}
-
-export function Choice<Value extends string>({
-  label,
-  hint,
-  options,
-  textOf = String,
-  value,
-  onChange,
-}: Props<Value>) {
-  return (
-    <Field label={label} hint={hint}>
-      <Select value={value} onChange={(event) => onChange(options[event.target.selectedIndex] ?? value)}>
-        {options.map((option) => (
-          <option key={option} value={option}>
-            {textOf(option)}
-          </option>
-        ))}
-      </Select>
-    </Field>
-  );
-}
-
-export function ModeChoice(props: Pick<Props<Mode>, "value" | "onChange">) {
+export function ModeChoice(props: { value: Mode; onChange: (mode: Mode) => void }) {
   const t = useTranslations("databases");
   return (
     <Choice

@@ -5,9 +5,10 @@ import { useCluster } from "@/components/console/use-console";
 import { OperationForm } from "@/components/dialogs/operation-form";
 import { TextField } from "@/components/forms/text-field";
 import { useNameError } from "@/components/forms/use-name-error";
+import { Choice } from "@/components/ui/choice";
 import { VerbButton } from "@/components/verbs/verb-button";
 import { type Engine, engineNames, engineSchema, type Mode } from "@/features/database-replication/protocol";
-import { Choice, ModeChoice } from "@/features/database-replication/ui/database-fields";
+import { ModeChoice } from "@/features/database-replication/ui/database-fields";
 import { ipAddressSchema } from "@/protocol/names";
 
 export function NewDatabase({ clusterId }: { clusterId: string }) {

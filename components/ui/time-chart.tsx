@@ -3,31 +3,36 @@ import { useTheme } from "next-themes";
 import { useEffect, useRef } from "react";
 import uPlot from "uplot";
 import "uplot/dist/uPlot.min.css";
-import { useLocale, useTranslations } from "use-intl";
-import { GAP_FROM_MS, type LoadSample } from "@/features/performance/protocol";
+import { useLocale } from "use-intl";
 
-export interface Line {
+export interface Line<Sample> {
   label: string;
-  value: (sample: LoadSample) => number | null;
+  value: (sample: Sample) => number | null;
 }
 
-interface Props {
+interface Props<Sample> {
   title: string;
-  samples: readonly LoadSample[];
-  lines: readonly Line[];
+  timeLabel: string;
+  samples: readonly Sample[];
+  lines: readonly Line<Sample>[];
   from: number;
   to: number;
+  /** Samples that are further apart are not connected. */
+  gapMs: number;
   text: (value: number) => string;
-  /** The end of the scale; by default the next power of two. */
+  /** The end of the scale; by default the next power of two from `leastTop` on. */
   top?: number;
+  leastTop: number;
 }
 
 const HEIGHT = 150;
+/** Whole minutes, as the labels have no seconds. */
+const TICKS_MS = [1, 2, 5, 10, 15, 30, 60, 120, 180, 240, 360, 720].map((minutes) => minutes * 60_000);
 const colours = ["--accent", "--warn", "--good", "--pause", "--bad", "--ink"];
 
 /** Lines over time. The legend shows the values under the pointer, otherwise the last ones. */
-export function LoadChart({ title, samples, lines, from, to, text, top }: Props) {
-  const t = useTranslations("nodePerformance");
+export function TimeChart<Sample extends { at: number }>(props: Props<Sample>) {
+  const { title, timeLabel, samples, lines, from, to, gapMs, text, top, leastTop } = props;
   const locale = useLocale();
   const { resolvedTheme } = useTheme();
   const place = useRef<HTMLDivElement>(null);
@@ -43,7 +48,7 @@ export function LoadChart({ title, samples, lines, from, to, text, top }: Props)
     };
     const time = new Intl.DateTimeFormat(locale, { timeStyle: "short", hourCycle: "h23" }).format;
     const legend =
-      (format: Props["text"]): uPlot.Series.Value =>
+      (format: typeof text): uPlot.Series.Value =>
       ({ data }, _value, series, index) => {
         const value = data[series]?.[index ?? data[0].length - 1];
         return typeof value === "number" ? format(value) : "–";
@@ -52,10 +57,10 @@ export function LoadChart({ title, samples, lines, from, to, text, top }: Props)
       ...{ width: holder.clientWidth, height: HEIGHT, ms: 1, cursor: { y: false, drag: { x: false } } },
       scales: {
         x: { range: () => [from, to] },
-        y: { range: (_self, _min, max) => [0, top ?? 2 ** Math.ceil(Math.log2(Math.max(1024, max)))] },
+        y: { range: (_self, _min, max) => [0, top ?? 2 ** Math.ceil(Math.log2(Math.max(leastTop, max)))] },
       },
       axes: [
-        { ...axis, size: 28, values: (_self, splits) => splits.map((at) => time(at)) },
+        { ...axis, size: 28, incrs: TICKS_MS, values: (_self, splits) => splits.map((at) => time(at)) },
         {
           ...axis,
           size: 76,
@@ -64,14 +69,14 @@ export function LoadChart({ title, samples, lines, from, to, text, top }: Props)
         },
       ],
       series: [
-        { label: t("time"), value: legend(time) },
+        { label: timeLabel, value: legend(time) },
         ...lines.map(({ label }, index) => ({
           ...{ label, value: legend(text), width: 1.5, points: { show: true, size: 2 } },
           stroke: colour(colours[index % colours.length]),
         })),
       ],
     };
-    const chart = new uPlot(options, withGaps(samples, lines), holder);
+    const chart = new uPlot(options, withGaps(samples, lines, gapMs), holder);
     const sized = new ResizeObserver(() => chart.setSize({ width: holder.clientWidth, height: HEIGHT }));
     sized.observe(holder);
     return () => {
@@ -88,10 +93,14 @@ export function LoadChart({ title, samples, lines, from, to, text, top }: Props)
 }
 
 /** A null between two samples interrupts the line. */
-function withGaps(samples: readonly LoadSample[], lines: readonly Line[]): uPlot.AlignedData {
+function withGaps<Sample extends { at: number }>(
+  samples: readonly Sample[],
+  lines: readonly Line<Sample>[],
+  gapMs: number,
+): uPlot.AlignedData {
   const points = samples.flatMap((sample, index) => {
     const { at } = sample;
-    const isAfterGap = at - (samples[index - 1]?.at ?? at) > GAP_FROM_MS;
+    const isAfterGap = at - (samples[index - 1]?.at ?? at) > gapMs;
     return [...(isAfterGap ? [{ at: at - 1, sample: null }] : []), { at, sample }];
   });
   return [
