@@ -55,6 +55,11 @@ program
   .option("--rounds <number>", "of each mode", count, 5)
   .action(async (options: { rounds: number }) => (await import("@/e2e/bench-disks")).benchDisks(options));
 program
+  .command("farm")
+  .description("web farms against keepalived with HAProxy: requests per second, lost and late requests")
+  .option("--rounds <number>", "of each failure", count, 1)
+  .action(async (options: { rounds: number }) => (await import("@/e2e/bench-farm")).benchFarm(options));
+program
   .command("install")
   .description("size, start time and memory of the installed console; the first start of a checkout")
   .action(async () => (await import("@/e2e/bench-install")).benchInstall());

@@ -233,6 +233,7 @@ export const triedElsewhere: Record<string, string> = {
   "connect-iscsi": "features/shared-disks/shared-disks.uml.test.ts › a LUN of an array",
   "new-shared-disk": "features/shared-disks/shared-disks.uml.test.ts › a LUN of an array",
   "disconnect-iscsi": "features/shared-disks/shared-disks.uml.test.ts › a target that is not in use",
+  "new-farm": "features/load-balancing/testing/shares-cases.ts › the wizard names a switch port",
   "new-database":
     "features/database-replication/databases.hosts.test.ts › an existing database is replicated",
   "switch-database": "features/database-replication/databases.hosts.test.ts › asynchronously, a switch-over",

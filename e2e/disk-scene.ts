@@ -15,12 +15,17 @@ export interface DiskScene {
  * For the tests of one file: alpha and bravo as a cluster on hosts with their own kernel, and a browser on its Storage page. A
  * failed test leaves a screenshot and the hosts' journals in test-results/.
  */
-export function setDiskScene(name: string, options: LabOptions, ready: (scene: DiskScene) => unknown): void {
+export function setDiskScene(
+  name: string,
+  options: LabOptions,
+  ready: (scene: DiskScene) => unknown,
+  makeCluster = makeDiskCluster,
+): void {
   let stand: Stand | undefined;
   let screen: StorageScreen | undefined;
   beforeAll(async () => {
     stand = await openStand({ name: `${name}-${process.pid}`, servers: 2, kernel: "uml", ...options });
-    const clusterId = await makeDiskCluster(stand, "disks");
+    const clusterId = await makeCluster(stand, "disks");
     screen = await openStorageScreen(stand, clusterId);
     await ready({ stand, clusterId, screen });
   });

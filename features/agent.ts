@@ -15,6 +15,8 @@ import { ledgerExecutors } from "@/features/drills/agent/ledger-tasks";
 import { undoFaultCommand, undoLeftFault } from "@/features/drills/agent/undo-left-fault";
 import { readTargets } from "@/features/iscsi-target/agent/read-targets";
 import { targetExecutors } from "@/features/iscsi-target/agent/target-tasks";
+import { farmExecutors } from "@/features/load-balancing/agent/farm-tasks";
+import { readFarms } from "@/features/load-balancing/agent/read-farms";
 import { checkConfiguration } from "@/features/logs/agent/check-configuration";
 import { readLogs } from "@/features/logs/agent/read-logs";
 import { measureUse } from "@/features/mutual-standby/agent/measure-use";
@@ -66,6 +68,7 @@ export const featureExecutors = {
   ...folderExecutors,
   ...{ "use.measure": measureUse },
   ...databaseExecutors,
+  ...farmExecutors,
 } as const;
 
 /** Fields of the server's report, each with the systemd units whose state it is read from. */
@@ -83,6 +86,7 @@ export const featureReaders = {
   syncedFolders: { units: [], read: readSyncedFolders },
   watchedPaths: { units: [], read: readWatchedPaths },
   databases: { units: [], read: readDatabases },
+  farms: { units: [], read: readFarms },
 } as const;
 
 /** What is undone on a server that leaves its cluster. */

@@ -79,6 +79,19 @@ import {
   targetReport,
   targetTasks,
 } from "@/features/iscsi-target/protocol";
+import { farmPage } from "@/features/load-balancing/page";
+import {
+  farmApi,
+  farmAttention,
+  farmAudit,
+  farmCancellations,
+  farmOperations,
+  farmPackages,
+  farmRemedies,
+  farmReport,
+  farmState,
+  farmTasks,
+} from "@/features/load-balancing/protocol";
 import { logPage } from "@/features/logs/page";
 import { logsApi, logTasks } from "@/features/logs/protocol";
 import {
@@ -209,6 +222,7 @@ export const clusterPages = {
   performance: performancePage,
   logs: logPage,
   planning: planningPage,
+  farms: farmPage,
 } as const;
 
 /** Pages of the whole console, by their address. */
@@ -243,6 +257,7 @@ export const featureApi = <
     ...dependencyMapApi,
     ...scheduledMoveApi,
     ...commandApi(shared.request),
+    ...farmApi,
   }) as const;
 
 /** Settings of the console, by environment variables (docs/installation.md). */
@@ -275,6 +290,7 @@ export const featureAudit = {
   ...folderAudit,
   ...scheduledMoveAudit,
   ...commandAudit,
+  ...farmAudit,
 } as const;
 
 /** Requests of operations. */
@@ -295,6 +311,7 @@ export const featureOperations = [
   ...remoteSiteOperations,
   ...folderOperations,
   ...databaseOperations,
+  ...farmOperations,
 ] as const;
 
 /** Whether each operation can be cancelled. */
@@ -315,6 +332,7 @@ export const featureCancellations = {
   ...remoteSiteCancellations,
   ...folderCancellations,
   ...databaseCancellations,
+  ...farmCancellations,
 } as const;
 
 /** Tasks of agents. `installable`: schema of the packages that agents may install; the list below is part of it. */
@@ -338,6 +356,7 @@ export const featureTasks = <Package extends z.ZodType>(installable: Package) =>
     ...folderTasks,
     ...standbyTasks,
     ...databaseTasks,
+    ...farmTasks,
   }) as const;
 
 /** Packages that agents may install. */
@@ -350,6 +369,7 @@ export const featurePackages = [
   ...storagePackages,
   ...snapshotPackages,
   ...folderPackages,
+  ...farmPackages,
 ] as const;
 
 /** What administrators decide: fields of a definition. */
@@ -388,6 +408,7 @@ export const featureReports = {
   ...remoteSiteReport,
   ...folderReport,
   ...databaseReport,
+  ...farmReport,
 } as const;
 
 /** Fields of a cluster's state. */
@@ -400,6 +421,7 @@ export const featureStates = {
   ...remoteSiteState,
   ...folderState,
   ...databaseState,
+  ...farmState,
 } as const;
 
 /** Kinds of attention items, each with the platform's kind that it is listed after (protocol/attention.ts). */
@@ -419,6 +441,7 @@ export const featureAttention = {
   ...standbyAttention,
   ...scheduledMoveAttention,
   ...databaseAttention,
+  ...farmAttention,
 } as const;
 
 /** Buttons of attention items. `do` is the id of the command that the button runs on the named object. */
@@ -432,6 +455,7 @@ export const featureRemedies = [
   ...standbyRemedies,
   ...scheduledMoveRemedies,
   ...databaseRemedies,
+  ...farmRemedies,
 ] as const;
 
 /** Settings that attention items can offer to configure, each with the id of the command that opens its dialog. */

@@ -34,6 +34,9 @@ import { drillOperations, startDrills } from "@/features/drills/server/drills";
 import { commandHandlers } from "@/features/equivalent-commands/server/command-handlers";
 import { failoverCostHandlers, failoverCosts } from "@/features/failover-cost/server/failover-costs";
 import { targetOperations } from "@/features/iscsi-target/server/target-operations";
+import { farmHandlers } from "@/features/load-balancing/server/farm-handlers";
+import { farmOperations } from "@/features/load-balancing/server/farm-operations";
+import { farmsPart, farmTroubles } from "@/features/load-balancing/server/farm-state";
 import { logHandlers } from "@/features/logs/server/log-handlers";
 import {
   deleteMaintenanceWindows,
@@ -133,6 +136,7 @@ export const featureHandlers = (parts: FeatureParts) =>
     ...groupRuleHandlers(parts),
     ...scheduledMoveHandlers(parts),
     ...commandHandlers(parts),
+    ...farmHandlers(parts),
   }) as const;
 
 /** Starts what features do by themselves, and returns how each of them ends. One line per feature. */
@@ -173,6 +177,7 @@ export const featureOperations = (parts: FeatureOperationParts): FeatureOperatio
   ...remoteSiteOperations(parts),
   ...folderOperations(parts),
   ...databaseOperations,
+  ...farmOperations(parts),
 });
 
 /** Parts of a cluster's state, and troubles that the console looks for. One line per feature in each list. */
@@ -187,6 +192,7 @@ export const featureConclusions: FeatureConclusions = {
     syncedFolders: syncedFoldersPart,
     watchedPaths: watchedPathsPart,
     databases: databasesPart,
+    farms: farmsPart,
   },
   troubles: [
     diskWitnessLost,
@@ -199,6 +205,7 @@ export const featureConclusions: FeatureConclusions = {
     noCapacity,
     databaseNotProtected,
     databaseLogLarge,
+    farmTroubles,
   ],
 };
 

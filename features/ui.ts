@@ -1,4 +1,4 @@
-import { ChartLine, HardDrive, Percent, Siren, Workflow } from "lucide-react";
+import { ChartLine, HardDrive, Percent, Siren, Split, Workflow } from "lucide-react";
 import type { ComponentType } from "react";
 import type { FeaturePage } from "@/components/frame/place";
 import type { Verb } from "@/components/verbs/verb";
@@ -15,6 +15,7 @@ import { definitionFileVerbs } from "@/features/definition-file/ui/definition-fi
 import { drillVerbs } from "@/features/drills/ui/drill-verbs";
 import { CostPanel } from "@/features/failover-cost/ui/cost-panel";
 import { targetVerbs } from "@/features/iscsi-target/ui/iscsi-target-verbs";
+import { farmVerbs } from "@/features/load-balancing/ui/farm-verbs";
 import { logVerbs } from "@/features/logs/ui/log-verbs";
 import { maintenanceWindowVerbs } from "@/features/maintenance-windows/ui/window-verbs";
 import { standbyVerbs } from "@/features/mutual-standby/ui/standby-verbs";
@@ -47,6 +48,7 @@ export const featurePages: {
   planning: () => import("@/features/ui-planning").then((m) => m.PlanningWithTabs),
   logs: () => import("@/features/logs/ui/logs-page").then((m) => m.LogsPage),
   storage: () => import("@/features/ui-storage").then((m) => m.StorageWithPanels),
+  farms: () => import("@/features/load-balancing/ui/farms-page").then((m) => m.FarmsPage),
   backups: () => import("@/features/backups/ui/backups-page").then((m) => m.BackupsPage),
 };
 
@@ -57,6 +59,7 @@ export const pageIcons = {
   availability: Percent,
   performance: ChartLine,
   planning: Workflow,
+  farms: Split,
 } as const;
 
 /** Hints below the clusters on the dashboard. */
@@ -95,6 +98,7 @@ export const featureVerbs: readonly Verb[] = [
   ...priorityVerbs,
   ...scheduledMoveVerbs,
   ...databaseVerbs,
+  ...farmVerbs,
 ];
 
 /** Lines below the name of a cluster. */

@@ -50,6 +50,13 @@ import {
 import { commandPhrases, equivalentCommands } from "@/features/equivalent-commands/words.en";
 import { costPhrases, failoverCost } from "@/features/failover-cost/words.en";
 import { iscsiTarget, targetOperationTypes, targetPhrases } from "@/features/iscsi-target/words.en";
+import {
+  farmOperationTypes,
+  farmPages,
+  farmPhrases,
+  farmRemedies,
+  farms,
+} from "@/features/load-balancing/words.en";
 import { logPages, logPhrases, logs } from "@/features/logs/words.en";
 import {
   maintenanceWindowActions,
@@ -156,6 +163,7 @@ export const featureWords = {
   pendingChanges,
   equivalentCommands,
   databases,
+  farms,
 } as const;
 
 /** Sentences that the console and agents send. */
@@ -187,6 +195,7 @@ export const featurePhrases = {
   ...scheduledMovePhrases,
   ...commandPhrases,
   ...databasePhrases,
+  ...farmPhrases,
 } as const;
 
 /** Names of operations. */
@@ -205,6 +214,7 @@ export const operationTypes = {
   ...remoteSiteOperationTypes,
   ...folderOperationTypes,
   ...databaseOperationTypes,
+  ...farmOperationTypes,
 };
 
 /** What operations mean, for their confirmation. */
@@ -224,6 +234,7 @@ export const featureRemedies = {
   ...standbyRemedies,
   ...scheduledMoveRemedies,
   ...databaseRemedies,
+  ...farmRemedies,
 };
 
 /** Buttons that open the dialog of a setting. */
@@ -242,6 +253,7 @@ export const pageTitles = {
   ...notificationPages,
   ...backupPages,
   ...planningPages,
+  ...farmPages,
 };
 
 /** Columns that only features' lists have. */

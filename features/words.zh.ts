@@ -50,6 +50,13 @@ import {
 import { commandPhrases, equivalentCommands } from "@/features/equivalent-commands/words.zh";
 import { costPhrases, failoverCost } from "@/features/failover-cost/words.zh";
 import { iscsiTarget, targetOperationTypes, targetPhrases } from "@/features/iscsi-target/words.zh";
+import {
+  farmOperationTypes,
+  farmPages,
+  farmPhrases,
+  farmRemedies,
+  farms,
+} from "@/features/load-balancing/words.zh";
 import { logPages, logPhrases, logs } from "@/features/logs/words.zh";
 import {
   maintenanceWindowActions,
@@ -158,6 +165,7 @@ export const featureWords: typeof en.featureWords = {
   pendingChanges,
   equivalentCommands,
   databases,
+  farms,
 };
 
 export const featurePhrases: Texts<typeof en.featurePhrases> = {
@@ -188,6 +196,7 @@ export const featurePhrases: Texts<typeof en.featurePhrases> = {
   ...scheduledMovePhrases,
   ...commandPhrases,
   ...databasePhrases,
+  ...farmPhrases,
 };
 
 export const operationTypes: Texts<typeof en.operationTypes> = {
@@ -205,6 +214,7 @@ export const operationTypes: Texts<typeof en.operationTypes> = {
   ...remoteSiteOperationTypes,
   ...folderOperationTypes,
   ...databaseOperationTypes,
+  ...farmOperationTypes,
 };
 
 export const confirmations: Texts<typeof en.confirmations> = {
@@ -222,6 +232,7 @@ export const featureRemedies: Texts<typeof en.featureRemedies> = {
   ...standbyRemedies,
   ...scheduledMoveRemedies,
   ...databaseRemedies,
+  ...farmRemedies,
 };
 
 export const featureSettings: Texts<typeof en.featureSettings> = {
@@ -238,6 +249,7 @@ export const pageTitles: Texts<typeof en.pageTitles> = {
   ...notificationPages,
   ...backupPages,
   ...planningPages,
+  ...farmPages,
 };
 
 export const featureColumns: Texts<typeof en.featureColumns> = {

@@ -29,7 +29,7 @@ const formsOfVersion: Record<number, string> = {
   5: "538d0b423f8c7924",
   6: "f86eca799fc09b62",
   7: "80645d7547b90f43",
-  8: "8bcaf82048f0f148",
+  8: "8277c057e8ed84ad",
 };
 
 /** Fields and tasks in a fixed order: their order does not matter on the wire. */

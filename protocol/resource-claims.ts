@@ -47,11 +47,18 @@ const usualUnits: Record<string, string> = {
 const sharedFileSystem =
   /^(nfs4?|cifs|smb\w*|gluster\w*|ceph|gfs2|ocfs2|lustre|gpfs|tmpfs|overlay|aufs|none|bind|fuse.*)$/;
 
+export const FARM_AGENT = "ocf:understudy:farm";
+
+/** A web farm with shares has its address on all its servers. With HAProxy, an IPaddr2 has it. */
+const sharesAddress = (type: string, { mechanism }: Readonly<Record<string, string>>): boolean =>
+  type === FARM_AGENT && mechanism === "shares";
+
 /** Claims of a resource with this type and these parameters. Unknown types claim nothing. */
 export function claimsOf(type: string, parameters: Readonly<Record<string, string>>): ResourceClaim[] {
   const [standard, provider, agent = ""] = type.split(":");
   if (standard === "systemd" || standard === "service" || standard === "lsb")
     return [service(type.replace(/^[^:]*:/, "").replace(/\.service$/, ""))];
+  if (sharesAddress(type, parameters)) return claimsOf("ocf:heartbeat:IPaddr2", parameters);
   if (standard !== "ocf" || provider !== "heartbeat") return [];
   if (agent === "Filesystem") return fileSystemClaims(parameters);
   if (agent === "nfsserver") return [service("nfs-server")];
@@ -100,7 +107,7 @@ export const addressOfResource = ({
 }: {
   type: string;
   parameters: Readonly<Record<string, string>>;
-}): string | null => (/:IPaddr2?$/.test(type) && parameters.ip) || null;
+}): string | null => ((/:IPaddr2?$/.test(type) || sharesAddress(type, parameters)) && parameters.ip) || null;
 
 /** Conflicting claims have the same key. */
 export const claimKey = ({ what, value }: Pick<ResourceClaim, "what" | "value">) => `${what} ${value}`;

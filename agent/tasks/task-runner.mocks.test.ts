@@ -15,7 +15,7 @@ vi.mock("@/agent/tasks/executors", async (original) => {
 
 const seed = Number(process.env.FUZZ_SEED);
 const types = Object.keys(agentTasks) as TaskType[];
-const generator = createGenerator({ seed, alwaysFakeOptionals: true, maxItems: 2, minItems: 1 });
+const generator = createGenerator({ seed, alwaysFakeOptionals: true, maxItems: 2, minItems: 1, maxDepth: 8 });
 
 /** Texts that go on to a program by stdin or in a file, or are only compared: they are nobody's operand. */
 const freeTexts: Record<string, string> = {
@@ -31,6 +31,7 @@ const freeTexts: Record<string, string> = {
   "cib.apply guard": "compared with the live epoch",
   "simulate.configuration configuration": "a file of its own, read by the scheduler",
   "resource.validate parameters.*": "the environment of the resource agent",
+  "farm.inspect farm.check.text": "compared with a page, and escaped in a file for HAProxy",
   "logs.read text": "compared with the lines that were read",
   "logs.read services.*.parameters.*": "the path of a log, which must be a file under /var/log",
   "service.check-configuration parameters.*": "a path that begins with /, behind the option that takes it",

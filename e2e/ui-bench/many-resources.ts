@@ -41,6 +41,7 @@ export function manyResources(resources: number, groups: number): ConsoleState {
     diskWitness: null,
     clock: { decided: null, apartMs: null, wrong: null, otherwise: [] },
     databases: [],
+    farms: [],
     replicatedDisks: [],
     sharedDisks: [],
     snapshotDisks: [],

@@ -155,6 +155,8 @@ export const endpointRules: Readonly<Record<EndpointName, Rule>> = {
   // The answer has names of users' files.
   readCopies: administrator,
   compareFolder: operator,
+  listFarms: viewer,
+  checkFarm: administrator,
   listFailoverCosts: viewer,
 
   listAudit: owner,
@@ -292,6 +294,11 @@ export const operationRules: { readonly [T in OperationType]: OperationRule<T> }
   "remote-site.rehearse": ofAll,
   "remote-site.unlink": ofAll,
 
+  "farm.create": definer,
+  "farm.change": definer,
+  "farm.delete": definer,
+  "farm.drain": operator,
+  "farm.resume": operator,
   "cluster.update-servers": definer,
   "node.restart-server": operator,
   "node.drain": operator,

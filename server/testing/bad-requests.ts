@@ -25,6 +25,7 @@ import {
   toldAt,
 } from "@/protocol/testing/bad-values";
 import { badDiskRequests } from "@/server/testing/bad-disk-requests";
+import { badFarmRequests } from "@/server/testing/bad-farm-requests";
 
 /** What requests are about: a cluster of the tried definition, and servers that are in none. */
 export interface Known {
@@ -442,6 +443,7 @@ export function badRequests(known: Known): Record<string, TriedRequest> {
       },
     },
     ...badDiskRequests(clusterId, { on, needed }),
+    ...badFarmRequests(clusterId, on),
     "drill.run": {
       good: { clusterId, plan: triedDrill, confirmName: "alpha", scheduledAt: null },
       bad: {

@@ -83,6 +83,7 @@ export const exampleState: ConsoleState = {
       diskWitness: null,
       clock: { decided: null, apartMs: null, wrong: null, otherwise: [] },
       databases: [],
+      farms: [],
       replicatedDisks: [],
       sharedDisks: [],
       snapshotDisks: [],

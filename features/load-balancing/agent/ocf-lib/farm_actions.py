@@ -1,0 +1,133 @@
+"""Actions of the resource agent. The farm's process and HAProxy run as transient systemd services."""
+import ipaddress
+import json
+import os
+import shutil
+import subprocess
+import sys
+from dataclasses import asdict
+
+from farm_daemon import STOP_SECONDS, serve
+from farm_haproxy import configuration
+from farm_inspection import inspect, validate
+from farm_nftables import ruleset
+from farm_settings import FarmError, Settings, folder_of, load_settings, name_of, replace_file, run
+from farm_shares import remove_shares
+
+SUCCESS, ERROR, BAD_ARGUMENTS, UNIMPLEMENTED, NOT_INSTALLED, NOT_RUNNING = 0, 1, 2, 3, 5, 7
+
+
+def parameter(name: str) -> str:
+    return os.environ.get(f"OCF_RESKEY_{name}", "")
+
+
+def given_settings(ip: str) -> Settings:
+    ipaddress.ip_address(ip)
+    if parameter("mechanism") not in ("shares", "haproxy"):
+        raise ValueError("mechanism must be shares or haproxy")
+    servers, rules, check = (json.loads(parameter(name)) for name in ("servers", "rules", "check"))
+    # Pacemaker names no node when it only validates.
+    node = parameter("CRM_meta_on_node") or servers[0]["node"]
+    return Settings(node, ip, parameter("mechanism"), parameter("subnet"), servers, rules, check)
+
+
+def units(ip: str) -> list[str]:
+    return [name_of(ip), *([f"{name_of(ip)}-haproxy"] if parameter("mechanism") == "haproxy" else [])]
+
+
+def running_units(ip: str) -> int:
+    states = run("systemctl", "is-active", *units(ip), may_fail=True).split()
+    return sum(state not in ("inactive", "failed") for state in states)
+
+
+def start_unit(name: str, properties: list[str], *argv: str) -> None:
+    # Without default dependencies, a shutdown leaves the stop to Pacemaker.
+    common = ["Type=notify", "Restart=on-failure", "KillMode=mixed", f"TimeoutStopSec={STOP_SECONDS + 10}",
+              "DefaultDependencies=no", f"SyslogIdentifier={name}"]
+    run("systemd-run", "--collect", f"--unit={name}", *(f"--property={each}" for each in common + properties), *argv)
+
+
+def store(settings: Settings) -> None:
+    validate(settings)
+    folder = folder_of(settings.ip)
+    folder.mkdir(mode=0o700, parents=True, exist_ok=True)
+    replace_file(folder / "settings.json", json.dumps(asdict(settings)))
+    if settings.mechanism == "haproxy":
+        replace_file(folder / "haproxy.cfg", configuration(settings))
+
+
+def start(ip: str) -> int:
+    if monitor(ip) == SUCCESS:
+        return SUCCESS
+    stop(ip)
+    store(given_settings(ip))
+    own, *proxies = units(ip)
+    for proxy in proxies:
+        file = f"{folder_of(ip)}/haproxy.cfg"
+        start_unit(proxy, [f"ExecReload=haproxy -c -q -f {file}", "ExecReload=kill -USR2 $MAINPID"], "haproxy", "-Ws", "-f", file)
+    start_unit(own, ["WatchdogSec=5", "WatchdogSignal=SIGKILL", "Nice=-10"], sys.argv[0], "serve", ip)
+    return SUCCESS
+
+
+def stop(ip: str) -> int:
+    if not (folder_of(ip) / "settings.json").exists():
+        return SUCCESS
+    run("systemctl", "stop", *units(ip), may_fail=True)
+    if running_units(ip):
+        raise FarmError(f"{name_of(ip)} does not stop")
+    settings = load_settings(ip)
+    if settings.mechanism == "shares":
+        remove_shares(settings)
+    shutil.rmtree(folder_of(ip))
+    return SUCCESS
+
+
+def monitor(ip: str) -> int:
+    if not (folder_of(ip) / "settings.json").exists():
+        return NOT_RUNNING
+    if running_units(ip) < len(units(ip)):
+        return fail(ERROR, f"A service of the farm has ended. See: journalctl --unit '{name_of(ip)}*'")
+    if parameter("mechanism") == "shares" and not run("ip", "-brief", "address", "show", "to", f"{ip}/32").strip():
+        return fail(ERROR, f"Another program has removed the address {ip}")
+    return SUCCESS
+
+
+def reload(ip: str) -> int:
+    settings = given_settings(ip)
+    # A server that was removed is about to be stopped.
+    if any(server["node"] == settings.node for server in settings.servers):
+        store(settings)
+        for proxy in units(ip)[1:]:
+            run("systemctl", "reload", proxy)
+    return SUCCESS
+
+
+def validate_all(ip: str) -> int:
+    settings = given_settings(ip)
+    (ruleset if settings.mechanism == "shares" else configuration)(settings)
+    return SUCCESS
+
+
+def fail(code: int, reason: str) -> int:
+    print(f"ocf-exit-reason:{reason}", file=sys.stderr)
+    return code
+
+
+ACTIONS = {"start": start, "stop": stop, "monitor": monitor, "reload-agent": reload, "validate-all": validate_all}
+
+
+def main(action: str = "", ip: str = "") -> int:
+    if action == "serve":
+        serve(ip)
+        return SUCCESS
+    if action == "inspect":
+        print(json.dumps(inspect(**json.load(sys.stdin))))
+        return SUCCESS
+    try:
+        return ACTIONS[action](parameter("ip")) if action in ACTIONS else UNIMPLEMENTED
+    except FileNotFoundError as error:
+        return fail(NOT_INSTALLED, f"{error.filename} is missing")
+    except (ValueError, LookupError, TypeError) as error:
+        return fail(BAD_ARGUMENTS, f"The parameters are invalid: {error}")
+    except (FarmError, subprocess.TimeoutExpired) as error:
+        return fail(ERROR, str(error))

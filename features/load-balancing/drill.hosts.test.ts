@@ -1,0 +1,165 @@
+import { expect, it } from "vitest";
+import { type DiskScene, setDiskScene } from "@/e2e/disk-scene";
+import {
+  install,
+  moveAway,
+  onNodes,
+  ownerOf,
+  sceneOptions,
+} from "@/features/application-templates/testing/application-scene";
+import { fillWizard, followAdvice } from "@/features/application-templates/testing/fill-wizard";
+import { triedApplications } from "@/features/application-templates/testing/tried-applications";
+import { createApplication } from "@/features/application-templates/testing/try-applications";
+import {
+  answeredBy,
+  datagramAnswers,
+  request,
+  sample,
+  serversOf,
+} from "@/features/load-balancing/testing/clients";
+import { ECHO_PORT, farmIs, slow, startEcho } from "@/features/load-balancing/testing/farm-lab";
+import { diskNodes } from "@/lab/stand/disk-cluster";
+import { until } from "@/lab/stand/until";
+import { groupAddress } from "@/lab/stand/web-cluster";
+import { SwitchControl } from "@/lab/switch-control";
+
+let scene: DiskScene;
+setDiskScene("farm-drill", { ...sceneOptions, sharedDisks: 2 }, (ready) => {
+  scene = ready;
+});
+
+const long = { timeout: 900_000 };
+const address = (of: "files" | "orders" | "site" | "shop") =>
+  groupAddress(scene.stand.lab, { files: 20, orders: 21, site: 22, shop: 23 }[of]);
+const tried = (name: string) => triedApplications.filter(({ template }) => template === name);
+
+/** The page names its server only if it could read the database's row and the file server's file. */
+const orderPage = () => `<?php
+$row = pg_fetch_result(pg_query(pg_connect("host=${address("orders")} user=postgres"), "select item from orders"), 0, 0);
+$file = shell_exec("smbclient --no-pass //${address("files")}/orders --command 'get order -'");
+if ($row === "teapot" && str_contains($file, "charlie")) echo "served by ", gethostname();`;
+
+async function bothShowTheOrder(): Promise<void> {
+  const servers = new Set<string | null>();
+  await until("both servers show the order", 180, async () => {
+    servers.add((await request({ host: address("shop"), port: 80, path: "/order.php" })).server);
+    return diskNodes.every((node) => servers.has(node));
+  });
+}
+
+it("a farm balances the template's web servers over a database group and a file server", long, async () => {
+  const { stand, screen, clusterId } = scene;
+  const [alpha, client] = [stand.lab.host("alpha"), stand.lab.host("charlie")];
+  for (const database of tried("postgresql")) {
+    await createApplication(scene, database, "Orders", address("orders"));
+    await client.run(database.writes?.(address("orders")) ?? [], slow);
+  }
+  for (const samba of tried("samba")) {
+    for (const names of [
+      ["samba", "smbclient"],
+      ["apache2", "wget"],
+      ["libapache2-mod-php", "php-pgsql"],
+    ])
+      await install(scene, names);
+    await onNodes(scene, async (host) => samba.prepare?.(host));
+    await alpha.writeFile("/srv/samba/order", "for charlie\n");
+    await alpha.run(["mkfs.ext4", "-q", "-d", "/srv/samba", "/dev/shared1"], slow);
+    await alpha.run(["rm", "/srv/samba/order"]);
+    const settings = { "Where is its data": "disk", Device: "/dev/shared1" };
+    await fillWizard(scene, {
+      template: "samba",
+      name: "Files",
+      addresses: { Address: address("files") },
+      settings,
+    });
+    await followAdvice(scene);
+    await screen.commit("Create");
+  }
+  await onNodes(scene, (host) => host.writeFile("/var/www/html/order.php", orderPage()));
+  await fillWizard(scene, {
+    template: "webFarm",
+    name: "Site",
+    addresses: { Address: address("site") },
+    settings: { Database: "Orders" },
+  });
+  await followAdvice(scene);
+  await screen.commit("Create");
+  await alpha.run(["crm_resource", "--wait"], slow);
+  await stand.client.operate(
+    {
+      type: "farm.create",
+      clusterId,
+      name: "Shop",
+      address: address("shop"),
+      mechanism: "shares",
+      settings: {
+        servers: diskNodes,
+        rules: [
+          { protocol: "tcp", from: 80, to: 80 },
+          { protocol: "udp", from: ECHO_PORT, to: ECHO_PORT },
+        ],
+        check: { kind: "http", port: 80 },
+        serviceGroup: "Site-Servers",
+      },
+    },
+    { seconds: 240 },
+  );
+  await bothShowTheOrder();
+});
+
+it("it passes a drill in which the node with database and file server crashes", long, async () => {
+  const {
+    stand: { client },
+    clusterId,
+  } = scene;
+  const params = { id: clusterId };
+  const node = await ownerOf(scene, "Orders");
+  if ((await ownerOf(scene, "Files")) !== node) await moveAway(scene, "Files");
+  await client.operate({ type: "fencing.test", clusterId, device: "power-switch" });
+  // Not Samba: a process for each of 100 connections a second is too much for a lab host. The page reads its file.
+  const probes = [
+    { group: "Shop", address: address("shop"), port: 80 },
+    { group: "Orders", address: address("orders"), port: 5432 },
+  ];
+  const plan = { failure: { kind: "node-crash", node } as const, probes, promisedMs: 180_000 };
+  await until("the cluster is ready for the drill", 120, async () => {
+    expect((await client.call("checkDrill", { params, body: { plan } })).obstacles).toEqual([]);
+    return true;
+  });
+  await client.operate({ type: "drill.run", clusterId, plan, confirmName: node }, { seconds: 600 });
+  const [drill] = await client.call("listDrills", { params });
+  console.log(
+    drill?.measure?.probes.map(({ group, outageMs }) => `${group}: ${outageMs} ms`),
+    drill?.measure?.ledgers,
+  );
+  expect(drill?.measure?.probes.map(({ back, outageMs }) => back && outageMs < plan.promisedMs)).toEqual([
+    true,
+    true,
+  ]);
+  expect(drill?.measure?.ledgers?.map(({ acknowledged, present }) => present === acknowledged)).toEqual([
+    true,
+  ]);
+  await bothShowTheOrder();
+});
+
+it("two nodes that both have quorum take over no share until one is fenced", long, async () => {
+  const { lab } = scene.stand;
+  const host = address("shop");
+  await farmIs(scene, "Shop", "serving");
+  await onNodes(scene, (node) => startEcho(node, host));
+  await new SwitchControl(lab).behave({ refuses: true });
+  const answers = await datagramAnswers({ host, port: ECHO_PORT }, async () => {
+    const began = performance.now();
+    await lab.partition(["alpha"]);
+    // Twice the lease of this cluster's timing, after which a node with a majority would have taken over.
+    await until("the leases have ended", 60, async () => performance.now() - began > 30_000);
+    for (const votes of await onNodes(scene, (node) => node.run(["corosync-quorumtool", "-s"])))
+      expect(votes).toMatch(/Nodes: +1\b[\s\S]*Quorate: +Yes/);
+    expect(serversOf(await sample({ host, port: 80 }))).toEqual(diskNodes);
+    await lab.host("bravo").crash();
+    await lab.host("alpha").run(["stonith_admin", "--confirm", "bravo"]);
+    await answeredBy({ host, port: 80 }, ["alpha"]);
+  });
+  expect(new Set(answers.flat())).toEqual(new Set(diskNodes));
+  expect(answers.filter((servers) => servers.length > 1)).toEqual([]);
+});

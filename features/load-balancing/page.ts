@@ -1,0 +1,6 @@
+/** The page with a cluster's web farms. */
+export const farmPage = {
+  listedAfter: "interfaces",
+  write: (): string => "",
+  read: (rest: readonly string[]): object | null => (rest.length > 0 ? null : {}),
+} as const;

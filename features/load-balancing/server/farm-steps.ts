@@ -1,0 +1,99 @@
+import { setTimeout as pause } from "node:timers/promises";
+import type { DefinedFarm } from "@/features/load-balancing/compiler/read-farms";
+import type { Farm } from "@/features/load-balancing/protocol";
+import { inspectFarm, type Scope, type Site } from "@/features/load-balancing/server/inspect-farm";
+import { readLiveFarms } from "@/features/load-balancing/server/read-live-farms";
+import { phrase, problemError } from "@/protocol/phrase";
+import { ProblemError } from "@/protocol/problem";
+import type { OperationRun } from "@/server/operations/engine/operation-run";
+import { settleAll } from "@/server/operations/engine/settle-all";
+import { requireNode } from "@/server/operations/executors/node-operations";
+
+const WAIT_SECONDS = 120;
+const packageOf = { shares: "nftables", haproxy: "haproxy" } as const;
+
+/** Refuses servers that cannot serve. Only then installs what they lack, and lets that program judge the settings. */
+export async function prepareServers(
+  run: OperationRun,
+  site: Site,
+  farm: DefinedFarm,
+  scope: Scope,
+): Promise<void> {
+  const { mechanism } = farm;
+  const inspect = () =>
+    run.step(phrase("step.inspect-farm"), {}, async () => {
+      const findings = await inspectFarm(site, farm, { ...scope, mechanisms: [mechanism] });
+      const [fault] = [...findings.faults, ...findings.against[mechanism]];
+      if (fault) throw new ProblemError({ code: fault.code, params: fault.params, message: fault.fallback });
+      return findings;
+    });
+  const { found, warnings } = await inspect();
+  for (const warning of warnings)
+    await run.check(warning, {}, async () => ({ state: "warning", finding: null }));
+  const lacking = scope.nodes.filter((node) => !found.get(node)?.mechanisms[mechanism]?.isInstalled);
+  await settleAll(
+    lacking.map((node) =>
+      run.step(phrase("step.install-balancer", { name: packageOf[mechanism], node }), { node }, () =>
+        run.task(
+          requireNode(site.definition, node),
+          "packages.install",
+          { packages: [packageOf[mechanism]] },
+          600,
+        ),
+      ),
+    ),
+  );
+  if (lacking.length > 0) await inspect();
+}
+
+export async function serversIn(
+  site: Site,
+  { resource }: DefinedFarm,
+  ...states: Farm["servers"][number]["state"][]
+): Promise<string[]> {
+  const farm = (await readLiveFarms(site)).find((each) => each.resource === resource);
+  return (farm?.servers ?? []).filter(({ state }) => states.includes(state)).map(({ node }) => node);
+}
+
+/** Refuses a change that takes the last working server from the farm or from one of its routes. */
+export function requireServersLeft({ name, servers, rules }: DefinedFarm, working: readonly string[]): void {
+  const left = servers
+    .filter(({ node, drained }) => !drained && working.includes(node))
+    .map(({ node }) => node);
+  if (servers.every(({ drained }) => drained) || (working.length > 0 && left.length === 0))
+    throw problemError({ code: "farm.last-server", params: { name } });
+  for (const { host, path, servers: own } of rules.flatMap(({ routes }) => routes))
+    if (own.some((node) => working.includes(node)) && !own.some((node) => left.includes(node)))
+      throw problemError({ code: "farm.last-server", params: { name: host + path } });
+}
+
+/** Waits until the servers themselves report that they serve, or that they are drained if they should be. */
+export async function waitForServers(
+  run: OperationRun,
+  load: () => Promise<Site>,
+  farm: DefinedFarm,
+  nodes: readonly string[],
+): Promise<void> {
+  if (!farm.isOnline) return;
+  await run.step(phrase("step.wait-farm", { farm: farm.name }), {}, async () => {
+    const deadline = performance.now() + WAIT_SECONDS * 1000;
+    for (;;) {
+      const site = await load();
+      const ready = await serversIn(site, farm, "serving", "draining", "drained");
+      const late = nodes.filter((node) => !ready.includes(node));
+      if (late.length === 0) return;
+      for (const { node, last } of site.state?.resources[farm.resource]?.failCounts ?? [])
+        if (late.includes(node) && last?.operation === "start")
+          throw problemError({
+            code: "resource.failed",
+            params: { resource: farm.resource, operation: "start", node, reason: last.text },
+          });
+      if (performance.now() > deadline)
+        throw problemError({
+          code: "farm.not-ready",
+          params: { nodes: late.join(", "), seconds: WAIT_SECONDS },
+        });
+      await pause(500);
+    }
+  });
+}

@@ -1,0 +1,130 @@
+import { createSocket } from "node:dgram";
+import { Agent, get, type RequestOptions } from "node:http";
+import { setTimeout as pause } from "node:timers/promises";
+import { until } from "@/lab/stand/until";
+
+export interface Target {
+  host: string;
+  port: number;
+}
+
+export interface Outcome {
+  /** null: the request was lost. */
+  server: string | null;
+  startedAt: number;
+  ms: number;
+  /** A server had accepted the connection. */
+  wasAccepted: boolean;
+  isReused: boolean;
+}
+
+const PATIENCE_MS = 20_000;
+const REQUEST_EVERY_MS = 20;
+
+/** One request for a page that names its server. Without an agent, on a new connection. */
+export function request(options: Target & RequestOptions): Promise<Outcome> {
+  const startedAt = performance.now();
+  let wasAccepted = false;
+  return new Promise((resolve) => {
+    let page = "";
+    const sent = get({ agent: false, signal: AbortSignal.timeout(PATIENCE_MS), ...options }, (answer) =>
+      answer.on("data", (part) => (page += part)).on("close", end),
+    );
+    function end() {
+      const server = /^served by (\w+)/.exec(page)?.[1] ?? null;
+      resolve({
+        server,
+        startedAt,
+        ms: performance.now() - startedAt,
+        wasAccepted,
+        isReused: sent.reusedSocket,
+      });
+    }
+    sent
+      .on("error", end)
+      .on("socket", (socket) => socket.connecting && socket.once("connect", () => (wasAccepted = true)));
+  });
+}
+
+export const serversOf = (outcomes: readonly Outcome[]): string[] =>
+  [...new Set(outcomes.map(({ server }) => server ?? "nobody"))].sort();
+export const lostOf = (outcomes: readonly Outcome[]): Outcome[] =>
+  outcomes.filter(({ server }) => server === null);
+
+export const sample = (target: Target & RequestOptions, count = 60): Promise<Outcome[]> =>
+  Promise.all(Array.from({ length: count }, () => request({ ...target, signal: AbortSignal.timeout(4000) })));
+
+/** Waits until exactly these servers answer. */
+export const answeredBy = (target: Target & RequestOptions, servers: readonly string[]): Promise<boolean> =>
+  until(`answers of ${servers}`, 120, async () => {
+    const found = serversOf(await sample(target));
+    if (`${found}` === `${servers}`) return true;
+    await pause(500);
+    throw new Error(`${found} answered`);
+  });
+
+/** Opens a new connection every 20 ms while the work runs, and until there were at least `least`. */
+export async function underLoad(
+  target: Target,
+  work: () => Promise<unknown>,
+  least = 100,
+): Promise<Outcome[]> {
+  const requests: Promise<Outcome>[] = [];
+  const timer = setInterval(() => requests.push(request(target)), REQUEST_EVERY_MS);
+  try {
+    await until("load", 30, async () => requests.length >= 25);
+    await work();
+    await until("enough requests", 120, async () => requests.length >= least);
+  } finally {
+    clearInterval(timer);
+  }
+  return Promise.all(requests);
+}
+
+/** Keeps 30 connections open and in use while the work runs. Returns how many broke. */
+export async function brokenConnections(
+  target: Target,
+  work: (servers: (string | null)[]) => Promise<unknown>,
+): Promise<number> {
+  const agents = Array.from({ length: 30 }, () => new Agent({ keepAlive: true, maxSockets: 1 }));
+  const first = await Promise.all(agents.map((agent) => request({ ...target, agent })));
+  let isOver = false;
+  const kept = agents.map(async (agent) => {
+    let isIntact = true;
+    while (isIntact && !isOver) {
+      await pause(1000);
+      const { server, isReused } = await request({ ...target, agent });
+      isIntact = server !== null && isReused;
+    }
+    agent.destroy();
+    return isIntact;
+  });
+  await work(first.map(({ server }) => server)).finally(() => (isOver = true));
+  return (await Promise.all(kept)).filter((isIntact) => !isIntact).length;
+}
+
+/** Sends numbered datagrams from many ports while the work runs. Returns the servers that answered each: two mean two owners. */
+export async function datagramAnswers(
+  { host, port }: Target,
+  work: () => Promise<unknown>,
+): Promise<string[][]> {
+  const answers: string[][] = [];
+  const sockets = Array.from({ length: 200 }, () =>
+    createSocket("udp4").on("message", (text) => {
+      const [number, server = ""] = `${text}`.split(" ");
+      answers[Number(number)]?.push(server);
+    }),
+  );
+  const timer = setInterval(
+    () => sockets[answers.length % sockets.length]?.send(`${answers.push([]) - 1}`, port, host),
+    4,
+  );
+  try {
+    await until("datagrams", 30, async () => answers.length > sockets.length);
+    await work();
+  } finally {
+    clearInterval(timer);
+    for (const socket of sockets) socket.close();
+  }
+  return answers;
+}
