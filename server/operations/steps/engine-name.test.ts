@@ -18,6 +18,11 @@ import { detachWitness } from "@/server/operations/steps/detach-witness";
 
 const CHARLIE = "6f6f4a62-6a0c-4f0f-8b35-4f9a4b1f0003";
 const WITNESS = "0f6f4a62-6a0c-4f0f-8b35-4f9a4b1f0077";
+const addCharlie = {
+  ...{ id: ALPHA, type: "cluster.add-node" as const, clusterId: ALPHA, serverId: CHARLIE },
+  interfaces: { link0: { adapter: "eth0", address: "192.0.2.13" } },
+  ...{ plugs: {}, fenceDevices: [], secrets: {} },
+};
 
 /** Agents that do as they are told. `names`: every name of the cluster that they were given, also in corosync.conf. */
 function scene(definition: Definition, found: string | null) {
@@ -70,12 +75,7 @@ describe.each([
 
   it("when a node is added", async () => {
     const { names, run, parts, saved } = scene(definition, found);
-    const request = {
-      ...{ id: ALPHA, type: "cluster.add-node" as const, clusterId: ALPHA, serverId: CHARLIE },
-      interfaces: { link0: { adapter: "eth0", address: "192.0.2.13" } },
-      ...{ plugs: {}, fenceDevices: [], secrets: {} },
-    };
-    await addNode(run, request, parts);
+    await addNode(run, addCharlie, parts);
     expect(names()).toEqual([found ?? ""]);
     expect(saved.map(({ name, nodes }) => [name, nodes.length])).toEqual([["berlin", 3]]);
   });
@@ -111,4 +111,11 @@ it("a witness knows an adopted cluster by the name in corosync.conf, from the fi
   expect(tasks).toContain("witness.sign-certificate");
   expect(tasks.at(-1)).toBe("witness.retire");
   expect(names()).toEqual(["hacluster"]);
+});
+
+it("a cluster without encryption has no key, so none is read for a new node", async () => {
+  const { tasks, run, parts } = scene(adoptedPair("shop", "shop"), "shop");
+  await addNode(run, addCharlie, parts);
+  expect(tasks).toContain("cluster.write-configuration");
+  expect(tasks).not.toContain("cluster.read-authkey");
 });
