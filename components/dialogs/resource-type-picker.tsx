@@ -27,7 +27,11 @@ export function ResourceTypePicker({ clusterId, value, onChange }: Props) {
   const found = findTypes(query.data?.types ?? [], search);
   return (
     <div className="flex flex-col gap-1">
-      <Field label={t("newResource.type")} hint={t("newResource.typeHint", { count: found.length })} required>
+      <Field
+        label={t("newResource.type")}
+        hint={query.data && t("newResource.typeHint", { count: found.length })}
+        required
+      >
         <Input
           type="search"
           placeholder={t("newResource.search")}

@@ -25,7 +25,7 @@ export function ListPage(props: Parameters<typeof Listed>[0]) {
 function Listed({ list, clusterId, about }: { list: BuiltListId; clusterId: string | null; about?: Place }) {
   const t = useTranslations("lists");
   const older = useOlderOperations(list === "operations", clusterId);
-  const rows = useRows(list, clusterId, about, older.operations);
+  const { rows, isLoading, error } = useRows(list, clusterId, about, older.operations);
   const name = useConsole((state) => (clusterId ? (state.clusters[clusterId]?.name ?? null) : null));
   const object = about ? nameOf(about, null, () => "") : name;
   const title = object ? t("titleOf", { list: t(`titles.${list}`), name: object }) : t(`titles.${list}`);
@@ -35,6 +35,7 @@ function Listed({ list, clusterId, about }: { list: BuiltListId; clusterId: stri
       title={title}
       list={list}
       rows={rows}
+      emptyText={error ? "failed" : isLoading ? "loading" : "empty"}
     >
       {rows.length === 0 && list === "groups" && clusterId ? (
         <VerbButton

@@ -37,11 +37,13 @@ export function ObjectList({
   list,
   title,
   rows,
+  emptyText = "empty",
   children,
 }: {
   list: ListId;
   title: string;
   rows: readonly ObjectRow[];
+  emptyText?: "empty" | "loading" | "failed";
   /** What stands beneath the rows. */
   children?: ReactNode;
 }) {
@@ -210,7 +212,7 @@ export function ObjectList({
           </tbody>
         </table>
         {shown.length === 0 ? (
-          <p className="p-4 text-ink-soft">{t(rows.length === 0 ? "empty" : "noMatch")}</p>
+          <p className="p-4 text-ink-soft">{t(rows.length === 0 ? emptyText : "noMatch")}</p>
         ) : null}
         {children}
       </div>

@@ -10,6 +10,12 @@ import { useRowBuilder } from "@/components/list/use-row-builder";
 import type { ConsoleState } from "@/protocol/console-state";
 import type { Operation } from "@/protocol/operation";
 
+/** Until a requested list has arrived, it is not known to be empty. */
+interface Loading {
+  isLoading: boolean;
+  error: Error | null;
+}
+
 /**
  * The rows of a list, live. Events and resource types are asked for; the rest is in the store, but for `older` operations.
  * `about`: only the events of this object, or the resources of this group.
@@ -19,20 +25,21 @@ export function useRows(
   clusterId: string | null,
   about?: Place,
   older: readonly Operation[] = none,
-): readonly ObjectRow[] {
+): { rows: readonly ObjectRow[] } & Loading {
   const told = useConsole((state) => tableOf(state, list, clusterId));
-  const asked = useAsked(list, clusterId, about);
+  const { asked, ...loading } = useAsked(list, clusterId, about);
   const build = useRowBuilder(list, clusterId);
   const rowsOf = useMemo(() => keptRows(build), [build]);
   const table = told ?? asked;
   const group = about?.kind === "group" ? about.name : null;
-  return useMemo(() => {
+  const rows = useMemo(() => {
     const entries: object[] = Object.values(table);
     if (list === "resources" && group !== null) return rowsOf(entries.filter(isIn(group)));
     if (list !== "operations") return rowsOf(entries);
     const all = [...entries, ...older.filter(({ id }) => !(id in table))];
     return rowsOf(clusterId ? all.filter(isOf(clusterId)) : all);
   }, [rowsOf, table, list, clusterId, older, group]);
+  return { rows, ...loading };
 }
 
 const isIn = (group: string) => (entry: object) => "group" in entry && entry.group === group;
@@ -63,7 +70,11 @@ function tableOf(
 const nothing: Readonly<Record<string, object>> = {};
 
 /** What lists show that is not in the state. */
-function useAsked(list: BuiltListId, clusterId: string | null, about?: Place): readonly object[] {
+function useAsked(
+  list: BuiltListId,
+  clusterId: string | null,
+  about?: Place,
+): { asked: readonly object[] } & Loading {
   const newest = useConsole((state) => state.newestEventId);
   // Compared as a text: what it is read from is another object after every patch.
   const said = useConsole((state) => JSON.stringify(about ? eventSubject(state, about) : {}));
@@ -80,7 +91,9 @@ function useAsked(list: BuiltListId, clusterId: string | null, about?: Place): r
     enabled: list === "resource-types" && clusterId !== null,
     queryFn: () => callApi("listResourceTypes", { params: { id: clusterId ?? "" } }),
   });
-  return (list === "events" ? subject && events.data : types.data?.types) ?? none;
+  const query = list === "events" ? events : list === "resource-types" ? types : null;
+  const asked = (list === "events" ? subject && events.data : types.data?.types) ?? none;
+  return { asked, isLoading: query?.isLoading ?? false, error: query?.error ?? null };
 }
 const none: readonly never[] = [];
 

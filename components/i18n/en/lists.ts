@@ -81,6 +81,8 @@ export const lists = {
   standardLayout: "Standard columns",
   empty: "Nothing here yet.",
   older: "Show older ones",
+  loading: "Loading…",
+  failed: "The list could not be loaded. Reload the page to retry.",
   noMatch: "Nothing matches the filter.",
   overview: "Overview",
   events: "Events",

@@ -81,6 +81,8 @@ export const lists: typeof en = {
   standardLayout: "恢复默认列",
   empty: "此处尚无内容。",
   older: "显示更早的",
+  loading: "正在加载…",
+  failed: "无法加载列表。请刷新页面重试。",
   noMatch: "没有符合筛选条件的内容。",
   overview: "概述",
   events: "事件",

@@ -23,7 +23,7 @@ export function ClockFacts({ clusterId }: { clusterId: string }) {
             name,
             <span key={name} data-clock-of={name}>
               {typeof offset === "number"
-                ? `${t("now.offset", { milliseconds: Math.round(offset) })} `
+                ? `${t("now.offset", { milliseconds: Math.round(offset) || 0 })} `
                 : null}
               {report ? words(report.time) : t("words.unknown")}
             </span>,

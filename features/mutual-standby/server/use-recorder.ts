@@ -21,7 +21,7 @@ const KEPT_MS = 24 * 3_600_000;
 export class UseRecorder implements Measurements {
   rounds: Round[] = [];
   otherPorts = new Map<string, Port[]>();
-  /** When somebody last looked at the figures. */
+  /** Time of the last request for the figures. */
   watchedAt = 0;
   readonly #outlooks = new Map<string, StandbyOutlook>();
 
