@@ -59,7 +59,7 @@ export async function buildAgent(outDir: string): Promise<{ bundle: string; deb:
 
 /**
  * Files that features add to the package. `units`: systemd services that run beside the agent, and paths that start them;
- * paths are enabled. `ocf`: resource agents. `ocf-lib`: their modules.
+ * paths are enabled. `ocf`: resource agents. `ocf-lib`: their modules and helper programs.
  */
 async function featureFiles(folder: "units" | "ocf" | "ocf-lib"): Promise<string[]> {
   const files = await readdir(join(root, "features"), { recursive: true });
@@ -99,7 +99,11 @@ async function packDeb(bundle: string, version: string, deb: string): Promise<vo
     for (const agent of await featureFiles("ocf"))
       await put(agent, `usr/lib/ocf/resource.d/understudy/${basename(agent)}`, 0o755);
     for (const module of await featureFiles("ocf-lib"))
-      await put(module, `usr/lib/ocf/lib/understudy/${basename(module)}`, 0o644);
+      await put(
+        module,
+        `usr/lib/ocf/lib/understudy/${basename(module)}`,
+        module.endsWith(".py") ? 0o644 : 0o755,
+      );
     for (const unit of await featureFiles("units")) {
       const name = basename(unit);
       await put(unit, `lib/systemd/system/${name}`, 0o644);

@@ -90,7 +90,8 @@ export const validateResource: Executor<"resource.validate"> = async ({ type, pa
     return notSupported;
   }
   const defaults = metadata.parameters.flatMap(({ name, default: value }) =>
-    value ? [[name, value] as const] : [],
+    // nfsserver describes its default instead of naming it.
+    value && value !== "auto detected" ? [[name, value] as const] : [],
   );
   const run = (action: string, given: Record<string, string>) =>
     runCommand(`/usr/lib/ocf/resource.d/${provider}/${agent}`, [action], {

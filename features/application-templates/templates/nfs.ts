@@ -19,7 +19,12 @@ export const nfs: Template = {
     {
       suffix: "Server",
       type: "ocf:heartbeat:nfsserver",
-      parameters: { ...(mountPoint && { nfs_shared_infodir: `${mountPoint}/.nfs-state` }) },
+      parameters: {
+        nfs_init_script: "/usr/lib/ocf/lib/understudy/nfs-server",
+        // Clients reclaim their locks only from a server with the same scope. By default it is the host name.
+        nfs_server_scope: "understudy",
+        ...(mountPoint && { nfs_shared_infodir: `${mountPoint}/.nfs-state` }),
+      },
     },
   ],
   started: { "nfs-server": "nfs-kernel-server" },
