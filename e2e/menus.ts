@@ -18,7 +18,7 @@ export async function commandIn(page: Page, menu: Name, name: Name): Promise<Loc
 /** Finds a command in the open menu. Opens its submenus one after the other if necessary. */
 export async function openedCommand(page: Page, name: Name): Promise<Locator> {
   const menu = page.getByRole("menu").first();
-  await expect(menu.getByRole("menuitem").first()).toBeVisible();
+  await menu.getByRole("menuitem").first().waitFor();
   const found = await search(page, menu, name);
   if (!found) throw new Error(`no command ${name} in the menu: ${await menu.ariaSnapshot()}`);
   return found;
@@ -32,7 +32,7 @@ async function search(page: Page, menu: Locator, name: Name): Promise<Locator | 
     await trigger.press("ArrowRight");
     await expect(trigger).toHaveAttribute("aria-expanded", "true");
     const submenu = page.locator(`[id="${await trigger.getAttribute("aria-controls")}"]`);
-    await expect(submenu.getByRole("menuitem").first()).toBeVisible();
+    await submenu.getByRole("menuitem").first().waitFor();
     const found = await search(page, submenu, name);
     if (found) return found;
     await submenu.getByRole("menuitem").first().press("ArrowLeft");

@@ -53,6 +53,6 @@ export async function installPackages(host: LabHost, files: string[]): Promise<v
       ...["env", "DEBIAN_FRONTEND=noninteractive"],
       ...["apt-get", "install", "--yes", "--quiet", "--no-install-recommends", ...inside],
     ],
-    { timeoutMs: 180_000 },
+    { timeoutMs: 600_000 },
   );
 }

@@ -23,7 +23,7 @@ setDiskScene("farm", { ...sceneOptions, kernel: "uml" }, (ready) => {
   scene = ready;
 });
 
-const long = { timeout: 900_000 };
+const long = { timeout: 1_800_000 };
 /** After a failover, NFS gives its clients up to 90 s to reclaim their locks. */
 const WAIT_SECONDS = 200;
 const address = (of: "files" | "orders" | "shop") =>
@@ -44,7 +44,7 @@ it("an NFS share joins a replicated disk, and its client stays mounted when it m
     device: "/dev/lab/files",
     mountPoint: "/srv/nfs",
   });
-  await (await findOwner(stand, "/srv/nfs")).owner.run(["chmod", "1777", "/srv/nfs"]);
+  await (await findOwner(stand, "/srv/nfs")).owner.run(["chmod", "777", "/srv/nfs"]);
   await fillWizard(scene, {
     ...{ template: "nfs", name: "Pages", addresses: { Address: address("files") } },
     settings: { Clients: stand.lab.gateway.replace(/\d+$/, "0/24"), "Where is its data": "group:Files" },

@@ -74,12 +74,20 @@ const container = (engine: "podman" | "docker", packages: string[]): TriedApplic
     template: engine,
     packages: [...packages, "busybox-static"],
     clients: ["curl"],
-    lab: { kernel: "uml" },
   },
   settings: { "Container image": "localhost/shop:1", Options: "--network=host", Port: "8080" },
   async prepare(host) {
+    // The root of a lab host is an overlay, which cannot carry another one.
+    if (engine === "podman")
+      await host.writeFile(
+        "/etc/containers/storage.conf",
+        '[storage]\ndriver = "vfs"\nrunroot = "/run/containers/storage"\ngraphroot = "/var/lib/containers/storage"\n',
+      );
     if (engine === "docker") {
-      await host.writeFile("/etc/docker/daemon.json", JSON.stringify({ iptables: false, bridge: "none" }));
+      await host.writeFile(
+        "/etc/docker/daemon.json",
+        JSON.stringify({ iptables: false, bridge: "none", "storage-driver": "vfs" }),
+      );
       await host.run(["systemctl", "reset-failed"]);
       await host.run(["systemctl", "restart", "docker"], slow);
     }
@@ -131,7 +139,7 @@ export const triedApplications: readonly TriedApplication[] = [
     asks: (address) => [{ run: mariadb(address, "select * from shop.orders"), expect: /teapot/ }],
   },
   keyValueStore("redis"),
-  { ...keyValueStore("valkey"), lab: { suite: "trixie" } },
+  { ...keyValueStore("valkey"), packages: ["valkey-server", "e2fsprogs"], lab: { suite: "trixie" } },
   container("podman", ["podman"]),
   container("docker", ["docker.io"]),
   {
