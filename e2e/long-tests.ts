@@ -28,7 +28,6 @@ export const longTests: readonly string[] = [
   "e2e/screens.e2e.ts",
   "e2e/timing.e2e.ts",
   "e2e/update-agents.e2e.ts",
-  "features/application-templates/applications.lab.test.ts",
   "features/console-pair/console-pair.e2e.ts",
   "features/definition-file/definition-file.e2e.ts",
   "features/drills/node-faults.e2e.ts",

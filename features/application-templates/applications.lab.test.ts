@@ -2,4 +2,6 @@ import { triedApplications } from "@/features/application-templates/testing/trie
 import { tryApplications } from "@/features/application-templates/testing/try-applications";
 
 // `npm run test:applications` tries all of them.
-tryApplications(triedApplications.filter(({ template }) => ["nginx", "redis", "script"].includes(template)));
+tryApplications(
+  triedApplications.filter(({ template }) => ["nginx", "script", "address"].includes(template)),
+);

@@ -75,7 +75,12 @@ const container = (engine: "podman" | "docker", packages: string[]): TriedApplic
     packages: [...packages, "busybox-static"],
     clients: ["curl"],
   },
-  settings: { "Container image": "localhost/shop:1", Options: "--network=host", Port: "8080" },
+  settings: {
+    "Container image": "localhost/shop:1",
+    // Lab hosts may not raise their limits.
+    Options: `--network=host${engine === "podman" ? " --cgroups=disabled --ulimit=nofile=1024 --ulimit=nproc=1024" : ""}`,
+    Port: "8080",
+  },
   async prepare(host) {
     // The root of a lab host is an overlay, which cannot carry another one.
     if (engine === "podman")
