@@ -47,7 +47,8 @@ export async function cutPower(lab: Lab, name: string): Promise<void> {
   const input = firstNetworks
     .map((network) => `link set ${cableOf(lab.index, network, name)} nomaster\n`)
     .join("");
-  await command(["ip", "-batch", "-"], { input });
+  // Delayed, because starting a program stalls the clients of this process in the middle of their requests.
+  await command(["sh", "-c", "sleep 0.3 && exec ip -batch -"], { input });
   await lab.host(name).crash();
 }
 
