@@ -59,9 +59,9 @@ export async function buildAgent(outDir: string): Promise<{ bundle: string; deb:
 
 /**
  * Files that features add to the package. `units`: systemd services that run beside the agent, and paths that start them;
- * paths are enabled. `ocf`: resource agents. `ocf-lib`: their modules and helper programs.
+ * paths are enabled. `ocf`: resource agents. `ocf-lib`: their modules and helper programs. `sbin`: fence agents.
  */
-async function featureFiles(folder: "units" | "ocf" | "ocf-lib"): Promise<string[]> {
+async function featureFiles(folder: "units" | "ocf" | "ocf-lib" | "sbin"): Promise<string[]> {
   const files = await readdir(join(root, "features"), { recursive: true });
   return files
     .filter((file) => new RegExp(`^[^/]+/agent/${folder}/`).test(file))
@@ -98,6 +98,7 @@ async function packDeb(bundle: string, version: string, deb: string): Promise<vo
     await symlink(`../${update}`, join(tree, `lib/systemd/system/multi-user.target.wants/${update}`));
     for (const agent of await featureFiles("ocf"))
       await put(agent, `usr/lib/ocf/resource.d/understudy/${basename(agent)}`, 0o755);
+    for (const agent of await featureFiles("sbin")) await put(agent, `usr/sbin/${basename(agent)}`, 0o755);
     for (const module of await featureFiles("ocf-lib"))
       await put(
         module,

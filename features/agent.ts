@@ -1,6 +1,7 @@
 import { readUnfinishedDisks } from "@/agent/disks/unfinished-disks";
 import { checkNode } from "@/features/application-templates/agent/check-node";
 import { readBindings } from "@/features/application-templates/agent/read-bindings";
+import { cloudExecutors } from "@/features/cloud/agent/cloud-tasks";
 import { keepOwnTime } from "@/features/cluster-time/agent/chrony-settings-file";
 import { readTime, timeUnits } from "@/features/cluster-time/agent/read-time";
 import { timeExecutors } from "@/features/cluster-time/agent/time-tasks";
@@ -69,6 +70,7 @@ export const featureExecutors = {
   ...{ "use.measure": measureUse },
   ...databaseExecutors,
   ...farmExecutors,
+  ...cloudExecutors,
 } as const;
 
 /** Fields of the server's report, each with the systemd units whose state it is read from. */

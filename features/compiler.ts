@@ -1,4 +1,5 @@
 import { type EditCheck, type FeatureEditors, withDecisions } from "@/compiler/editing/feature-decisions";
+import { checkCloudEdits } from "@/features/cloud/compiler/cloud-edits";
 import { requireNoDatabase } from "@/features/database-replication/compiler/fixed-nodes";
 import { checkOtherEdits, requireNoDiskWitness } from "@/features/disk-witness/compiler/disk-witness-checks";
 import { withDiskWitness } from "@/features/disk-witness/compiler/edit-disk-witness";
@@ -21,7 +22,7 @@ export const featureEditors: FeatureEditors = {
 };
 
 /** What features in use forbid in edits of a witness or a fence device. */
-export const editChecks: readonly EditCheck[] = [checkOtherEdits];
+export const editChecks: readonly EditCheck[] = [checkOtherEdits, checkCloudEdits];
 
 /** Checks before a node is added or removed. Each throws if a feature in use does not allow it. */
 export const membershipChecks: readonly ((definition: Definition) => void)[] = [requireNoDiskWitness];

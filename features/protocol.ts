@@ -23,6 +23,16 @@ import {
   backupsApi,
 } from "@/features/backups/protocol";
 import {
+  asCloudAddress,
+  CLOUD_FENCE_TYPE,
+  cloudApi,
+  cloudAttention,
+  cloudAudit,
+  cloudRange,
+  cloudState,
+  cloudTasks,
+} from "@/features/cloud/protocol";
+import {
   checkTime,
   timeAttention,
   timeCancellations,
@@ -258,6 +268,7 @@ export const featureApi = <
     ...scheduledMoveApi,
     ...commandApi(shared.request),
     ...farmApi,
+    ...cloudApi,
   }) as const;
 
 /** Settings of the console, by environment variables (docs/installation.md). */
@@ -291,6 +302,7 @@ export const featureAudit = {
   ...scheduledMoveAudit,
   ...commandAudit,
   ...farmAudit,
+  ...cloudAudit,
 } as const;
 
 /** Requests of operations. */
@@ -357,6 +369,7 @@ export const featureTasks = <Package extends z.ZodType>(installable: Package) =>
     ...standbyTasks,
     ...databaseTasks,
     ...farmTasks,
+    ...cloudTasks,
   }) as const;
 
 /** Packages that agents may install. */
@@ -422,6 +435,7 @@ export const featureStates = {
   ...folderState,
   ...databaseState,
   ...farmState,
+  ...cloudState,
 } as const;
 
 /** Kinds of attention items, each with the platform's kind that it is listed after (protocol/attention.ts). */
@@ -442,6 +456,7 @@ export const featureAttention = {
   ...scheduledMoveAttention,
   ...databaseAttention,
   ...farmAttention,
+  ...cloudAttention,
 } as const;
 
 /** Buttons of attention items. `do` is the id of the command that the button runs on the named object. */
@@ -466,3 +481,12 @@ export const temporaryConstraints = [DRBD_CONSTRAINT] as const;
 
 /** A node's utilization attributes, from the cluster's options. Agents write them with every change of the CIB. */
 export const nodeUtilization = capacityAttributes;
+
+/** The range of the groups' addresses in a cluster with these fence devices; null: the nodes' subnets. */
+export const hostedRange = cloudRange;
+
+/** What a new resource becomes in a cluster with these fence devices. */
+export const hostedResource = asCloudAddress;
+
+/** Head starts in seconds, for fence agents that need longer than a power switch. */
+export const featureHeadStarts: Readonly<Record<string, number>> = { [CLOUD_FENCE_TYPE]: 15 };

@@ -8,6 +8,10 @@ import {
   startAvailability,
 } from "@/features/availability/server/availability";
 import { backupHandlers, startBackups } from "@/features/backups/server/backups";
+import { cloudSettings } from "@/features/cloud/server/check-cloud";
+import { cloudHandlers } from "@/features/cloud/server/cloud-handlers";
+import { cloudPart, unroutedAddresses, witnessProposal } from "@/features/cloud/server/cloud-state";
+import { startCloudWatch } from "@/features/cloud/server/cloud-watch";
 import { clockPart } from "@/features/cluster-time/server/clock-state";
 import { clockWrong } from "@/features/cluster-time/server/clock-wrong";
 import { timeOperations } from "@/features/cluster-time/server/time-operations";
@@ -137,6 +141,7 @@ export const featureHandlers = (parts: FeatureParts) =>
     ...scheduledMoveHandlers(parts),
     ...commandHandlers(parts),
     ...farmHandlers(parts),
+    ...cloudHandlers(parts),
   }) as const;
 
 /** Starts what features do by themselves, and returns how each of them ends. One line per feature. */
@@ -152,6 +157,7 @@ export const startFeatures = async (parts: FeatureParts): Promise<Ending[]> => [
   ...watchRemoteSites(parts),
   ...startMutualStandby(parts),
   ...startScheduledMoves(parts),
+  ...startCloudWatch(parts),
 ];
 
 /** What operations do. One line per feature. */
@@ -193,6 +199,7 @@ export const featureConclusions: FeatureConclusions = {
     watchedPaths: watchedPathsPart,
     databases: databasesPart,
     farms: farmsPart,
+    cloud: cloudPart,
   },
   troubles: [
     diskWitnessLost,
@@ -203,6 +210,8 @@ export const featureConclusions: FeatureConclusions = {
     snapshotsAtRisk,
     folderTroubles,
     noCapacity,
+    unroutedAddresses,
+    witnessProposal,
     databaseNotProtected,
     databaseLogLarge,
     farmTroubles,
@@ -213,6 +222,7 @@ export const featureConclusions: FeatureConclusions = {
 export const featureNodeSettings: readonly NodeSettings[] = [
   timeSettings,
   capacitySettings,
+  cloudSettings,
   // Last: it restarts the cluster service on every node.
   diskWitnessSettings,
 ];

@@ -5,6 +5,7 @@ import type { Verb } from "@/components/verbs/verb";
 import { applicationVerbs } from "@/features/application-templates/ui/application-verbs";
 import { availabilityVerbs } from "@/features/availability/ui/availability-verbs";
 import { backupVerbs } from "@/features/backups/ui/backup-verbs";
+import { CloudLine } from "@/features/cloud/ui/cloud-line";
 import { ClockLine } from "@/features/cluster-time/ui/clock-line";
 import { ClockNotice } from "@/features/cluster-time/ui/clock-notice";
 import { timeVerbs } from "@/features/cluster-time/ui/time-verbs";
@@ -102,7 +103,7 @@ export const featureVerbs: readonly Verb[] = [
 ];
 
 /** Lines below the name of a cluster. */
-export const clusterLines = [ClockLine, ReplicatedDiskLines] as const;
+export const clusterLines = [ClockLine, ReplicatedDiskLines, CloudLine] as const;
 
 /** Panels below the groups on a cluster's page. */
 export const clusterPanels = [CostPanel] as const;

@@ -17,6 +17,7 @@ import {
   backupSettings,
   backups,
 } from "@/features/backups/words.en";
+import { cloud, cloudPhrases } from "@/features/cloud/words.en";
 import {
   time,
   timeConfirmations,
@@ -164,6 +165,7 @@ export const featureWords = {
   equivalentCommands,
   databases,
   farms,
+  cloud,
 } as const;
 
 /** Sentences that the console and agents send. */
@@ -196,6 +198,7 @@ export const featurePhrases = {
   ...commandPhrases,
   ...databasePhrases,
   ...farmPhrases,
+  ...cloudPhrases,
 } as const;
 
 /** Names of operations. */

@@ -17,6 +17,7 @@ import {
   backupSettings,
   backups,
 } from "@/features/backups/words.zh";
+import { cloud, cloudPhrases } from "@/features/cloud/words.zh";
 import {
   time,
   timeConfirmations,
@@ -166,6 +167,7 @@ export const featureWords: typeof en.featureWords = {
   equivalentCommands,
   databases,
   farms,
+  cloud,
 };
 
 export const featurePhrases: Texts<typeof en.featurePhrases> = {
@@ -197,6 +199,7 @@ export const featurePhrases: Texts<typeof en.featurePhrases> = {
   ...commandPhrases,
   ...databasePhrases,
   ...farmPhrases,
+  ...cloudPhrases,
 };
 
 export const operationTypes: Texts<typeof en.operationTypes> = {

@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { Lab } from "@/lab/lab";
 import { bridgeOf, cableOf, firstNetworks } from "@/lab/layout";
+import { requireNoMetadataRoute } from "@/lab/metadata-routes";
 import { openLab } from "@/lab/open-lab";
 import { remainsOf } from "@/lab/remains";
 import { command } from "@/lab/run-command";
@@ -29,6 +30,10 @@ describe("a lab", () => {
       expect(await host.run(["systemctl", "--failed", "--plain", "--no-legend"])).toBe("");
       expect(await host.run(["hostname"])).toBe(`${host.name}\n`);
     }
+  });
+
+  it("gives its hosts no route to the metadata service of a cloud", async () => {
+    for (const host of lab.hosts) await requireNoMetadataRoute(host);
   });
 
   it("connects its hosts on both networks, by address and by name", async () => {

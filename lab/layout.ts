@@ -57,3 +57,6 @@ export const filterTableOf = (index: number) => `usl${index}`;
 /** Whose kernel a lab's hosts run on: the machine's, in namespaces, or one each, under User Mode Linux. */
 export const kernels = ["machine", "uml"] as const;
 export type Kernel = (typeof kernels)[number];
+
+/** Where clouds have their metadata services. If the lab runs in a cloud, its hosts must not reach the real one. */
+export const metadataNetworks = ["169.254.0.0/16", "100.100.100.200/32"] as const;

@@ -7,6 +7,7 @@ import {
   gatewayOf,
   hostNames,
   macOf,
+  metadataNetworks,
   type NetworkName,
   namespaceOf,
   networkNames,
@@ -54,6 +55,8 @@ export async function wireHost(index: number, host: string, unplugged: NetworkNa
   for (const network of networkNames) {
     if (await exists(index, network)) await wireNetwork(index, network, host, !unplugged.includes(network));
   }
+  for (const network of metadataNetworks)
+    await command(["ip", "-n", namespace, "route", "add", "unreachable", network]);
   await command(["ip", "-n", namespace, "route", "add", "default", "via", gatewayOf(index)]);
 }
 

@@ -29,7 +29,7 @@ const formsOfVersion: Record<number, string> = {
   5: "538d0b423f8c7924",
   6: "f86eca799fc09b62",
   7: "80645d7547b90f43",
-  8: "8277c057e8ed84ad",
+  8: "c33b5b78b7ab856f",
 };
 
 /** Fields and tasks in a fixed order: their order does not matter on the wire. */

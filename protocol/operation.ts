@@ -42,6 +42,8 @@ export const operationRequestSchema = z.discriminatedUnion("type", [
     serverIds: z.array(idSchema).min(1).max(16),
     /** Set when servers are to be added to this cluster. */
     clusterId: idSchema.nullable().default(null),
+    /** The servers may be in different subnets, as in the zones of a cloud. */
+    routed: z.boolean().optional(),
   }),
   z.strictObject({
     ...operation,

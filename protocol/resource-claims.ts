@@ -58,7 +58,8 @@ export function claimsOf(type: string, parameters: Readonly<Record<string, strin
   const [standard, provider, agent = ""] = type.split(":");
   if (standard === "systemd" || standard === "service" || standard === "lsb")
     return [service(type.replace(/^[^:]*:/, "").replace(/\.service$/, ""))];
-  if (sharesAddress(type, parameters)) return claimsOf("ocf:heartbeat:IPaddr2", parameters);
+  if (sharesAddress(type, parameters) || agent === "cloud-address")
+    return claimsOf("ocf:heartbeat:IPaddr2", parameters);
   if (standard !== "ocf" || provider !== "heartbeat") return [];
   if (agent === "Filesystem") return fileSystemClaims(parameters);
   if (agent === "nfsserver") return [service("nfs-server")];
@@ -107,7 +108,10 @@ export const addressOfResource = ({
 }: {
   type: string;
   parameters: Readonly<Record<string, string>>;
-}): string | null => ((/:IPaddr2?$/.test(type) || sharesAddress(type, parameters)) && parameters.ip) || null;
+}): string | null =>
+  ((/:(IPaddr2?|cloud-address|aws-vpc-move-ip)$/.test(type) || sharesAddress(type, parameters)) &&
+    parameters.ip) ||
+  null;
 
 /** Conflicting claims have the same key. */
 export const claimKey = ({ what, value }: Pick<ResourceClaim, "what" | "value">) => `${what} ${value}`;

@@ -32,7 +32,8 @@ export interface FeatureParts {
   tokens: JoinTokens;
   apiTokens: ApiTokens;
   live: LiveState;
-  operations: OperationReader & Pick<Operations, "cancel" | "changeOf">;
+  /** `request` checks no rights: it is for what the console does by itself. */
+  operations: OperationReader & Pick<Operations, "cancel" | "changeOf" | "request">;
   /** Requests an operation for the person who scheduled it, with the rights that person has now. @throws ProblemError */
   requestFor(request: OperationRequest, user: string): Promise<void>;
   approvals: Approvals;

@@ -5,7 +5,7 @@ import { childNamed, childrenNamed, descendants, type XmlElement } from "@/agent
 import type { HostInterface } from "@/protocol/host-report";
 import { type NetworkPath, type PathView, parsePath, subnetOfOption } from "@/protocol/network-path";
 import { NETWORK_HERE, NETWORK_LOST, networkAttribute, subnetOfAttribute } from "@/protocol/network-watch";
-import { subnetOf } from "@/protocol/subnet";
+import { prefixOf, subnetOf } from "@/protocol/subnet";
 
 /** Subnets that some rule of the cluster looks at. */
 export const watchedSubnets = (cib: XmlElement): string[] => [
@@ -49,7 +49,10 @@ export function placeOn(interfaces: readonly HostInterface[], subnet: string): P
   for (const { name, up, carrier, addresses } of interfaces) {
     const own = addresses.find(
       ({ address, prefix, secondary, linkLocal }) =>
-        !secondary && !linkLocal && subnetOf(address, prefix) === subnet,
+        !secondary &&
+        !linkLocal &&
+        prefix >= prefixOf(subnet) &&
+        subnetOf(address, prefixOf(subnet)) === subnet,
     );
     if (up && carrier && own) return { adapter: name, address: own.address };
   }

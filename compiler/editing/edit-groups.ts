@@ -1,3 +1,4 @@
+import { fenceDevicesOf } from "@/compiler/editing/cluster-objects";
 import { withFailoverLimit } from "@/compiler/editing/failover-limit";
 import { changeResource } from "@/compiler/editing/find-resource";
 import { makePause, makePreferences } from "@/compiler/editing/make-constraints";
@@ -6,6 +7,7 @@ import { withValue } from "@/compiler/editing/name-values";
 import { notesOn, notesOnResource, withoutNotes } from "@/compiler/editing/notes";
 import { withConfiguration } from "@/compiler/editing/with-configuration";
 import { inStartOrder } from "@/compiler/member-order";
+import { hostedResource } from "@/features/protocol";
 import { isNative } from "@/protocol/cib-model/native-part";
 import type { Primitive } from "@/protocol/cib-model/primitives";
 import type { Group } from "@/protocol/cib-model/resources";
@@ -17,8 +19,10 @@ import type { Definition, GroupDefinition, ResourceDefinition } from "@/protocol
 export function withGroup(definition: Definition, group: GroupDefinition): Definition {
   const noted = { ...definition, notes: notesOn(definition.notes, group) };
   if (group.resources.length === 0) return noted;
+  const devices = fenceDevicesOf(definition);
+  const members = group.resources.map((resource) => hostedResource(devices, resource));
   const made = withConfiguration(noted, ({ resources, constraints }) => ({
-    resources: [...resources, makeGroup(group)],
+    resources: [...resources, makeGroup({ ...group, resources: members })],
     constraints: [
       ...constraints,
       ...makePreferences(group.name, group.preferredOwners),
@@ -39,12 +43,13 @@ export function withMember(
     const notes = withoutNotes(definition.notes, [groupName]);
     return withGroup({ ...definition, notes }, { ...waiting, resources: [resource] });
   }
+  const member = makePrimitive(hostedResource(fenceDevicesOf(definition), resource));
   const notes = notesOnResource(definition.notes, resource);
   return withConfiguration({ ...definition, notes }, ({ resources, constraints }) => ({
     constraints,
     resources: resources.map((each) =>
       each.element === "group" && each.id === groupName
-        ? inOrder({ ...each, members: [...each.members, makePrimitive(resource)] }, notes.dependencies)
+        ? inOrder({ ...each, members: [...each.members, member] }, notes.dependencies)
         : each,
     ),
   }));

@@ -7,6 +7,7 @@ import { nameValueSet } from "@/compiler/editing/name-values";
 import { notesOn } from "@/compiler/editing/notes";
 import { ourAlert } from "@/compiler/editing/our-alert";
 import { plannedGroups } from "@/compiler/plan/cluster-group";
+import { hostedResource } from "@/features/protocol";
 import type { ClusterPlan } from "@/protocol/cluster-plan";
 import { type Definition, definitionSchema } from "@/protocol/definition";
 
@@ -18,7 +19,10 @@ const DEFAULT_TIMEOUT = "60s";
 /** What a planned cluster is: the wizard's answers, and what we have learnt a new cluster needs besides. */
 export function definitionOfPlan(plan: ClusterPlan): Definition {
   const nodes = plan.nodes.map(({ name }) => name);
-  const groups = plannedGroups(plan);
+  const groups = plannedGroups(plan).map((group) => ({
+    ...group,
+    resources: group.resources.map((resource) => hostedResource(plan.fencing.devices, resource)),
+  }));
   const { dcDeadtimeSeconds: _, ...timing } = plan.timing;
   const full = groups.filter(({ resources }) => resources.length > 0);
   const pauses = plan.nodes.flatMap(({ name, paused }) =>

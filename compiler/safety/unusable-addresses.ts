@@ -1,14 +1,16 @@
-import { groupsOf } from "@/compiler/editing/cluster-objects";
+import { fenceDevicesOf, groupsOf } from "@/compiler/editing/cluster-objects";
 import type { Danger } from "@/compiler/safety/danger";
+import { hostedRange } from "@/features/protocol";
 import type { Definition } from "@/protocol/definition";
 import { phrase } from "@/protocol/phrase";
 import { claimsOf } from "@/protocol/resource-claims";
-import { addressForm } from "@/protocol/subnet";
+import { addressForm, isHostAddress } from "@/protocol/subnet";
 import { canHaveAddress, type Surroundings } from "@/protocol/surroundings";
 
 /** Addresses of groups that belong to a node, to none of the nodes' networks, or to no host (network, broadcast). */
 export function unusableAddresses(definition: Definition, around: Surroundings): Danger[] {
   const subnets = [...definition.networks.map(({ subnet }) => subnet), ...around.subnets];
+  const range = hostedRange(fenceDevicesOf(definition));
   const owners = new Map(
     definition.networks.flatMap(({ interfaces }) =>
       interfaces.map(({ address, node }) => [addressForm(address), node]),
@@ -21,6 +23,7 @@ export function unusableAddresses(definition: Definition, around: Surroundings):
         const field = parameter ?? "ip";
         const node = owners.get(value);
         if (node !== undefined) return [ofNode(value, node, name, field)];
+        if (range !== null) return isHostAddress(value, range) ? [] : [notInRange(value, name, field, range)];
         // If the resource names an adapter, the agent adds any address to it.
         const isComplete = around.isComplete && !parameters.nic;
         if (canHaveAddress(value, { subnets, isComplete })) return [];
@@ -40,4 +43,9 @@ const notOfNetwork = (address: string, resource: string, field: string): Danger 
   phrase: phrase("safety.address-not-of-network", { address, resource }),
   key: `address-not-of-network ${address}`,
   at: { object: resource, fields: { [field]: "address.not-in-subnet" } },
+});
+
+const notInRange = (address: string, resource: string, field: string, range: string): Danger => ({
+  ...notOfNetwork(address, resource, field),
+  phrase: phrase("safety.address-not-in-range", { address, resource, range }),
 });

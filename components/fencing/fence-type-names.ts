@@ -74,6 +74,7 @@ export const fenceTypeNames: Readonly<Record<string, string>> = {
   fence_scsi: "SCSI disk reservations",
   fence_skalar: "Skala-R",
   fence_tripplite_snmp: "APC, Tripp Lite (SNMP)",
+  fence_understudy_cloud: "AWS, Azure, Google, Alibaba, OpenStack, Hetzner (Understudy)",
   fence_vbox: "VirtualBox (SSH)",
   fence_virsh: "KVM, libvirt (SSH)",
   fence_virt: "KVM guest (serial, multicast)",

@@ -21,10 +21,13 @@ export function useClaimFaults(
   const inUse = inUseIn(cluster);
   const nodes = Object.values(cluster.nodes).map(({ serverId }) => servers[serverId]?.report ?? null);
   const { subnets, isComplete } = surroundingsOf(nodes);
-  const around = {
-    subnets: [...new Set([...subnets, ...Object.values(cluster.networks).map(({ subnet }) => subnet)])],
-    isComplete: isComplete && !parameters.nic,
-  };
+  const range = cluster.cloud?.range;
+  const around = range
+    ? { subnets: [range], isComplete: true }
+    : {
+        subnets: [...new Set([...subnets, ...Object.values(cluster.networks).map(({ subnet }) => subnet)])],
+        isComplete: isComplete && !parameters.nic,
+      };
   return Object.fromEntries(
     claimsOf(type, parameters).flatMap((claim): [string, string][] => {
       const { what, value, parameter } = claim;

@@ -9,6 +9,7 @@ import { Checkbox, Field, Input, Select } from "@/components/ui/field";
 import { Spinner } from "@/components/ui/spinner";
 import { clientNetworks, type Draft } from "@/components/wizard/draft";
 import { candidateAddresses } from "@/components/wizard/find-networks";
+import { hostedRange } from "@/features/protocol";
 import type { ServerState } from "@/protocol/console-state";
 import { ipAddressSchema } from "@/protocol/names";
 import { toProblem } from "@/protocol/problem";
@@ -23,7 +24,8 @@ interface Props {
 /** Whether the wanted address is free, asked from every chosen server on that network. */
 export function useAddressCheck({ draft, servers }: Omit<Props, "onChange">) {
   const { network, address } = draft.address;
-  const subnet = draft.networks.find(({ name }) => name === network)?.subnet ?? "";
+  const subnet =
+    hostedRange([draft.fencing]) ?? draft.networks.find(({ name }) => name === network)?.subnet ?? "";
   const valid = ipAddressSchema.safeParse(address).success && !isOutside(address, subnet);
   const interfaces = draft.networks.find(({ name }) => name === network)?.interfaces ?? [];
   const adapters = Object.fromEntries(
@@ -51,7 +53,10 @@ export function AddressPage({ draft, onChange, servers }: Props) {
   const t = useTranslations("wizard");
   const { network, address } = draft.address;
   const check = useAddressCheck({ draft, servers });
-  const choices = clientNetworks(draft);
+  const choices = clientNetworks(draft).map((each) => ({
+    ...each,
+    subnet: hostedRange([draft.fencing]) ?? each.subnet,
+  }));
   const chosen = choices.find(({ name }) => name === network);
   const used = draft.networks.flatMap(({ interfaces }) => interfaces.map((entry) => entry.address));
   const candidates = chosen ? candidateAddresses(chosen.subnet, used) : [];

@@ -14,25 +14,27 @@ interface Props {
   serverIds: string[];
   /** Set when servers are added to a cluster. */
   clusterId: string | null;
+  /** The servers may be in different subnets. */
+  routed?: boolean;
   onOutcome: (outcome: AnalysisOutcome) => void;
 }
 
 /** Real checks on the servers, filling in live; what is missing can be installed from here. */
-export function AnalysisPage({ clusterName, serverIds, clusterId, onOutcome }: Props) {
+export function AnalysisPage({ clusterName, serverIds, clusterId, routed, onOutcome }: Props) {
   const t = useTranslations("wizard");
   const analysis = useRequestOperation();
   const install = useRequestOperation();
   const begun = useRef("");
   const { request } = analysis;
-  const analyse = () => request({ type: "configuration.analyse", clusterName, serverIds, clusterId });
+  const analyse = () => request({ type: "configuration.analyse", clusterName, serverIds, clusterId, routed });
 
   // Once for each choice of servers, also under React's double effects while developing.
   useEffect(() => {
     const choice = serverIds.join();
     if (begun.current === choice) return;
     begun.current = choice;
-    void request({ type: "configuration.analyse", clusterName, serverIds, clusterId });
-  }, [request, clusterName, serverIds, clusterId]);
+    void request({ type: "configuration.analyse", clusterName, serverIds, clusterId, routed });
+  }, [request, clusterName, serverIds, clusterId, routed]);
 
   const installing = install.operation !== null && !hasEnded(install.operation);
   // What is being installed is looked at again afterwards: until then nothing is settled.
@@ -43,7 +45,7 @@ export function AnalysisPage({ clusterName, serverIds, clusterId, onOutcome }: P
     (step) => step.finding?.code === "check.packages.missing",
   );
   const installThenAnalyse = () =>
-    request({ type: "configuration.analyse", clusterName, serverIds, clusterId });
+    request({ type: "configuration.analyse", clusterName, serverIds, clusterId, routed });
   const installed = install.operation?.state === "succeeded" ? install.operation.id : null;
   // biome-ignore lint/correctness/useExhaustiveDependencies: once for each installation that succeeded
   useEffect(() => {

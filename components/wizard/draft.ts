@@ -7,9 +7,12 @@ import type { ServerState } from "@/protocol/console-state";
 import type { Secrets } from "@/protocol/definition";
 import { networkRoleSchema } from "@/protocol/definition";
 import { objectNameSchema } from "@/protocol/names";
+import { routedNetwork } from "@/protocol/routed-network";
 import { profileNames, profileTiming } from "@/protocol/timing-profile";
 
 export const FENCE_DEVICE = "fence-device";
+/** In place of a maker: the servers run at a provider (features/ui-wizard.ts). */
+export const HOSTED = "hosted";
 
 const answersShape = Object.fromEntries(featureQuestions.map(([name, { schema }]) => [name, schema])) as {
   [Name in keyof FeatureAnswers]: z.ZodDefault<z.ZodType<FeatureAnswers[Name]>>;
@@ -59,6 +62,12 @@ export const emptyDraft: Draft = {
 /** Choosing other servers starts what hangs on them anew: networks, plugs and the address. */
 export function withServers(draft: Draft, servers: ServerState[]): Draft {
   const found = findNetworks(servers);
+  const isHosted = draft.fencing.maker === HOSTED;
+  const routed =
+    isHosted &&
+    found.length === 0 &&
+    routedNetwork(servers.map(({ hostname, report }) => ({ name: hostname, report })));
+  if (routed) found.push({ ...routed, name: "public", role: "mixed", enabled: true });
   const ordered = [...found].sort((a, b) => Number(b.role === "private") - Number(a.role === "private"));
   // The same networks, in whatever priority: what was entered about them stands.
   const same = subnetsOf(draft.networks) === subnetsOf(ordered);
@@ -74,7 +83,10 @@ export function withServers(draft: Draft, servers: ServerState[]): Draft {
     fencing: {
       ...draft.fencing,
       plugs: Object.fromEntries(
-        servers.map(({ hostname }) => [hostname, draft.fencing.plugs[hostname] ?? hostname]),
+        servers.map(({ hostname }) => [
+          hostname,
+          draft.fencing.plugs[hostname] ?? (isHosted ? "" : hostname),
+        ]),
       ),
     },
     address: same ? draft.address : { network: "", address: "" },

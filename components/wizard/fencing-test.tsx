@@ -35,7 +35,15 @@ export function useFencingTest({ serverIds, fencing }: Draft, secrets: Secrets) 
 export type FencingTest = ReturnType<typeof useFencingTest>;
 
 /** Asks every device from every server for the power of each node, and shows what each answered. */
-export function FencingTestView({ test, complete }: { test: FencingTest; complete: boolean }) {
+export function FencingTestView({
+  test,
+  complete,
+  required = false,
+}: {
+  test: FencingTest;
+  complete: boolean;
+  required?: boolean;
+}) {
   const t = useTranslations("wizard");
   const { operation, problem } = test;
   const failed = problem !== null || operation?.state === "failed" || operation?.state === "unknown";
@@ -49,7 +57,7 @@ export function FencingTestView({ test, complete }: { test: FencingTest; complet
       </div>
       {problem ? <ProblemView problem={problem} /> : null}
       {operation ? <OperationProgress operation={operation} /> : null}
-      {failed || test.waived ? (
+      {!required && (failed || test.waived) ? (
         <Checkbox
           label={t("fencing.waive")}
           checked={test.waived}

@@ -15,15 +15,16 @@ import { AddressPage, useAddressCheck } from "@/components/wizard/address-page";
 import type { AnalysisOutcome } from "@/components/wizard/analysis-outcome";
 import { AnalysisPage } from "@/components/wizard/analysis-page";
 import { CreatePage } from "@/components/wizard/create-page";
-import { heartbeatNetworks, nameIsValid, toPlan, withServers } from "@/components/wizard/draft";
+import { HOSTED, heartbeatNetworks, nameIsValid, toPlan, withServers } from "@/components/wizard/draft";
 import { featureQuestions } from "@/components/wizard/feature-questions";
 import { FencingPage, fencingIsComplete } from "@/components/wizard/fencing-page";
-import { useFencingTest } from "@/components/wizard/fencing-test";
+import { FencingTestView, useFencingTest } from "@/components/wizard/fencing-test";
 import { NetworksPage, PriorityPage } from "@/components/wizard/networks-page";
 import { ReviewPage, useCompiled } from "@/components/wizard/review-page";
 import { ServersPage, whyNotNode } from "@/components/wizard/servers-page";
 import { useDraft } from "@/components/wizard/use-draft";
 import { WizardFrame, type WizardPage } from "@/components/wizard/wizard-frame";
+import { HostingChoice, HostingPage, hostingIsAnswered } from "@/features/ui-wizard";
 import type { Secrets } from "@/protocol/definition";
 import { objectNameSchema } from "@/protocol/names";
 
@@ -44,7 +45,10 @@ export function NewClusterWizard() {
   const fenceType = useFenceType(draft.serverIds[0] ?? "", draft.fencing.type);
   const addressCheck = useAddressCheck({ draft, servers });
   const fencingTest = useFencingTest(draft, secrets);
-  const fencingComplete = fencingIsComplete(draft, secrets, fenceType.data);
+  const isHosted = draft.fencing.maker === HOSTED;
+  const fencingComplete = isHosted
+    ? hostingIsAnswered(draft, secrets)
+    : fencingIsComplete(draft, secrets, fenceType.data);
   const plan = toPlan(draft, servers, secrets);
   const compiled = useCompiled(plan, at === REVIEW);
   const chooseServers = useCallback(
@@ -89,7 +93,17 @@ export function NewClusterWizard() {
     ),
     page(
       "servers",
-      <ServersPage chosen={draft.serverIds} onChange={chooseServers} />,
+      <>
+        <ServersPage chosen={draft.serverIds} onChange={chooseServers} />
+        <HostingChoice
+          draft={draft}
+          servers={servers}
+          onChange={(next) => {
+            setSecrets({});
+            change(next);
+          }}
+        />
+      </>,
       unfit ? t("blocked.unfit") : servers.length < 2 ? t("blocked.servers") : null,
     ),
     page(
@@ -98,6 +112,7 @@ export function NewClusterWizard() {
         clusterName={draft.name}
         serverIds={draft.serverIds}
         clusterId={null}
+        routed={isHosted}
         onOutcome={setOutcome}
       />,
       outcome === "good" ? null : t(`blocked.analysis.${outcome}`),
@@ -123,21 +138,30 @@ export function NewClusterWizard() {
       ),
       blocked: blocked(texts, draft[id], { servers, networks: draft.networks }),
     })),
-    page(
-      "fencing",
-      <FencingPage
-        {...{ draft, secrets }}
-        onChange={change}
-        onSecrets={setSecrets}
-        test={fencingTest}
-        complete={fencingComplete}
-      />,
-      !fencingComplete
-        ? t("blocked.fencing")
-        : draft.fencing.without || fencingTest.passed || fencingTest.waived
-          ? null
-          : t("blocked.fencingTest"),
-    ),
+    isHosted
+      ? page(
+          "hosting",
+          <>
+            <HostingPage {...{ draft, secrets, servers }} onChange={change} onSecrets={setSecrets} />
+            <FencingTestView test={fencingTest} complete={fencingComplete} required />
+          </>,
+          fencingTest.passed ? null : t(fencingComplete ? "blocked.hostingTest" : "blocked.hosting"),
+        )
+      : page(
+          "fencing",
+          <FencingPage
+            {...{ draft, secrets }}
+            onChange={change}
+            onSecrets={setSecrets}
+            test={fencingTest}
+            complete={fencingComplete}
+          />,
+          !fencingComplete
+            ? t("blocked.fencing")
+            : draft.fencing.without || fencingTest.passed || fencingTest.waived
+              ? null
+              : t("blocked.fencingTest"),
+        ),
     page(
       "address",
       <AddressPage draft={draft} onChange={change} servers={servers} />,
@@ -191,6 +215,6 @@ const pageIds = [
   "address",
   "review",
 ] as const;
-type PageId = (typeof pageIds)[number];
+type PageId = (typeof pageIds)[number] | "hosting";
 /** The last page; features add theirs before it. */
 const REVIEW = pageIds.length - 1 + featureQuestions.length;

@@ -42,6 +42,7 @@ export function manyResources(resources: number, groups: number): ConsoleState {
     clock: { decided: null, apartMs: null, wrong: null, otherwise: [] },
     databases: [],
     farms: [],
+    cloud: null,
     replicatedDisks: [],
     sharedDisks: [],
     snapshotDisks: [],

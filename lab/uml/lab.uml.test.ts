@@ -1,6 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { Lab } from "@/lab/lab";
+import { requireNoMetadataRoute } from "@/lab/metadata-routes";
 import { openLab } from "@/lab/open-lab";
 import { remainsOf } from "@/lab/remains";
 import { until } from "@/lab/stand/until";
@@ -26,6 +27,10 @@ describe("a lab of hosts with a kernel of their own", () => {
       expect(await host.run(["hostname"])).toBe(`${host.name}\n`);
       expect((await host.run(["uname", "-r"])).trim()).not.toBe(own);
     }
+  });
+
+  it("gives them no route to the metadata service of a cloud", async () => {
+    for (const host of lab.hosts) await requireNoMetadataRoute(host);
   });
 
   it("connects them on both networks, and shows them no adapter but those of a server", async () => {

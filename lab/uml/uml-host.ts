@@ -6,7 +6,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import type { DebianCache } from "@/lab/debian-root";
 import { LabHost } from "@/lab/host";
-import { adapters, hostNames, type NetworkName, networkNames } from "@/lab/layout";
+import { adapters, hostNames, metadataNetworks, type NetworkName, networkNames } from "@/lab/layout";
 import { type CommandResult, tryCommand } from "@/lab/run-command";
 import { type Channel, keepOpen, through, writeChannelFiles } from "@/lab/uml/channel";
 import { diskArguments, makeOwnDisk, writeDiskNames } from "@/lab/uml/disks";
@@ -159,6 +159,13 @@ export class UmlHost extends LabHost {
     await mkdir(join(files, "etc/modprobe.d"), { recursive: true });
     await writeFile(join(files, "etc/modprobe.d/lab.conf"), "options softdog nowayout=0\n");
     for (const unit of needlessUnits) await tryCommand(["ln", "-s", "/dev/null", join(units, unit)]);
+    const blocks = metadataNetworks.map((network) => `ExecStart=ip route replace unreachable ${network}\n`);
+    await writeFile(
+      join(units, "no-metadata.service"),
+      `[Unit]\nDefaultDependencies=no\nBefore=sysinit.target\n[Service]\nType=oneshot\nRemainAfterExit=yes\n${blocks.join("")}`,
+    );
+    await mkdir(join(units, "sysinit.target.d"));
+    await writeFile(join(units, "sysinit.target.d/lab.conf"), "[Unit]\nWants=no-metadata.service\n");
     await writeChannelFiles(this.lab.name, guest);
     await makeOwnDisk(this.folder);
   }

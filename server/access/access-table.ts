@@ -60,6 +60,7 @@ export const endpointRules: Readonly<Record<EndpointName, Rule>> = {
   listJoinTokens: ofAll,
   revokeJoinToken: ofAll,
   forgetServer: ofAll,
+  identifyInstance: ofAll,
   compileDraft: ofAll,
   previewAdoption: ofAll,
 

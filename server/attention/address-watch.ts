@@ -90,7 +90,10 @@ const macsOf = (host: HostReport | null): string[] =>
 /** Addresses of online resources whose node has a connected agent. */
 const ownedAddresses = ({ resources, nodes }: ClusterState) =>
   Object.values(resources).flatMap((resource) => {
-    const address = addressOfResource(resource);
+    // Only addresses that move by ARP: the router of a cloud may answer ARP for every address.
+    const address = /:(cloud-address|aws-vpc-move-ip)$/.test(resource.type)
+      ? null
+      : addressOfResource(resource);
     const node = resource.owner === null ? undefined : nodes[resource.owner];
     if (address === null || resource.state !== "online" || node?.agent !== "connected") return [];
     return [{ address, serverId: node.serverId }];

@@ -84,6 +84,7 @@ export const exampleState: ConsoleState = {
       clock: { decided: null, apartMs: null, wrong: null, otherwise: [] },
       databases: [],
       farms: [],
+      cloud: null,
       replicatedDisks: [],
       sharedDisks: [],
       snapshotDisks: [],

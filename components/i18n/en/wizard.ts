@@ -40,6 +40,10 @@ export const wizard = {
       intro: "An address that always leads to a running node of the cluster.",
     },
     review: { title: "Review and create", intro: "Nothing has been changed yet. This is what will happen." },
+    hosting: {
+      title: "Cloud",
+      intro: "The nodes use the provider's API to move addresses and to stop a node that no longer answers.",
+    },
   },
   addPages: {
     server: { title: "Server", intro: "The server that becomes a node of {name}." },
@@ -67,6 +71,8 @@ export const wizard = {
     review: "One moment…",
     plugs: "Enter the plug of the new server for every fence device.",
     addNetworks: "The server has no address on these networks: {networks}.",
+    hosting: "Fill in the required fields.",
+    hostingTest: "The test must succeed first.",
   },
   servers: {
     none: "No server has joined yet.",

@@ -24,6 +24,10 @@ export const wizard: typeof en = {
     fencing: { title: "隔离", intro: "节点失联时，隔离确保它已关闭，然后其他节点才接管它的组。" },
     address: { title: "群集地址", intro: "无论哪个节点在运行，都可以通过此地址访问群集。" },
     review: { title: "检查并创建", intro: "到目前为止没有任何更改。以下是将要执行的操作。" },
+    hosting: {
+      title: "云平台",
+      intro: "节点通过云厂商的 API 切换虚拟 IP，并关闭失去响应的节点。",
+    },
   },
   addPages: {
     server: { title: "服务器", intro: "将成为 {name} 节点的服务器。" },
@@ -44,6 +48,8 @@ export const wizard: typeof en = {
     review: "请稍候…",
     plugs: "请为每个隔离设备填写新服务器的插口。",
     addNetworks: "该服务器在以下网络上没有地址：{networks}。",
+    hosting: "请填写必填项。",
+    hostingTest: "请先通过测试。",
   },
   servers: {
     none: "尚无服务器加入。",

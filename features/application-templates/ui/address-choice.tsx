@@ -40,7 +40,7 @@ export function AddressChoice(props: Props) {
       <Field label={wizard("network")}>
         <Select value={draft.network} onChange={(event) => onChange({ network: event.target.value })}>
           {networks.map(({ name, subnet }) => (
-            <option key={name} value={name}>{`${name} (${subnet})`}</option>
+            <option key={name} value={name}>{`${name} (${cluster.cloud?.range ?? subnet})`}</option>
           ))}
         </Select>
       </Field>

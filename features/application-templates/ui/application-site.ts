@@ -9,7 +9,7 @@ export const clientNetworksOf = (networks: ClusterState["networks"]) =>
 
 export const siteOf = (cluster: ClusterState, network: string): ApplicationSite => ({
   names: [...Object.keys(cluster.groups), ...Object.keys(cluster.resources)],
-  subnet: cluster.networks[network]?.subnet ?? "",
+  subnet: cluster.cloud?.range ?? cluster.networks[network]?.subnet ?? "",
   inUse: inUseIn(cluster),
   disks: disksOf(cluster),
   shares: sharesOf(cluster),

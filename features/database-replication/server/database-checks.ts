@@ -1,4 +1,5 @@
-import { clusterOptionsOf, groupsOf } from "@/compiler/editing/cluster-objects";
+import { clusterOptionsOf, fenceDevicesOf, groupsOf } from "@/compiler/editing/cluster-objects";
+import { cloudRange } from "@/features/cloud/protocol";
 import {
   DATABASE_AGENT,
   type Engine,
@@ -7,7 +8,7 @@ import {
 } from "@/features/database-replication/protocol";
 import type { Definition, NetworkDefinition } from "@/protocol/definition";
 import { problemError } from "@/protocol/phrase";
-import { isHostAddress, isInSubnet } from "@/protocol/subnet";
+import { isHostAddress } from "@/protocol/subnet";
 
 /** Room for a copy, and for the dump or the log that goes with it. */
 const ROOM_FACTOR = 2;
@@ -45,9 +46,12 @@ export function replicationAddresses(
   );
 }
 
-export function clientNetwork({ networks }: Definition, addresses: readonly string[]): NetworkDefinition {
-  const network = networks.find(({ subnet }) =>
-    addresses.every((each) => isInSubnet(each, subnet) && isHostAddress(each, subnet)),
+export function clientNetwork(definition: Definition, addresses: readonly string[]): NetworkDefinition {
+  const range = cloudRange(fenceDevicesOf(definition));
+  const network = definition.networks.find(
+    ({ subnet, role }) =>
+      (range === null || role !== "private") &&
+      addresses.every((each) => isHostAddress(each, range ?? subnet)),
   );
   if (!network)
     throw problemError({ code: "replication.no-network", params: { addresses: addresses.join(", ") } });

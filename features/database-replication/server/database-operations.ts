@@ -7,6 +7,7 @@ import { createDatabase } from "@/features/database-replication/server/create-da
 import { waitForState } from "@/features/database-replication/server/wait-for-state";
 import type { Definition } from "@/protocol/definition";
 import { phrase, problemError } from "@/protocol/phrase";
+import { addressOfResource } from "@/protocol/resource-claims";
 import { participantsOf } from "@/server/operations/engine/commander";
 import type { ExecutorParts, OperationKinds } from "@/server/operations/engine/operation-kind";
 import type { OperationRun } from "@/server/operations/engine/operation-run";
@@ -53,7 +54,7 @@ async function deleteDatabase(run: OperationRun, target: Target, parts: Executor
     ...groups.slice(2),
     ...removed
       .flatMap(({ resources }) => resources)
-      .filter((each) => each.name !== name && each.type !== "ocf:heartbeat:IPaddr2")
+      .filter((each) => each.name !== name && addressOfResource(each) === null)
       .map((each) => each.name),
   ];
   if (others.length > 0)

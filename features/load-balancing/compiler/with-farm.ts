@@ -1,9 +1,11 @@
+import { fenceDevicesOf } from "@/compiler/editing/cluster-objects";
 import { applyElementEdit } from "@/compiler/editing/configuration-elements";
 import { withGroup } from "@/compiler/editing/edit-groups";
 import { changePrimitive } from "@/compiler/editing/find-resource";
 import { withValue } from "@/compiler/editing/name-values";
 import { withNetworkWatch } from "@/compiler/editing/network-watch";
 import { withConfiguration } from "@/compiler/editing/with-configuration";
+import { cloudRange } from "@/features/cloud/protocol";
 import {
   type DefinedFarm,
   type FarmLayout,
@@ -19,17 +21,19 @@ const SERVERS_RULE = ".farm-servers";
 
 /** Finds the address's network, and each server's adapter in it or else in another client network. */
 export function layoutOf(
-  { networks, nodes, name: cluster }: Definition,
+  definition: Definition,
   address: string,
   { servers, rules, check }: FarmSettings,
   before: readonly Member[] = [],
 ): FarmLayout {
+  const { networks, nodes, name: cluster } = definition;
+  const range = cloudRange(fenceDevicesOf(definition));
   const forClients = networks.filter(({ role }) => role !== "private");
-  const network = forClients.find(({ subnet }) => isHostAddress(address, subnet));
+  const network = forClients.find(({ subnet }) => isHostAddress(address, range ?? subnet));
   if (!network)
     throw problemError({
       code: "farm.no-network",
-      params: { address, subnets: forClients.map(({ subnet }) => subnet).join(", ") || "–" },
+      params: { address, subnets: forClients.map(({ subnet }) => range ?? subnet).join(", ") || "–" },
     });
   const interfaces = [network, ...forClients].flatMap((each) => each.interfaces);
   const members = servers.map((node): Member => {

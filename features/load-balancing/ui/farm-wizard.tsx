@@ -88,7 +88,7 @@ function Wizard({ cluster }: { cluster: ClusterState }) {
     operation ? [] : Object.keys({ ...cluster.groups, ...cluster.resources }),
   );
   const subnets = Object.values(cluster.networks).flatMap(({ role, subnet }) =>
-    role === "private" ? [] : subnet,
+    role === "private" ? [] : (cluster.cloud?.range ?? subnet),
   );
   const isAddress = !isWrong("address") && subnets.some((subnet) => isHostAddress(address, subnet));
   const addressHint = t("form.addressHint", { subnets: subnets.join(", ") });

@@ -1,3 +1,4 @@
+import type { FenceDeviceObject } from "@/compiler/editing/cluster-objects";
 import type { ConfigurationChange } from "@/protocol/configuration-change";
 import type { Definition, Secrets } from "@/protocol/definition";
 import type { HostReport } from "@/protocol/host-report";
@@ -17,6 +18,13 @@ export interface NodeSettings {
   changes(before: Definition, after: Definition): ConfigurationChange[];
   /** Throws if a change could not be completed. Nothing has changed yet. */
   requirePossible?(run: OperationRun, before: Definition, after: Definition): void;
+  /** Throws if a fence device would not work on these nodes. Runs in its tests, and before the device or a node is new or changed. */
+  checkFenceDevice?(
+    run: OperationRun,
+    device: FenceDeviceObject,
+    secrets: Secrets[string],
+    nodes: readonly Participant[],
+  ): Promise<void>;
   /** Applies a change on all nodes or on none, before the CIB changes. Answers how to roll it back. */
   apply(
     run: OperationRun,

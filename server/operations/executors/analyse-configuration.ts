@@ -2,6 +2,7 @@ import { randomBytes } from "node:crypto";
 import type { HostReport } from "@/protocol/host-report";
 import type { RequestOf } from "@/protocol/operation";
 import { phrase } from "@/protocol/phrase";
+import { routedNetwork } from "@/protocol/routed-network";
 import {
   checkAgents,
   checkArchitecture,
@@ -78,7 +79,17 @@ export async function analyseConfiguration(
       checkNames(run, server, servers),
     );
   }
-  const shared = sharedNetworks(servers);
+  const direct = sharedNetworks(servers);
+  const routed =
+    request.routed && !direct.some(({ subnet }) => !subnet.includes(":")) && routedNetwork(servers);
+  const shared = routed
+    ? [
+        {
+          subnet: routed.subnet,
+          addresses: Object.fromEntries(routed.interfaces.map(({ node, address }) => [node, address])),
+        },
+      ]
+    : direct;
   // Nodes of an adopted cluster may reach each other through routers.
   const isRouted = present.length > 1 && sharedNetworks(servers.slice(0, present.length)).length === 0;
   await run.check(phrase("check.networks"), { section: network }, async () =>

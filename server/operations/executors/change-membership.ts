@@ -2,6 +2,7 @@ import { afterCompiling, compile } from "@/compiler/compile";
 import { engineNameOf } from "@/compiler/corosync-conf/engine-name";
 import { requireAsDecided } from "@/compiler/corosync-conf/require-as-decided";
 import { checkAddedNode } from "@/compiler/editing/check-added-node";
+import { fenceDevicesOf } from "@/compiler/editing/cluster-objects";
 import { type AddedNode, withNode, withoutNode } from "@/compiler/editing/edit-nodes";
 import { withoutWitness } from "@/compiler/editing/edit-witness";
 import { addedNodeId } from "@/compiler/editing/next-node-id";
@@ -24,6 +25,7 @@ import { removeFromServers, requireConfirmed } from "@/server/operations/executo
 import { attachAgain, attachWitness } from "@/server/operations/steps/attach-witness";
 import { authkeyOf } from "@/server/operations/steps/authkey-of";
 import { requireAgents } from "@/server/operations/steps/change-links";
+import { checkFenceDevices } from "@/server/operations/steps/check-fence-devices";
 import { detachWitness } from "@/server/operations/steps/detach-witness";
 import { forgetNode } from "@/server/operations/steps/forget-node";
 
@@ -65,6 +67,14 @@ export async function addNode(
     if (existingCluster.corosyncConf || existingCluster.cib) throw clusterExists(added, existingCluster.name);
   });
   await installMissing(run, added);
+  const connected = participantsOf(definition).filter((node) => run.isConnected(node));
+  await checkFenceDevices(
+    run,
+    parts,
+    fenceDevicesOf(definition),
+    { ...stored.secrets, ...request.secrets },
+    connected,
+  );
   const present = { clusterId: stored.clusterId, nodes: participantsOf(stored.definition), on };
   const aside = await detachWitness(run, stored.definition, present, parts);
   const settings = new Rollback();

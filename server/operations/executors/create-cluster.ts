@@ -4,6 +4,7 @@ import { clusterAddressOf, fenceDevicesOf } from "@/compiler/editing/cluster-obj
 import { noDecisions } from "@/compiler/editing/feature-decisions";
 import { definitionOfPlan } from "@/compiler/plan/definition-of-plan";
 import { requireValidPlan } from "@/compiler/plan/validate-plan";
+import { hostedRange } from "@/features/protocol";
 import type { ClusterPlan } from "@/protocol/cluster-plan";
 import { CLUSTER_ADDRESS_RESOURCE, type Definition, type Secrets } from "@/protocol/definition";
 import { clusterPackageNames } from "@/protocol/host-report";
@@ -14,6 +15,7 @@ import { isInSubnet } from "@/protocol/subnet";
 import { type ClusterParts, participantsOf } from "@/server/operations/engine/commander";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
 import { settleAll } from "@/server/operations/engine/settle-all";
+import { checkFenceDevices } from "@/server/operations/steps/check-fence-devices";
 import { removePrepared } from "@/server/operations/steps/remove-prepared";
 import { waitReportedUp } from "@/server/operations/steps/wait-reported";
 
@@ -31,6 +33,7 @@ export async function createCluster(
   const definition = definitionOfPlan(plan);
   // Before anything is recorded: a server that is taken, silent or dead ends it with nothing made.
   await checkServers(run, definition);
+  await checkFenceDevices(run, parts, plan.fencing.devices, secrets, participantsOf(definition));
   const clusterId = randomUUID();
   await parts.definitions.create({
     clusterId,
@@ -168,8 +171,10 @@ async function build(
     ...(clusterAddressOf(definition) ? [CLUSTER_ADDRESS_RESOURCE] : []),
   ];
   if (expected.length === 0) return;
+  // A provider's API can take minutes to move an address.
+  const seconds = hostedRange(fenceDevicesOf(definition)) ? 200 : 60;
   await run.step(phrase("step.wait-resources", { resources: expected.join(", ") }), {}, () =>
-    run.wait(first, "resources.wait", { active: expected, inactive: [], seconds: 60 }, 70, {
+    run.wait(first, "resources.wait", { active: expected, inactive: [], seconds }, seconds + 10, {
       leaves: "cancelled.rolled-back",
     }),
   );

@@ -1,3 +1,5 @@
+import { fenceDevicesOf } from "@/compiler/editing/cluster-objects";
+import { hostedRange } from "@/features/protocol";
 import type { RequestOf } from "@/protocol/operation";
 import { phrase, problemError } from "@/protocol/phrase";
 import { type ClusterParts, participantsOf } from "@/server/operations/engine/commander";
@@ -5,6 +7,8 @@ import type { OperationRun } from "@/server/operations/engine/operation-run";
 import { requireConfirmed } from "@/server/operations/executors/remove-cluster";
 
 const SECONDS = 120;
+/** A provider's API can take minutes to stop an instance. */
+const HOSTED_SECONDS = 600;
 
 /** node.fence: by the cluster's own fencer, asked through another node that is in a partition which may act. */
 export async function fenceNode(
@@ -22,8 +26,9 @@ export async function fenceNode(
   // Switching a node on is safe, and may bring quorum back.
   if (commanding === null && action !== "on") throw nobodyElse(node);
   const on = others.find(({ name }) => name === commanding) ?? any;
+  const seconds = hostedRange(fenceDevicesOf(definition)) ? HOSTED_SECONDS : SECONDS;
   await run.step(stepOf(request), { node: on.name }, () =>
-    run.task(on, "node.fence", { node, action, seconds: SECONDS }, SECONDS + 20),
+    run.task(on, "node.fence", { node, action, seconds }, seconds + 20),
   );
 }
 

@@ -1,6 +1,7 @@
 import { readMembers } from "@/compiler/adopt/corosync-members";
 import { compile } from "@/compiler/compile";
 import { engineNameOf } from "@/compiler/corosync-conf/engine-name";
+import { fenceDevicesOf } from "@/compiler/editing/cluster-objects";
 import { isSameNodeName } from "@/compiler/editing/node-names";
 import { requireValid } from "@/compiler/validate-definition";
 import type { Definition, NodeDefinition } from "@/protocol/definition";
@@ -15,6 +16,7 @@ import { clusterExists, installMissing } from "@/server/operations/executors/cre
 import { removeFromServers, requireConfirmed } from "@/server/operations/executors/remove-cluster";
 import { connectToWitness } from "@/server/operations/steps/attach-witness";
 import { authkeyOf } from "@/server/operations/steps/authkey-of";
+import { checkFenceDevices } from "@/server/operations/steps/check-fence-devices";
 
 export type ReplaceParts = ClusterParts & { forgetServer(serverId: string): Promise<void> };
 
@@ -49,6 +51,7 @@ export async function replaceServer(
   );
   const replaced = withServer(definition, node, request.serverId, report);
   requireValid(replaced);
+  await checkFenceDevices(run, parts, fenceDevicesOf(replaced), stored.secrets, [joined]);
   if (!runsAlready) {
     // Two servers must never run with the same node ID.
     if (parts.nodeState(stored.clusterId, node.name) !== "down") throw notKnownDown(node.name);

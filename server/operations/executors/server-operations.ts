@@ -3,9 +3,11 @@ import type { HostReport } from "@/protocol/host-report";
 import type { RequestOf } from "@/protocol/operation";
 import { phrase, problemError } from "@/protocol/phrase";
 import type { DraftFenceTests } from "@/server/clusters/draft-fence-tests";
+import type { NodeSettings } from "@/server/operations/engine/node-settings";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
 import { settleAll } from "@/server/operations/engine/settle-all";
 import { installMissing } from "@/server/operations/executors/create-cluster";
+import { checkFenceDevices } from "@/server/operations/steps/check-fence-devices";
 
 export interface ServerParts {
   /** @throws ProblemError `server.unknown` */
@@ -38,6 +40,7 @@ export async function checkFencing(
   run: OperationRun,
   request: RequestOf<"fencing.check">,
   parts: ServerParts & {
+    nodeSettings: readonly NodeSettings[];
     secretsOf(clusterId: string): Promise<RequestOf<"fencing.check">["secrets"]>;
     /** Keeps the result until a cluster is created with this device. */
     keepFenceCheck: DraftFenceTests["keep"];
@@ -45,6 +48,7 @@ export async function checkFencing(
 ): Promise<void> {
   const known = request.clusterId ? await parts.secretsOf(request.clusterId) : {};
   const nodes = request.serverIds.map((serverId) => parts.participant(serverId));
+  await checkFenceDevices(run, parts, request.devices, { ...known, ...request.secrets }, nodes);
   const asks = request.devices.flatMap((device) =>
     nodes.flatMap((node) =>
       Object.entries(device.plugs).map(([target, plug]) => ({ device, node, target, plug })),

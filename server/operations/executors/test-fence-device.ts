@@ -6,6 +6,7 @@ import { toProblem } from "@/protocol/problem";
 import { type ClusterParts, participantsOf } from "@/server/operations/engine/commander";
 import type { StoredDefinition } from "@/server/operations/engine/definition-book";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
+import { checkFenceDevices } from "@/server/operations/steps/check-fence-devices";
 
 interface Parts extends ClusterParts {
   /** Keeps what came of it. */
@@ -39,9 +40,17 @@ export async function testFenceDevice(
       .flatMap((owner) => Object.entries(secrets[owner] ?? {}))
       .filter(([parameter]) => secretNames.includes(parameter)),
   );
+  const checks = new Map<string, Promise<void>>();
+  const checkOnce = (node: Participant) => {
+    const check =
+      checks.get(node.name) ?? checkFenceDevices(run, parts, [device], { [name]: secretParameters }, [node]);
+    checks.set(node.name, check);
+    return check;
+  };
   const ask = async ({ from, target, plug }: (typeof asks)[number]): Promise<Answer> => {
     const answer = { from: from.name, target };
     try {
+      await checkOnce(from);
       const title = phrase("step.fence-check", { device: name, node: from.name, plug });
       const { power, tookMs } = await run.step(
         title,

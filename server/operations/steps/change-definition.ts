@@ -7,11 +7,16 @@ import { phrase } from "@/protocol/phrase";
 import { ProblemError } from "@/protocol/problem";
 import { requireNoSecretInClear } from "@/server/operations/checks/no-secret-in-clear";
 import { guardOf, requireNoDrift } from "@/server/operations/checks/require-no-drift";
-import { type ClusterParts, commander } from "@/server/operations/engine/commander";
+import { type ClusterParts, commander, participantsOf } from "@/server/operations/engine/commander";
 import type { StoredDefinition } from "@/server/operations/engine/definition-book";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
 import { isLeftInMaintenance, Rollback } from "@/server/operations/engine/rollback";
 import { changeConf } from "@/server/operations/steps/change-conf";
+import {
+  changedFenceDevices,
+  checkFenceDevices,
+  namedSecrets,
+} from "@/server/operations/steps/check-fence-devices";
 import { goneResources, stopFirst } from "@/server/operations/steps/stop-first";
 
 const ATTEMPTS = 3;
@@ -37,9 +42,17 @@ export async function changeDefinition(
   requireNoSecretInClear(definition);
   const on = await commander(run, parts, before);
   for (const { requirePossible } of parts.nodeSettings) requirePossible?.(run, before.definition, definition);
+  const secrets = withGiven(before.secrets, given);
+  const connected = participantsOf(definition).filter((node) => run.isConnected(node));
+  await checkFenceDevices(
+    run,
+    parts,
+    changedFenceDevices(before, { definition, secrets }),
+    namedSecrets(definition, secrets),
+    connected,
+  );
   const epoch = await requireNoDrift(run, before, on);
   const { configuration: old } = compile(before.definition, before.secrets);
-  const secrets = withGiven(before.secrets, given);
   const { configuration } = compile(definition, secrets);
   const gone = goneResources(before.definition, definition);
   const { held, guard } =

@@ -1,4 +1,5 @@
-import { type GroupObject, groupsOf, resourceIds } from "@/compiler/editing/cluster-objects";
+import { fenceDevicesOf, type GroupObject, groupsOf, resourceIds } from "@/compiler/editing/cluster-objects";
+import { hostedResource } from "@/features/protocol";
 import { refusalOf } from "@/protocol/agent-refusal";
 import type { ClusterState } from "@/protocol/console-state";
 import type { Definition, ResourceDefinition } from "@/protocol/definition";
@@ -29,7 +30,7 @@ export async function validateResource(
   );
   const mountPoints = mountPointsOf(members ?? ownGroup?.resources ?? []);
   const on = await commander(run, parts, stored);
-  const { type, parameters } = resource;
+  const { type, parameters } = hostedResource(fenceDevicesOf(stored.definition), resource);
   const validated = async (node: Participant, seconds = 60) => {
     const result = await run.task(node, "resource.validate", { type, parameters }, seconds);
     return { ...result, valid: result.valid || isUnmountedData(result.output, mountPoints) };

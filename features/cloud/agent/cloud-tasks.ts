@@ -1,0 +1,33 @@
+import { hostname } from "node:os";
+import { z } from "zod";
+import { runCommand } from "@/agent/run-command";
+import { cloudTasks, faultSchema } from "@/features/cloud/protocol";
+import { problemError } from "@/protocol/phrase";
+
+const QUERIES = "/usr/lib/ocf/lib/understudy/cloud_queries.py";
+const refusalSchema = z.object({ fault: faultSchema, detail: z.string() });
+
+/** Checks run the code that fences and moves addresses later. */
+const query =
+  <Result>(name: string, seconds: number, result: z.ZodType<Result>) =>
+  async (input: object): Promise<Result> => {
+    const { stdout } = await runCommand("python3", ["-BEs", QUERIES, name], {
+      input: JSON.stringify({ ...input, seconds }),
+      timeoutMs: (seconds + 10) * 1000,
+    });
+    const answer: unknown = JSON.parse(stdout);
+    const refusal = refusalSchema.safeParse(answer).data;
+    if (refusal)
+      throw problemError({
+        code: `cloud.${refusal.fault}`,
+        params: { node: hostname(), detail: refusal.detail },
+      });
+    return result.parse(answer);
+  };
+
+export const cloudExecutors = {
+  "cloud.identify": query("identify", 10, cloudTasks["cloud.identify"].result),
+  "cloud.check": query("check", 60, cloudTasks["cloud.check"].result),
+  "cloud.watch": query("watch", 15, cloudTasks["cloud.watch"].result),
+  "cloud.reach": query("reach", 15, cloudTasks["cloud.reach"].result),
+} as const;

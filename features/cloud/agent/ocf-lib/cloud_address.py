@@ -1,0 +1,111 @@
+"""The actions of the resource agent cloud-address. The fence device has the provider's settings and credentials."""
+
+import fcntl
+import json
+import os
+import socket
+import struct
+import subprocess
+import sys
+from ipaddress import IPv4Address, IPv4Network
+from pathlib import Path
+from xml.etree.ElementTree import fromstring
+
+from cloud_http import CloudError, Json, Texts
+from cloud_provider import PENDING
+from cloud_session import session
+
+SUCCESS, FAILED, UNIMPLEMENTED, MISCONFIGURED, NOT_RUNNING = 0, 1, 3, 6, 7
+DEVICE = ".//primitive[@type='fence_understudy_cloud']"
+
+
+def run(*argv: str) -> str:
+    done = subprocess.run(argv, capture_output=True, text=True, check=False)
+    if done.returncode != 0:
+        raise CloudError("refused", f"{argv[0]}: {done.stderr.strip()}")
+    return done.stdout
+
+
+def read_settings() -> Texts:
+    device = fromstring(run("cibadmin", "--query", "--scope", "resources")).find(DEVICE)
+    if device is None:
+        raise CloudError("setting", "the cluster has no fence device of the type fence_understudy_cloud")
+    return {pair.get("name"): pair.get("value", "") for pair in device.findall("instance_attributes/nvpair")}
+
+
+def link_with(address: str, prefix: int | None = None) -> Json | None:
+    for link in json.loads(run("ip", "-json", "address", "show")):
+        if any(each.get("local") == address and prefix in (None, each["prefixlen"]) for each in link["addr_info"]):
+            return link
+    return None
+
+
+def announce(address: str, link: Json) -> None:
+    """Gratuitous ARP: OpenStack's networks learn the new owner from it."""
+    mac, ip = bytes.fromhex(link["address"].replace(":", "")), socket.inet_aton(address)
+    with socket.socket(socket.AF_PACKET, socket.SOCK_DGRAM) as raw:
+        packet = struct.pack("!HHBBH", 1, 0x0800, 6, 4, 1) + mac + ip + bytes(6) + ip
+        raw.sendto(packet, (link["ifname"], 0x0806, 0, 0, b"\xff" * 6))
+
+
+def validate(address: str, _seconds: float) -> int:
+    with session(read_settings(), 0) as cloud:
+        if IPv4Address(address) not in IPv4Network(cloud.setting("address_range"), strict=False):
+            raise CloudError(
+                "setting", f"{address} is not in the cluster's address range {cloud.setting('address_range')}"
+            )
+    return SUCCESS
+
+
+def start(address: str, seconds: float) -> int:
+    validate(address, seconds)
+    with session(read_settings(), seconds) as cloud, Path("/run/understudy-cloud.lock").open("w") as lock:
+        own = cloud.adapter(cloud.identity()["instance"])
+        link = link_with(own.address)
+        if link is None:
+            raise CloudError("other-instance", f"no adapter of this server has the address {own.address}")
+        if cloud.setting("method") == "secondary":
+            # Some APIs replace an adapter's whole list of addresses, so two moves at once would lose one.
+            fcntl.flock(lock, fcntl.LOCK_EX)
+        cloud.move(address, own)
+    run("ip", "address", "replace", f"{address}/32", "dev", link["ifname"])
+    announce(address, link)
+    return SUCCESS
+
+
+def stop(address: str, _seconds: float) -> int:
+    """Never asks the API: a failed stop would get the node fenced."""
+    if link := link_with(address, 32):
+        run("ip", "address", "delete", f"{address}/32", "dev", link["ifname"])
+    return SUCCESS
+
+
+def monitor(address: str, seconds: float) -> int:
+    link = link_with(address, 32)
+    if link is None:
+        return NOT_RUNNING
+    try:
+        with session(read_settings(), min(seconds, 15)) as cloud:
+            own = cloud.adapter(cloud.identity()["instance"])
+            holder = cloud.holders(own).get(f"{address}/32")
+    except CloudError as error:
+        # Clients are still served, and without the API no node could start the address again.
+        print(f"The provider could not be asked about {address}: {error}", file=sys.stderr)
+        return SUCCESS
+    if holder not in (own.target, PENDING):
+        raise CloudError("conflict", f"the provider sends {address} to {holder or 'no server'}")
+    # The first announcement may have come before the provider opened the port for the address.
+    announce(address, link)
+    return SUCCESS
+
+
+def main(name: str) -> int:
+    action = {"start": start, "stop": stop, "monitor": monitor, "validate-all": validate}.get(name)
+    if action is None:
+        return UNIMPLEMENTED
+    seconds = int(os.environ.get("OCF_RESKEY_CRM_meta_timeout", "180000")) / 1000
+    try:
+        return action(os.environ.get("OCF_RESKEY_ip", ""), seconds * 0.85)
+    except CloudError as error:
+        print(f"ocf-exit-reason:{error}", file=sys.stderr)
+        return MISCONFIGURED if action is validate else FAILED

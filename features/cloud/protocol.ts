@@ -1,0 +1,127 @@
+import { z } from "zod";
+import { idSchema } from "@/protocol/names";
+import type { ResourceDefinition } from "@/protocol/resource-definition";
+
+/** Its parameters are the cloud settings of the whole cluster. */
+export const CLOUD_FENCE_TYPE = "fence_understudy_cloud";
+export const CLOUD_ADDRESS_TYPE = "ocf:understudy:cloud-address";
+/** The first version of the agent protocol with this feature's tasks. */
+export const CLOUD_SINCE = 8;
+
+export const providerIdSchema = z.enum(["aws", "azure", "google", "alibaba", "openstack", "hetzner"]);
+export type ProviderId = z.infer<typeof providerIdSchema>;
+
+export const faultSchema = z.enum([
+  "setting",
+  "insecure",
+  "metadata",
+  "no-role",
+  "credentials",
+  "right",
+  "region",
+  "account",
+  "other-instance",
+  "not-found",
+  "no-forwarding",
+  "subnets",
+  "range-used",
+  "throttled",
+  "unreachable",
+  "timeout",
+  "conflict",
+  "refused",
+  "answer",
+]);
+
+export const endpointSchema = z
+  .string()
+  .max(300)
+  .regex(/^https?:\/\/([\w.{}-]+|\[[\da-f:]+\])(:\d{1,5})?(\/[\w./-]*)?$/);
+
+const shortText = z.string().max(200);
+const identitySchema = z.strictObject({
+  instance: shortText,
+  zone: shortText,
+  settings: z.record(z.string(), shortText).describe("region, subscription or project"),
+});
+const maintenanceSchema = z.strictObject({
+  kind: shortText.describe("the provider's name for it"),
+  at: z.number().nullable().describe("its earliest start; null: now"),
+});
+export type Maintenance = z.infer<typeof maintenanceSchema>;
+
+const settings = z.record(z.string(), z.string()).describe("the fence device's parameters and secrets");
+const ofInstance = z.strictObject({ settings, instance: z.string() });
+
+export const cloudTasks = {
+  /** Asks the metadata service which instance this server is. */
+  "cloud.identify": { input: z.strictObject({ settings }), result: identitySchema },
+  /** Checks that this server is `instance`, may fence `instances` and can take addresses. Changes nothing. */
+  "cloud.check": {
+    input: ofInstance.extend({ instances: z.array(z.string()) }),
+    result: z.strictObject({ unverified: z.array(z.string()) }),
+  },
+  /** Reads announced maintenance. */
+  "cloud.watch": { input: ofInstance, result: z.strictObject({ events: z.array(maintenanceSchema) }) },
+  /** Fails unless the API answers this server and accepts its credentials. */
+  "cloud.reach": { input: ofInstance, result: z.strictObject({}) },
+} as const;
+
+export const cloudApi = {
+  /** Has a server ask the given metadata service for its instance id, zone and region. */
+  identifyInstance: {
+    method: "post",
+    path: "/api/v1/servers/{id}/cloud-identity",
+    params: z.strictObject({ id: idSchema }),
+    query: z.strictObject({}),
+    body: z.strictObject({ provider: providerIdSchema, metadataUrl: endpointSchema }),
+    answer: identitySchema,
+  },
+} as const;
+export const cloudAudit = { identifyInstance: null } as const;
+
+export const cloudState = {
+  cloud: z
+    .strictObject({
+      provider: providerIdSchema,
+      agents: z.array(z.string()).describe("fence and resource agents that use the provider"),
+      range: z
+        .string()
+        .nullable()
+        .describe("of the groups' addresses; null: the cluster has Debian's agents"),
+    })
+    .nullable()
+    .default(null),
+} as const;
+
+export const cloudAttention = {
+  "cloud-access": "node-unfenceable",
+  "cloud-address": "address-taken",
+  "cloud-maintenance": "maintenance",
+  "cloud-witness": "witness-lost",
+} as const;
+
+const rangeSchema = z.cidrv4();
+type Typed = Pick<ResourceDefinition, "type" | "parameters">;
+
+export const cloudDeviceOf = <Device extends Typed>(devices: readonly Device[]): Device | undefined =>
+  devices.find(({ type }) => type === CLOUD_FENCE_TYPE);
+
+export const cloudRange = (devices: readonly Typed[]): string | null =>
+  rangeSchema.safeParse(cloudDeviceOf(devices)?.parameters.address_range).data ?? null;
+
+/** Cloud networks ignore ARP, so an IPaddr2 would be online and unreachable. */
+export function asCloudAddress<Resource extends Typed & Partial<ResourceDefinition>>(
+  devices: readonly Typed[],
+  resource: Resource,
+): Resource {
+  if (!cloudDeviceOf(devices) || !/:(IPaddr2?|cloud-address)$/.test(resource.type)) return resource;
+  return {
+    ...resource,
+    type: CLOUD_ADDRESS_TYPE,
+    parameters: { ip: resource.parameters.ip ?? "" },
+    // Each monitor counts against the API's rate limit.
+    monitorSeconds: Math.max(30, resource.monitorSeconds ?? 0),
+    pendingTimeoutSeconds: Math.max(180, resource.pendingTimeoutSeconds ?? 0),
+  };
+}

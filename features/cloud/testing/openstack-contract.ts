@@ -1,0 +1,108 @@
+import { z } from "zod";
+import type { Instance } from "@/features/cloud/testing/account";
+import { KEY, type MakeContract, pageOf, type Reply } from "@/features/cloud/testing/stand-in";
+
+const error = (code: number, name: string): Reply => [code, { [name]: { code, message: name } }];
+const identitySchema = z.strictObject({
+  methods: z.tuple([z.literal("application_credential")]),
+  application_credential: z.strictObject({ id: z.string(), secret: z.string() }),
+});
+const signInSchema = z.strictObject({ auth: z.strictObject({ identity: identitySchema }) });
+const actionSchema = z.union([
+  z.strictObject({ "os-start": z.null() }),
+  z.strictObject({ "os-stop": z.null() }),
+]);
+const portSchema = z.strictObject({
+  port: z.strictObject({ allowed_address_pairs: z.array(z.strictObject({ ip_address: z.ipv4() })) }),
+});
+
+/** Identity v3, Compute v2.1, Networking v2.0. */
+export const openstackContract: MakeContract = (account, url) => {
+  for (const each of account.instances) each.id = `uuid-${each.name}`;
+  const revisions = new Map<string, number>();
+  const portOf = ({ name, id, address, holds }: Instance) => ({
+    id: name,
+    device_id: id,
+    revision_number: revisions.get(name) ?? 0,
+    fixed_ips: [{ ip_address: address, subnet_id: "subnet-1" }],
+    allowed_address_pairs: [...holds].map((ip_address) => ({ ip_address })),
+  });
+  const catalog = Object.entries({ compute: `${url}/v2.1`, network: url }).map(([type, url]) => ({
+    type,
+    endpoints: [{ interface: "public", region: "RegionOne", url }],
+  }));
+  return {
+    settings: {
+      provider: "openstack",
+      method: "secondary",
+      region: "RegionOne",
+      network: "net-1",
+      login_url: `${url}/v3`,
+      ...KEY,
+    },
+    isSignedIn: ({ headers }) => headers["x-auth-token"] === account.token,
+    errors: {
+      throttled: error(429, "overLimit"),
+      expired: error(401, "error"),
+      forbidden: error(403, "forbidden"),
+      notFound: error(404, "itemNotFound"),
+    },
+    open: {
+      "GET /openstack/latest/meta_data.json": ({ own }) => [200, { uuid: own.id, availability_zone: "nova" }],
+      "POST /v3/auth/tokens": ({ json }) =>
+        signInSchema.parse(json).auth.identity.application_credential.secret === KEY.secret
+          ? [201, { token: { catalog } }, { "x-subject-token": account.token }]
+          : error(401, "error"),
+    },
+    api: {
+      "GET /v2.1/servers/*": {
+        right: "/servers/",
+        answer({ names }) {
+          const { power } = account.get(names[0]);
+          return [
+            200,
+            {
+              server: {
+                status: power === "off" ? "SHUTOFF" : "ACTIVE",
+                "OS-EXT-STS:task_state": power === "stopping" ? "powering-off" : null,
+              },
+            },
+          ];
+        },
+      },
+      "POST /v2.1/servers/*/action": {
+        right: "/action",
+        answer({ names, json }) {
+          const [instance, on] = [account.get(names[0]), "os-start" in actionSchema.parse(json)];
+          if (instance.power !== (on ? "off" : "on")) return error(409, "conflictingRequest");
+          account.switch(instance, on);
+          return [202, ""];
+        },
+      },
+      "GET /v2.0/ports": {
+        right: "/ports",
+        takes: "network_id? device_id? marker?",
+        answer({ values: { device_id, marker } }) {
+          const ports = account.instances.filter(({ id }) => id === (device_id ?? id)).map(portOf);
+          const { items, next } = pageOf(ports, ports.findIndex(({ id }) => id === marker) + 1);
+          return [200, { ports: items, ports_links: next ? [{ rel: "next" }] : [] }];
+        },
+      },
+      "PUT /v2.0/ports/*": {
+        right: "/ports/*",
+        answer({ names, json, headers }) {
+          const instance = account.get(names[0]);
+          const port = portOf(instance);
+          if (headers["if-match"] !== `revision_number=${port.revision_number}`)
+            return error(412, "NeutronError");
+          const pairs = portSchema.parse(json).port.allowed_address_pairs;
+          account.change(() => {
+            revisions.set(port.id, port.revision_number + 1);
+            instance.holds = new Set(pairs.map(({ ip_address }) => ip_address));
+          });
+          return [200, { port }];
+        },
+      },
+    },
+  };
+};

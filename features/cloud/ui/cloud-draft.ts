@@ -1,0 +1,38 @@
+import { type Draft, emptyDraft, FENCE_DEVICE, HOSTED } from "@/components/wizard/draft";
+import { CLOUD_FENCE_TYPE, type ProviderId, providerIdSchema } from "@/features/cloud/protocol";
+import { providers } from "@/features/cloud/providers/all-providers";
+import type { Settings } from "@/features/cloud/providers/provider";
+import { wrongSettings } from "@/features/cloud/providers/wrong-settings";
+import type { Secrets } from "@/protocol/definition";
+
+export const providerOf = ({ fencing }: Draft): ProviderId | undefined =>
+  fencing.maker === HOSTED ? providerIdSchema.safeParse(fencing.parameters.provider).data : undefined;
+
+/** Starts fencing, timing and the cluster's address over. */
+export function withProvider(draft: Draft, id: ProviderId | undefined): Draft {
+  const { fencing, address, profile } = emptyDraft;
+  if (!id) return { ...draft, fencing, address, profile };
+  const { endpoints, methods } = providers[id];
+  const parameters = {
+    provider: id,
+    method: methods[0],
+    ...endpoints,
+    pcmk_reboot_timeout: "600",
+    pcmk_off_timeout: "600",
+  };
+  return {
+    ...draft,
+    address,
+    profile: "cloud",
+    fencing: { ...fencing, maker: HOSTED, type: CLOUD_FENCE_TYPE, parameters },
+  };
+}
+
+export const settingsOf = ({ fencing }: Draft, secrets: Secrets): Settings => ({
+  ...fencing.parameters,
+  ...secrets[FENCE_DEVICE],
+});
+
+export const cloudIsAnswered = (draft: Draft, secrets: Secrets): boolean =>
+  wrongSettings(settingsOf(draft, secrets)).length === 0 &&
+  Object.values(draft.fencing.plugs).every((plug) => plug !== "");
