@@ -16,6 +16,7 @@ const platformKinds = [
   "group-stuck", // it has been stopping or starting for too long
   "resource-blocked",
   "address-taken",
+  "console-overloaded",
   "group-partial",
   "node-down",
   "node-unfenceable",

@@ -36,11 +36,12 @@ export const formatPath = ({ targets, patienceSeconds }: NetworkPath) =>
 /** null: not understood, so there is no path to watch. */
 export function parsePath(text: string): NetworkPath | null {
   const [patience = "", ...targets] = text.split(" ");
+  if (targets.length === 0) return null;
   const parsed = networkPathSchema.safeParse({
     targets,
     patienceSeconds: /^\d{1,2}s$/.test(patience) ? Number.parseInt(patience, 10) : null,
   });
-  return parsed.success && targets.length > 0 ? parsed.data : null;
+  return parsed.success ? parsed.data : null;
 }
 
 /** The path of a network as a node's agent finds it. */

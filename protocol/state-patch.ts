@@ -14,23 +14,25 @@ const isTree = (value: unknown): value is Tree =>
 
 /** The patch from one JSON value to another, null when they are alike. Lists are replaced whole. */
 export function patchBetween(before: object, after: object): StatePatch | null {
-  const from = new Map(Object.entries(before));
-  const set = new Map<string, unknown>();
-  const within = new Map<string, StatePatch>();
-  for (const [key, value] of Object.entries(after)) {
-    const old = from.get(key);
-    const known = from.delete(key);
-    if (known && old === value) continue;
-    if (isTree(old) && isTree(value)) {
+  const [from, to] = [before as Tree, after as Tree];
+  const set: [string, unknown][] = [];
+  const within: [string, StatePatch][] = [];
+  for (const key of Object.keys(to)) {
+    const old = from[key];
+    const value = to[key];
+    if (!Object.hasOwn(from, key)) set.push([key, value]);
+    else if (old === value) continue;
+    else if (isTree(old) && isTree(value)) {
       const inner = patchBetween(old, value);
-      if (inner) within.set(key, inner);
-    } else if (!known || JSON.stringify(old) !== JSON.stringify(value)) set.set(key, value);
+      if (inner) within.push([key, inner]);
+    } else if (JSON.stringify(old) !== JSON.stringify(value)) set.push([key, value]);
   }
-  if (set.size + within.size + from.size === 0) return null;
+  const gone = Object.keys(from).filter((key) => !Object.hasOwn(to, key));
+  if (set.length + within.length + gone.length === 0) return null;
   return {
-    ...(set.size > 0 ? { set: Object.fromEntries(set) } : {}),
-    ...(from.size > 0 ? { gone: [...from.keys()] } : {}),
-    ...(within.size > 0 ? { within: Object.fromEntries(within) } : {}),
+    ...(set.length > 0 ? { set: Object.fromEntries(set) } : {}),
+    ...(gone.length > 0 ? { gone } : {}),
+    ...(within.length > 0 ? { within: Object.fromEntries(within) } : {}),
   };
 }
 

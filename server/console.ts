@@ -62,6 +62,7 @@ import { StandingSessions } from "@/server/identity/standing-sessions";
 import { publishServers } from "@/server/live/joined-servers";
 import { createLiveSocket } from "@/server/live/live-socket";
 import { LiveState } from "@/server/live/live-state";
+import { LoadWatch } from "@/server/load/load-watch";
 import type { Log } from "@/server/log";
 import { executorParts } from "@/server/operations/engine/executor-parts";
 import { operationKinds } from "@/server/operations/engine/operation-kinds";
@@ -167,20 +168,23 @@ export async function startConsole(
   publishServers(live, servers, hub);
   toEnd("agent's package", agentPackages.publish(live));
   const recorder = new StateRecorder(database, log);
-  live.onClusters(() => recorder.observe(live.current.clusters));
+  live.onClusters((states) => recorder.observe(states));
   toEnd("states' record", () => recorder.close());
   toEnd("states' retention", keepRetention(database, config.history, featureRetention, log));
+  const load = new LoadWatch(live);
+  toEnd("watch of the load", () => load.close());
   const clusters = await createClusters({
     database,
     hub,
     secretsKey,
     publish: (change) => live.update(change),
     isBusy: (clusterId) =>
-      Object.values(live.current.operations).some(
+      Object.values(live.operations).some(
         (operation) =>
           operation.clusterId === clusterId &&
           (operation.state === "accepted" || operation.state === "running"),
       ),
+    backgroundPauseMs: () => load.pauseMs,
     features: featureConclusions,
     outages: featureOutages,
     deleteWithCluster: featureDeletions,
@@ -276,7 +280,7 @@ export async function startConsole(
   const sockets = createLiveSocket(
     web,
     {
-      ...{ state: live, guard, audit, heard: agents.heard, behindProxy: config.tls.mode === "proxy" },
+      ...{ state: live, guard, audit, heardAt: hub.heardAt, behindProxy: config.tls.mode === "proxy" },
       standing: async (ids) => (database.state === "up" ? sessions.find(ids) : null),
       used: (signedIn) => sessions.used(signedIn),
     },

@@ -19,12 +19,14 @@ export interface ConsoleView {
   /** When anything was last received; null: never. */
   receivedAt: number | null;
   heard: Record<string, number>;
+  /** For the agents that a compact pulse leaves out of `heard`. */
+  othersHeardAt?: number;
 }
 
 export type LiveMessage =
   | { kind: "snapshot"; version: number; now: number; state: ConsoleState; you: You }
   | { kind: "patch"; version: number; now: number; patch: StatePatch }
-  | { kind: "pulse"; version: number; now: number; heard: Record<string, number> };
+  | { kind: "pulse"; version: number; now: number; heard: Record<string, number>; othersHeardAt?: number };
 
 export const nothingKnown: ConsoleView = {
   status: "connecting",
@@ -53,10 +55,11 @@ export function received(
   }
   if (view.told === null) return { view, resync: message.kind === "patch" };
   if (message.kind === "pulse") {
+    const { heard, othersHeardAt } = message;
     // States stay unknown until what was missed meanwhile has arrived.
-    if (message.version !== view.version) return { view: { ...view, heard: message.heard }, resync: true };
+    if (message.version !== view.version) return { view: { ...view, heard, othersHeardAt }, resync: true };
     return {
-      view: { ...view, ...timed, status: "live", shown: view.told, heard: message.heard },
+      view: { ...view, ...timed, status: "live", shown: view.told, heard, othersHeardAt },
       resync: false,
     };
   }

@@ -11,18 +11,26 @@ export function openLiveConnection(refused: () => void): () => void {
   const socket = io({
     path: "/live",
     transports: ["websocket"],
+    auth: { compact: typeof DecompressionStream !== "undefined" },
     reconnectionDelay: 300,
     reconnectionDelayMax: 2000,
   });
-  const take = (message: LiveMessage) => {
-    const { view, resync } = received(consoleStore.get(), message, Date.now());
+  const apply = (message: LiveMessage, at: number) => {
+    const { view, resync } = received(consoleStore.get(), message, at);
     consoleStore.set(view);
     if (resync) socket.emit("resync", {});
+  };
+  // Unpacking is asynchronous, and later messages must wait for it.
+  let applied = Promise.resolve();
+  const take = (message: LiveMessage | Promise<LiveMessage>) => {
+    const at = Date.now();
+    applied = applied.then(async () => apply(await message, at)).catch(reportError);
   };
   // Their forms are the console's own, and the schemas would be a quarter of the first page's scripts.
   socket.on("snapshot", (message) => take({ kind: "snapshot", ...message }));
   socket.on("patch", (message) => take({ kind: "patch", ...message }));
   socket.on("pulse", (message) => take({ kind: "pulse", ...message }));
+  socket.on("packed", ({ gzip, ...rest }) => take(unpack(gzip).then((message) => ({ ...message, ...rest }))));
   const isStranger = async () => (await fetch("/api/v1/session").catch(() => null))?.status === 401;
   const ask = async () => {
     // A refused handshake does not say why: the session's endpoint does.
@@ -55,6 +63,9 @@ export function openLiveConnection(refused: () => void): () => void {
     socket.close();
   };
 }
+
+const unpack = (gzip: ArrayBuffer): Promise<object> =>
+  new Response(new Response(gzip).body?.pipeThrough(new DecompressionStream("gzip"))).json();
 
 /** Asks for a fresh snapshot (F5). */
 export function resync(): void {

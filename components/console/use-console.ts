@@ -32,5 +32,8 @@ export const useYou = (): You | null => useConsoleView((view) => view.you);
 
 /** When a server's agent was last heard, by the console's clock: from the newest pulse, else the state. */
 export function useHeard(serverId: string): number | null {
-  return useConsoleView((view) => view.heard[serverId] ?? view.shown?.servers[serverId]?.heardAt ?? null);
+  return useConsoleView(({ heard, othersHeardAt, shown }) => {
+    const inState = shown?.servers[serverId]?.heardAt ?? null;
+    return heard[serverId] ?? (inState === null ? null : Math.max(inState, othersHeardAt ?? inState));
+  });
 }

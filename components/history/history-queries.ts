@@ -2,6 +2,7 @@
 import { keepPreviousData, useInfiniteQuery, useQuery } from "@tanstack/react-query";
 import { callApi } from "@/components/console/api-client";
 import { useConsole } from "@/components/console/use-console";
+import { useNewestEvent } from "@/components/console/use-newest-event";
 import type { TimeWindow } from "@/components/history/time-window";
 import { type HistoryFilter, historyApi } from "@/protocol/history";
 
@@ -10,7 +11,7 @@ const KEPT_MS = 30_000;
 
 /** Changes whenever a node's event or an operation was recorded: what was asked before is then asked again. */
 function useNewest(clusterId: string): string {
-  const event = useConsole((state) => state.newestEventId);
+  const event = useNewestEvent();
   const operations = useConsole((state) => state.operations);
   const asked = Object.values(operations ?? {}).filter((each) => each.clusterId === clusterId);
   return `${event} ${asked.map(({ state }) => state).join()}`;

@@ -3,6 +3,7 @@ import { useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
 import { callApi } from "@/components/console/api-client";
 import { useConsole } from "@/components/console/use-console";
+import { useNewestEvent } from "@/components/console/use-newest-event";
 import type { Place } from "@/components/frame/place";
 import type { BuiltListId } from "@/components/list/list-columns";
 import { keptRows, type ObjectRow } from "@/components/list/object-row";
@@ -75,7 +76,7 @@ function useAsked(
   clusterId: string | null,
   about?: Place,
 ): { asked: readonly object[] } & Loading {
-  const newest = useConsole((state) => state.newestEventId);
+  const newest = useNewestEvent();
   // Compared as a text: what it is read from is another object after every patch.
   const said = useConsole((state) => JSON.stringify(about ? eventSubject(state, about) : {}));
   const subject: ReturnType<typeof eventSubject> = JSON.parse(said ?? "null");

@@ -1,7 +1,7 @@
 "use client";
 import { useState } from "react";
 import { useTranslations } from "use-intl";
-import { Age } from "@/components/console/age";
+import { HeardAge } from "@/components/console/heard-age";
 import { useConsole } from "@/components/console/use-console";
 import { JoinLine } from "@/components/dialogs/join-line";
 import { usePhrase } from "@/components/i18n/use-phrase";
@@ -53,7 +53,7 @@ export function ServersPage({ single, chosen, clusterId = null, onChange }: Prop
                 reason={server.reason ? phrase(server.reason) : null}
               />
               <span className="w-24 text-ink-soft text-xs">
-                <Age ago at={server.heardAt} />
+                <HeardAge ago serverId={server.id} />
               </span>
               <span className="flex-1 truncate text-ink-soft text-xs">{summary(server)}</span>
               <Why server={server} clusterId={clusterId} />

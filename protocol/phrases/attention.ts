@@ -65,6 +65,8 @@ export const attention = {
   "attention.agent-restart": "On {node}, run: systemctl restart understudy-agent",
   "attention.agent-not-understood":
     "The agent on {node} uses a protocol version that this console does not support.",
+  "attention.console-overloaded":
+    "The console is overloaded: states, history and notifications are delayed. Clusters still fail over on their own. Close unused browser windows, use a faster machine, or move clusters to a second console.",
   "attention.drift": "Other tools changed the configuration of this cluster (changes: {count}).",
   "attention.maintenance":
     "{name} is in maintenance: the cluster does not monitor it, and nothing fails over.",

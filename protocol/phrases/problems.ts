@@ -114,6 +114,8 @@ export const problems = {
     "This join line is only for servers of one cluster, but {hostname} belongs to another cluster, {cluster}. From the console, copy a line for that cluster or for any cluster.",
   "join.token-expired": "This join line has expired. Copy a new one from the console.",
   "join.token-malformed": "The token is incomplete. Copy the whole line from the console again.",
+  "join.too-many":
+    "This console already has {limit} servers, which is its limit. Forget servers that are no longer used, or join this server to another console.",
   "join.name-taken":
     "The server {hostname} has already joined, and its agent is connected. To join it again, stop that agent first. If this server is a copy of the first one, give it its own machine id: remove /etc/machine-id and run systemd-machine-id-setup.",
   "join.request-invalid":

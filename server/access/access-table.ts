@@ -316,6 +316,7 @@ export const messageRules: Readonly<
   snapshot: "seen",
   patch: "seen",
   pulse: "seen",
+  packed: "seen",
   resync: "signed-in",
   present: "signed-in",
 };

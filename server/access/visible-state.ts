@@ -12,10 +12,17 @@ export const viewKey = (rights: Rights): string =>
 export function visibleState(state: ConsoleState, rights: Rights): ConsoleState {
   if (rights.console !== null) return state;
   const seen = (clusterId: string | null) => clusterId !== null && roleOn(rights, clusterId) !== null;
+  // Looked up, not filtered: this runs for each patch and each set of rights, among thousands of servers.
+  const clusters = Object.keys(rights.clusters)
+    .flatMap((id) => state.clusters[id] ?? [])
+    .filter(({ id }) => seen(id));
+  const servers = clusters
+    .flatMap(({ nodes }) => Object.values(nodes).flatMap(({ serverId }) => state.servers[serverId] ?? []))
+    .filter(({ clusterId }) => seen(clusterId));
   return {
     ...state,
-    clusters: only(state.clusters, ({ id }) => seen(id)),
-    servers: only(state.servers, ({ clusterId }) => seen(clusterId)),
+    clusters: Object.fromEntries(clusters.map((cluster) => [cluster.id, cluster])),
+    servers: Object.fromEntries(servers.map((server) => [server.id, server])),
     operations: only(state.operations, ({ clusterId }) => seen(clusterId)),
     attention: [],
   };

@@ -13,7 +13,8 @@ export class AgentPresence {
   readonly #timer: NodeJS.Timeout;
 
   constructor(private readonly now: () => number = Date.now) {
-    this.#timer = setInterval(() => this.check(), CHECK_EVERY_MS);
+    // After a stall, timers run before the sockets are read: waiting pulses must count first.
+    this.#timer = setInterval(() => setImmediate(() => this.check()), CHECK_EVERY_MS);
   }
 
   onChange(listener: (serverId: string, connected: boolean, at: number) => void): void {
@@ -58,10 +59,6 @@ export class AgentPresence {
 
   heardAt(serverId: string): number | null {
     return this.#heardAt.get(serverId) ?? null;
-  }
-
-  all(): Record<string, number> {
-    return Object.fromEntries(this.#heardAt);
   }
 
   /** Tells of those that fell silent; runs by itself several times a second. */

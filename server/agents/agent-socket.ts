@@ -31,8 +31,6 @@ type Ack = (answer: unknown) => void;
 
 export interface AgentSocket {
   hub: AgentHub;
-  /** Server id → when its agent was last heard. */
-  heard(): Record<string, number>;
   /** Cuts a forgotten server's connection and forgets what was heard of it. */
   forget(serverId: string): void;
   /** Cuts a connection made with a certificate that is not the server's any more. */
@@ -238,7 +236,6 @@ export function createAgentSocket(server: TlsServer, servers: ServerRegistry, lo
   };
   return {
     hub,
-    heard: () => presence.all(),
     cut,
     disconnectFor(serverIds, ms) {
       for (const serverId of serverIds) {

@@ -7,6 +7,7 @@ import type { ServerRegistry } from "@/server/agents/server-registry";
 import type { RequestAudit } from "@/server/audit/request-audit";
 import type { CertificateAuthority } from "@/server/identity/certificate-authority";
 import { type JoinTokens, refusalOf } from "@/server/identity/join-tokens";
+import { MAX_SERVERS } from "@/server/load/limits";
 import type { Log } from "@/server/log";
 
 export interface JoinParts {
@@ -40,6 +41,8 @@ export async function joinServer(
     const known = await servers.joinedBefore({ hostname, machineId }, parts.isHeard);
     if (known && parts.isHeard(known.id)) throw alreadyHeard(hostname);
     if (known && token.clusterId) await servers.requireJoinable(known, token.clusterId);
+    if (!known && servers.all().length >= MAX_SERVERS)
+      throw problemError({ code: "join.too-many", params: { limit: MAX_SERVERS } });
     await tokens.redeem(secret, hostname);
     const { server, certificatePem } = await servers
       .join({ hostname, machineId, certificateRequest, joinedForId: token.clusterId }, known)

@@ -13,10 +13,11 @@ interface Parts {
   hub: Pick<AgentHub, "runTask">;
   /** An operation is running, which may be moving an address. */
   isBusy(clusterId: string): boolean;
-  changed(): void;
+  changed(clusterId: string): void;
   log: Log;
 }
 interface Watched {
+  clusterId: string;
   askedAt: number;
   next: number;
   /** Address → MAC address of the other machine. */
@@ -42,7 +43,12 @@ export class AddressWatch {
 
   /** Called with each merged state; checks the next address when the interval is over. */
   consider(cluster: ClusterState, hostOf: (serverId: string) => HostReport | null, now = Date.now()): void {
-    const watched = this.#watched.get(cluster.id) ?? { askedAt: now, next: 0, taken: new Map() };
+    const watched = this.#watched.get(cluster.id) ?? {
+      clusterId: cluster.id,
+      askedAt: now,
+      next: 0,
+      taken: new Map(),
+    };
     this.#watched.set(cluster.id, watched);
     if (now - watched.askedAt < EVERY_MS || this.parts.isBusy(cluster.id)) return;
     watched.askedAt = now;
@@ -80,7 +86,7 @@ export class AddressWatch {
     if (other === (watched.taken.get(address) ?? null)) return;
     if (other === null) watched.taken.delete(address);
     else watched.taken.set(address, other);
-    this.parts.changed();
+    this.parts.changed(watched.clusterId);
   }
 }
 

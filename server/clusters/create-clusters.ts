@@ -1,30 +1,39 @@
 import type { ClusterState, ConsoleState } from "@/protocol/console-state";
 import type { Definition } from "@/protocol/definition";
+import type { Incident } from "@/protocol/history";
 import type { AgentHub } from "@/server/agents/agent-hub";
 import { Acknowledgements } from "@/server/attention/acknowledgements";
 import { AddressWatch } from "@/server/attention/address-watch";
 import { type Clusters, unknownCluster } from "@/server/clusters/clusters";
-import { DefinitionStore, type DeleteWithCluster } from "@/server/clusters/definition-store";
+import {
+  DefinitionStore,
+  type DeleteWithCluster,
+  type StoredCluster,
+} from "@/server/clusters/definition-store";
 import { DraftFenceTests } from "@/server/clusters/draft-fence-tests";
 import { DriftWatch } from "@/server/clusters/drift-watch";
 import { EventHistory } from "@/server/clusters/event-history";
 import type { NodeReport } from "@/server/clusters/evidence";
 import { FenceTests } from "@/server/clusters/fence-tests";
 import { mergeCluster } from "@/server/clusters/merge";
+import { MergeSchedule } from "@/server/clusters/merge-schedule";
 import { NewestReports } from "@/server/clusters/newest-reports";
 import { sealOldSecrets } from "@/server/clusters/seal-old-secrets";
 import type { FeatureConclusions } from "@/server/clusters/state-parts";
 import { storeEvents } from "@/server/clusters/store-events";
 import type { Database } from "@/server/database/database";
-import { type RecentFailovers, readIncidents, readRecentFailovers } from "@/server/history/incident-reader";
+import {
+  isIncidentEvent,
+  type RecentFailovers,
+  readIncidents,
+  readRecentFailovers,
+} from "@/server/history/incident-reader";
 import type { ReadOutages } from "@/server/history/measured-outage";
 import { inTurn } from "@/server/live/in-turn";
-import { Throttle } from "@/server/live/throttle";
+import { PacedQueue } from "@/server/load/paced-queue";
 import type { Log } from "@/server/log";
 
-const MERGE_EVERY_MS = 50;
-/** A silent agent causes no event, so the state is also merged on a timer. */
-const TICK_MS = 500;
+const noIncidents: readonly Incident[] = [];
 
 export interface ClustersParts {
   database: Database;
@@ -34,6 +43,8 @@ export interface ClustersParts {
   publish: (change: (state: ConsoleState) => ConsoleState) => void;
   /** Whether an operation on this cluster is under way. */
   isBusy: (clusterId: string) => boolean;
+  /** Between two searches for drift, and between two readings of incidents. */
+  backgroundPauseMs: () => number;
   features: FeatureConclusions;
   /** What features measured of outages. */
   outages: readonly ReadOutages[];
@@ -53,6 +64,7 @@ export async function createClusters(parts: ClustersParts): Promise<Clusters> {
   const history = new EventHistory(database);
   const clusters = new Map((await store.all()).map((cluster) => [cluster.id, cluster]));
   const states = new Map<string, ClusterState>();
+  const texts = new WeakMap<ClusterState, string>();
   const reports = new NewestReports();
   const failovers = new Map<string, RecentFailovers>();
   const troubles = [...parts.features.troubles];
@@ -68,25 +80,41 @@ export async function createClusters(parts: ClustersParts): Promise<Clusters> {
       .map(({ name: node, serverId }) => ({ node, serverId, ...report(serverId) }))
       .filter(({ connected }) => connected)
       .map(({ node, serverId, view }) => ({ node, serverId, digest: view?.confDigest ?? null }));
-  const ofServer = (serverId: string) =>
-    [...clusters.values()].find(({ definition }) =>
-      definition.nodes.some((node) => node.serverId === serverId),
-    ) ?? null;
+  /** Server id → the cluster that last had it as a node. */
+  const homes = new Map<string, string>();
+  const noteHomes = ({ id, definition }: StoredCluster) => {
+    for (const { serverId } of definition.nodes) homes.set(serverId, id);
+  };
+  clusters.forEach(noteHomes);
+  const ofServer = (serverId: string) => {
+    const cluster = clusters.get(homes.get(serverId) ?? "");
+    return cluster?.definition.nodes.some((node) => node.serverId === serverId) ? cluster : null;
+  };
+
+  const merges = new MergeSchedule({
+    ids: () => [...clusters.keys()],
+    isUnsettled: (id) => states.get(id)?.state !== "up" || parts.isBusy(id),
+    merge: (ids) => recompute(...ids),
+  });
+  const soon = (id: string | undefined) => id && merges.soon(id);
+  const driftQueue = new PacedQueue(parts.backgroundPauseMs);
+  const outageQueue = new PacedQueue(parts.backgroundPauseMs);
 
   const drifts = new DriftWatch({
     hub,
     secrets: (id) => store.secrets(id),
     isBusy: parts.isBusy,
-    changed: () => soon(),
+    queue: driftQueue,
+    changed: soon,
     log,
   });
 
-  const addresses = new AddressWatch({ hub, isBusy: parts.isBusy, changed: () => soon(), log });
+  const addresses = new AddressWatch({ hub, isBusy: parts.isBusy, changed: soon, log });
 
-  const recompute = () => {
-    let changed = clusters.size !== states.size;
-    for (const id of states.keys()) if (!clusters.has(id)) states.delete(id);
-    for (const cluster of clusters.values()) {
+  const recompute = (...ids: string[]) => {
+    let changed = false;
+    for (const id of ids) if (!clusters.has(id) && states.delete(id)) changed = true;
+    for (const cluster of ids.flatMap((id) => clusters.get(id) ?? [])) {
       const { id, definition, revision, creationOperationId, approval } = cluster;
       const previous = states.get(id) ?? null;
       const merged = mergeCluster({
@@ -106,20 +134,18 @@ export async function createClusters(parts: ClustersParts): Promise<Clusters> {
       drifts.consider(cluster, merged, confsOf(definition));
       addresses.consider(merged, (serverId) => report(serverId).host);
       // heardAt moves with each pulse; browsers get it by the pulse, not as a patch.
-      const same =
-        previous && JSON.stringify({ ...previous, heardAt: 0 }) === JSON.stringify({ ...merged, heardAt: 0 });
-      if (same) continue;
+      const text = JSON.stringify({ ...merged, heardAt: 0 });
+      if (previous && texts.get(previous) === text) continue;
+      texts.set(merged, text);
       states.set(id, merged);
       fenceTests
         .learn(id, definition, merged)
-        .then((news) => news && soon())
+        .then((news) => news && soon(id))
         .catch((error) => log.warn({ error }, "what a fencing proved was not kept"));
       changed = true;
     }
     if (changed) publish((state) => ({ ...state, clusters: Object.fromEntries(states) }));
   };
-  const merges = new Throttle(MERGE_EVERY_MS, recompute);
-  const soon = () => merges.trigger();
 
   const events = (clusterId: string) => history.recent(clusterId);
   const measureOutages = inTurn(async (clusterId) => {
@@ -127,36 +153,44 @@ export async function createClusters(parts: ClustersParts): Promise<Clusters> {
     if (!cluster) return;
     const found = await readRecentFailovers({ database, outages }, cluster);
     if (clusters.has(clusterId)) failovers.set(clusterId, found);
-    soon();
+    soon(clusterId);
   });
+  /** Clusters whose last reading failed. Their next event of any kind retries it. */
+  const unmeasured = new Set<string>();
+  const measureSoon = (id: string) =>
+    outageQueue.add(id, () => {
+      unmeasured.delete(id);
+      measureOutages(id).catch((error) => {
+        unmeasured.add(id);
+        log.warn({ error }, "outages could not be measured");
+      });
+    });
 
   hub.onConnection((serverId) => {
     // At once: its cluster must not be commanded by what it saw before.
-    if (reports.endView(serverId)) recompute();
+    const cluster = reports.endView(serverId) && ofServer(serverId);
+    if (cluster) recompute(cluster.id);
   });
   hub.onReport((serverId, reported) => {
     reports.take(serverId, reported);
-    soon();
+    soon(homes.get(serverId));
   });
-  hub.onPresence(soon);
+  hub.onPresence((serverId) => soon(homes.get(serverId)));
   hub.onEvents(async (serverId, received) => {
     database.requireUnfrozen();
     const cluster = ofServer(serverId);
     const host = reports.of(serverId).host;
     const newestEventId = await storeEvents({ history, hub, cluster, serverId, host }, received);
     publish((state) => ({ ...state, newestEventId }));
-    if (cluster) {
-      measureOutages(cluster.id).catch((error) => log.warn({ error }, "outages could not be measured"));
-    }
+    if (cluster && (received.some(isIncidentEvent) || unmeasured.has(cluster.id))) measureSoon(cluster.id);
   });
-  const tick = setInterval(soon, TICK_MS);
 
   await fenceTests.load();
   await acknowledgements.load(Date.now());
   for (const id of clusters.keys()) await measureOutages(id);
   const newestEventId = await history.newestId();
   publish((state) => ({ ...state, newestEventId }));
-  recompute();
+  recompute(...clusters.keys());
 
   const require = (clusterId: string) => {
     const cluster = clusters.get(clusterId);
@@ -179,8 +213,9 @@ export async function createClusters(parts: ClustersParts): Promise<Clusters> {
     async save(clusterId, change) {
       const saved = await store.save(clusterId, change);
       clusters.set(clusterId, saved);
+      noteHomes(saved);
       fenceTests.changed(clusterId, Date.now());
-      recompute();
+      recompute(clusterId);
       return saved;
     },
     async finishCreation(clusterId) {
@@ -192,13 +227,13 @@ export async function createClusters(parts: ClustersParts): Promise<Clusters> {
         for (const [device, test] of Object.entries(tests))
           await fenceTests.record(clusterId, cluster.definition, device, test);
       }
-      recompute();
+      recompute(clusterId);
     },
     async setApproval(clusterId, on) {
       await store.setApproval(clusterId, on);
       const cluster = clusters.get(clusterId);
       if (cluster) clusters.set(clusterId, { ...cluster, approval: on });
-      recompute();
+      recompute(clusterId);
     },
     async remove(clusterId) {
       await store.remove(clusterId, parts.deleteWithCluster);
@@ -208,35 +243,34 @@ export async function createClusters(parts: ClustersParts): Promise<Clusters> {
       acknowledgements.forgetCluster(clusterId);
       drifts.forget(clusterId);
       addresses.forget(clusterId);
-      recompute();
+      recompute(clusterId);
     },
     events,
-    incidents: (clusterId) => failovers.get(clusterId)?.incidents ?? [],
+    incidents: (clusterId) => failovers.get(clusterId)?.incidents ?? noIncidents,
     readIncidents: (cluster, time) => readIncidents({ database, outages }, cluster, time, Date.now()),
     measureOutages,
     async recordFenceTest({ clusterId, definition }, device, test) {
       await fenceTests.record(clusterId, definition, device, test);
-      recompute();
+      recompute(clusterId);
     },
     async forgetFenceTest(clusterId, device) {
       await fenceTests.forget(clusterId, device);
-      recompute();
+      recompute(clusterId);
     },
     keepFenceCheck: (...check) => draftFenceTests.keep(...check),
     async acknowledge(clusterId, item, how) {
       await acknowledgements.acknowledge(clusterId, item, how);
-      recompute();
+      recompute(clusterId);
     },
     async withdrawAcknowledgement(clusterId, item) {
       await acknowledgements.withdraw(clusterId, item);
-      recompute();
+      recompute(clusterId);
     },
     addTroubles(find) {
       troubles.push(find);
     },
     close() {
-      clearInterval(tick);
-      merges.cancel();
+      for (const part of [merges, driftQueue, outageQueue]) part.close();
     },
   };
 }

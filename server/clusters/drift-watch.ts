@@ -8,6 +8,7 @@ import type { Definition, Secrets } from "@/protocol/definition";
 import { toProblem } from "@/protocol/problem";
 import type { AgentHub } from "@/server/agents/agent-hub";
 import type { StoredCluster } from "@/server/clusters/definition-store";
+import type { PacedQueue } from "@/server/load/paced-queue";
 import type { Log } from "@/server/log";
 
 export type Drift = NonNullable<ClusterState["drift"]>;
@@ -20,7 +21,9 @@ interface Parts {
   secrets(clusterId: string): Promise<Secrets>;
   /** While an operation of ours runs the live configuration is on its way. */
   isBusy(clusterId: string): boolean;
-  changed(): void;
+  changed(clusterId: string): void;
+  /** After a restart, all clusters are due at once. */
+  queue: PacedQueue;
   log: Log;
 }
 
@@ -48,19 +51,24 @@ export class DriftWatch {
 
   forget(clusterId: string): void {
     this.#looked.delete(clusterId);
+    this.parts.queue.remove(clusterId);
   }
 
   /** Called with each new state; looks when there may be something new. */
   consider(cluster: StoredCluster, state: ClusterState, confs: NodeConf[]): void {
     const { id, revision, definition } = cluster;
-    if (state.epoch === null || state.creation || this.#looking.has(id) || this.parts.isBusy(id)) return;
+    const { queue, isBusy, log } = this.parts;
+    const canLook = state.epoch !== null && !state.creation && !this.#looking.has(id) && !isBusy(id);
     const at = JSON.stringify([state.epoch, revision, confs]);
     const serverId = definition.nodes.find(({ name }) => name === state.seenBy)?.serverId;
-    if (!serverId || this.#looked.get(id)?.at === at) return;
-    this.#looking.add(id);
-    this.#look(cluster, serverId, at, confs)
-      .catch((error) => this.parts.log.warn({ error, cluster: id }, "drift could not be looked for"))
-      .finally(() => this.#looking.delete(id));
+    if (!canLook || !serverId || this.#looked.get(id)?.at === at) queue.remove(id);
+    else
+      queue.add(id, () => {
+        this.#looking.add(id);
+        this.#look(cluster, serverId, at, confs)
+          .catch((error) => log.warn({ error, cluster: id }, "drift could not be looked for"))
+          .finally(() => this.#looking.delete(id));
+      });
   }
 
   async #look(
@@ -86,7 +94,7 @@ export class DriftWatch {
             changes: changes.slice(0, SHOWN_MAX),
           };
     this.#looked.set(id, { at, drift });
-    this.parts.changed();
+    this.parts.changed(id);
   }
 
   /** What differs in the nodes' corosync.conf; only files with another digest are read. */

@@ -1,11 +1,15 @@
 import type { AgentEvent } from "@/protocol/event";
 import type { TimedEvent } from "@/server/clusters/outage";
 import type { Database } from "@/server/database/database";
+import { Prisma } from "@/server/database/generated/client";
+import { GroupCommit } from "@/server/database/group-commit";
 
 const RECENT = 2000;
 
 /** The nodes' own records in the database, each stored once by (server, boot, sequence). */
 export class EventHistory {
+  readonly #commits = new GroupCommit((rows: object[]) => this.#insert(rows));
+
   constructor(private readonly database: Database) {}
 
   /**
@@ -18,18 +22,30 @@ export class EventHistory {
     offsetMs: number,
   ): Promise<number> {
     this.database.require();
-    await this.database.prisma.event.createMany({
-      data: events.map(({ clockOffsetMs, ...event }) => ({
+    return this.#commits.add(
+      events.map(({ clockOffsetMs, ...event }) => ({
         ...event,
         ...from,
-        sequence: BigInt(event.sequence),
         at: new Date(event.at),
         occurredAt: new Date(Math.max(0, Math.round(event.at - (clockOffsetMs ?? offsetMs)))),
         storedAt: new Date(),
       })),
-      skipDuplicates: true,
-    });
-    return this.newestId();
+    );
+  }
+
+  /** In SQL, because Prisma takes longer to prepare a row than Postgres to store it. */
+  async #insert(rows: object[]): Promise<number> {
+    this.database.require();
+    this.database.requireUnfrozen();
+    const columns = Prisma.sql`"serverId", "clusterId", "reporter", "boot", "sequence", "at", "occurredAt", "storedAt",
+      "kind", "node", "resource", "durationMs", "params", "text"`;
+    const [inserted] = await this.database.prisma.$queryRaw<{ id: number | null }[]>`
+      WITH added AS (
+        INSERT INTO "Event" (${columns})
+        SELECT ${columns} FROM json_populate_recordset(NULL::"Event", ${JSON.stringify(rows)}::text::json)
+        ON CONFLICT DO NOTHING RETURNING "id"
+      ) SELECT max("id") AS "id" FROM added`;
+    return inserted?.id ?? this.newestId();
   }
 
   async newestId(): Promise<number> {

@@ -22,6 +22,9 @@ const kinds = [
   ...["resource-failed", "resource-started", "resource-stopped", "engine-stopped"],
 ];
 
+/** Whether incidents and last failovers depend on this event. */
+export const isIncidentEvent = ({ kind }: { kind: string }): boolean => kinds.includes(kind);
+
 export interface HistorySources {
   database: Database;
   /** Read the outages that features measured. */

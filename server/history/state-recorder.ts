@@ -1,5 +1,5 @@
 import type { ClusterState } from "@/protocol/console-state";
-import { patchBetween } from "@/protocol/state-patch";
+import { patchBetween, type StatePatch } from "@/protocol/state-patch";
 import type { Database } from "@/server/database/database";
 import type { Prisma } from "@/server/database/generated/client";
 import type { Log } from "@/server/log";
@@ -13,6 +13,8 @@ const CHANGES_PER_SPAN = 200;
 const SPAN_MS = 24 * 3600_000;
 /** More observations waiting for the database than this are a gap. */
 const WAITING = 1000;
+/** Each write touches every open span, so changes are collected for longer where there are many. */
+const COLLECT_MS_PER_CLUSTER = 2;
 
 interface OpenSpan {
   id: number;
@@ -24,7 +26,7 @@ interface Observation {
   at: number;
   clusters: Record<string, ClusterState>;
 }
-type Write = (rows: Prisma.TransactionClient) => Promise<unknown>;
+type Change = { spanId: number; at: Date; delta: StatePatch };
 
 /**
  * Keeps the clusters' states over time. Observing takes no time and never fails; writing happens behind it. What
@@ -40,6 +42,7 @@ export class StateRecorder {
   #watch = 0;
   #ticked = Date.now();
   readonly #timer: NodeJS.Timeout;
+  #collecting: NodeJS.Timeout | undefined;
 
   constructor(
     private readonly database: Database,
@@ -60,11 +63,13 @@ export class StateRecorder {
     this.#seen = clusters;
     if (this.#waiting.length >= WAITING) this.#gap();
     this.#waiting.push({ at: this.now(), clusters });
-    if (this.#waiting.length === 1) void this.write();
+    if (this.#waiting.length === 1)
+      this.#collecting = setTimeout(() => void this.write(), this.#open.size * COLLECT_MS_PER_CLUSTER);
   }
 
   /** Writes what waits and that the clusters are watched until now. Resolves when done or given up; never rejects. */
   write(): Promise<void> {
+    clearTimeout(this.#collecting);
     this.#writing = this.#writing.then(() => this.#writeNow());
     return this.#writing;
   }
@@ -91,8 +96,9 @@ export class StateRecorder {
     const open = new Map(this.#open);
     try {
       await this.database.prisma.$transaction(async (rows) => {
-        for (const observation of observations)
-          for (const write of plan(open, observation)) await write(rows);
+        const changes: Change[] = [];
+        for (const observation of observations) changes.push(...(await advance(rows, open, observation)));
+        if (changes.length > 0) await insertChanges(rows, changes);
         const ids = [...open.values()].map(({ id }) => id);
         await rows.stateSpan.updateMany({ where: { id: { in: ids } }, data: { until: new Date(now) } });
       });
@@ -104,36 +110,39 @@ export class StateRecorder {
   }
 }
 
-/** What one observation adds to the spans; `open` is brought up to date as the writes are done. */
-function plan(open: Map<string, OpenSpan>, { at, clusters }: Observation): Write[] {
-  const writes: Write[] = [];
+/** Brings `open` up to one observation. Writes new spans, and returns the changes of the others. */
+async function advance(
+  rows: Prisma.TransactionClient,
+  open: Map<string, OpenSpan>,
+  { at, clusters }: Observation,
+): Promise<Change[]> {
+  const changes: Change[] = [];
   for (const id of open.keys()) if (!Object.hasOwn(clusters, id)) open.delete(id);
   for (const [clusterId, state] of Object.entries(clusters)) {
     const span = open.get(clusterId);
     if (!span || at - span.begin > SPAN_MS || span.changes >= CHANGES_PER_SPAN) {
-      writes.push(async (rows) => {
-        if (span) await rows.stateSpan.update({ where: { id: span.id }, data: { until: new Date(at) } });
-        const begun = { clusterId, begin: new Date(at), until: new Date(at) };
-        const bytes = JSON.stringify(state).length;
-        const { id } = await rows.stateSpan.create({
-          data: { ...begun, state, bytes },
-          select: { id: true },
-        });
-        open.set(clusterId, { id, begin: at, changes: 0, state });
-      });
+      if (span) await rows.stateSpan.update({ where: { id: span.id }, data: { until: new Date(at) } });
+      const begun = { clusterId, begin: new Date(at), until: new Date(at) };
+      const bytes = JSON.stringify(state).length;
+      const { id } = await rows.stateSpan.create({ data: { ...begun, state, bytes }, select: { id: true } });
+      open.set(clusterId, { id, begin: at, changes: 0, state });
     } else if (span.state !== state) {
-      writes.push(async (rows) => {
-        // heardAt moves with each pulse and says nothing of the cluster.
-        const delta = patchBetween({ ...span.state, heardAt: state.heardAt }, state);
-        if (!delta) return;
-        const spanId = span.id;
-        const json = delta as Prisma.InputJsonObject;
-        await rows.stateChange.create({ data: { spanId, at: new Date(at), delta: json } });
-        const bytes = { increment: JSON.stringify(delta).length };
-        await rows.stateSpan.update({ where: { id: spanId }, data: { bytes } });
-        open.set(clusterId, { ...span, state, changes: span.changes + 1 });
-      });
+      // heardAt moves with each pulse and says nothing of the cluster.
+      const delta = patchBetween({ ...span.state, heardAt: state.heardAt }, state);
+      if (delta) changes.push({ spanId: span.id, at: new Date(at), delta });
+      open.set(clusterId, { ...span, state, changes: span.changes + (delta ? 1 : 0) });
     }
   }
-  return writes;
+  return changes;
 }
+
+/** Also adds their sizes to their spans. */
+const insertChanges = (rows: Prisma.TransactionClient, changes: Change[]) => rows.$executeRaw`
+  WITH given AS (
+    SELECT * FROM json_to_recordset(${JSON.stringify(changes)}::text::json) AS ("spanId" int, "at" timestamptz, "delta" json)
+  ), added AS (
+    INSERT INTO "StateChange" ("spanId", "at", "delta") SELECT "spanId", "at", "delta"::jsonb FROM given
+  )
+  UPDATE "StateSpan" SET "bytes" = "bytes" + grown.size
+  FROM (SELECT "spanId", sum(length("delta"::text)) AS size FROM given GROUP BY "spanId") grown
+  WHERE "id" = grown."spanId"`;

@@ -1,7 +1,7 @@
 import type { ConsoleState, ServerState } from "@/protocol/console-state";
 import type { HostReport } from "@/protocol/host-report";
 import type { AgentHub } from "@/server/agents/agent-hub";
-import type { ServerRegistry } from "@/server/agents/server-registry";
+import type { JoinedServer, ServerRegistry } from "@/server/agents/server-registry";
 import { type ClusterTrace, clustersOf, traceOf } from "@/server/live/found-clusters";
 import type { LiveState } from "@/server/live/live-state";
 
@@ -12,60 +12,101 @@ import type { LiveState } from "@/server/live/live-state";
 export function publishServers(live: LiveState, servers: ServerRegistry, hub: AgentHub): void {
   const reports = new Map<string, HostReport>();
   const traces = new Map<string, ClusterTrace | null>();
-  const publish = () => {
-    live.update((state) => ({ ...state, servers: entries(state) }));
+  const entries = new Map<string, ServerState>();
+  const changed = new Set<string>();
+  /** null: all entries are out of date. */
+  let relations: Relations | null = null;
+
+  const entryOf = (
+    server: JoinedServer,
+    state: ConsoleState,
+    { memberOf, found, namesakes }: Relations,
+  ): ServerState => ({
+    id: server.id,
+    hostname: server.hostname,
+    ...(namesakes.has(server.hostname.toLowerCase()) && { label: labelOf(server, reports.get(server.id)) }),
+    clusterId: memberOf.get(server.id) ?? null,
+    ...(found.has(server.id) && { foundCluster: found.get(server.id) }),
+    connection: connectionOf(hub, server.id),
+    reason: hub.refusalOf(server.id),
+    greeting: hub.greetingOf(server.id),
+    heardAt: hub.heardAt(server.id),
+    joinedAt: server.joinedAt,
+    joinedFor: server.joinedForId && server.joinedForId in state.clusters ? server.joinedForId : null,
+    report: reports.get(server.id) ?? null,
+  });
+  const withServers = (state: ConsoleState): ConsoleState => {
+    const outdated = relations ? [...changed].flatMap((id) => servers.get(id) ?? []) : servers.all();
+    relations ??= relationsOf(outdated, state, traces);
+    changed.clear();
+    for (const server of outdated) entries.set(server.id, entryOf(server, state, relations));
+    return { ...state, servers: Object.fromEntries(entries) };
   };
-  const entries = (state: ConsoleState): Record<string, ServerState> => {
-    const memberOf = new Map(
-      Object.values(state.clusters).flatMap((cluster) =>
-        Object.values(cluster.nodes).map((node) => [node.serverId, cluster.id] as const),
-      ),
-    );
-    const all = servers.all();
-    const found = clustersOf(
-      all.flatMap(({ id }): [string, ClusterTrace][] => {
-        const trace = memberOf.has(id) ? null : traces.get(id);
-        return trace ? [[id, trace]] : [];
-      }),
-    );
-    const isShared = ({ hostname }: { hostname: string }) =>
-      all.filter((each) => each.hostname.toLowerCase() === hostname.toLowerCase()).length > 1;
-    return Object.fromEntries(
-      all.map((server) => [
-        server.id,
-        {
-          id: server.id,
-          hostname: server.hostname,
-          ...(isShared(server) && { label: labelOf(server, reports.get(server.id)) }),
-          clusterId: memberOf.get(server.id) ?? null,
-          ...(found.has(server.id) && { foundCluster: found.get(server.id) }),
-          connection: connectionOf(hub, server.id),
-          reason: hub.refusalOf(server.id),
-          greeting: hub.greetingOf(server.id),
-          heardAt: hub.heardAt(server.id),
-          joinedAt: server.joinedAt,
-          joinedFor: server.joinedForId && server.joinedForId in state.clusters ? server.joinedForId : null,
-          report: reports.get(server.id) ?? null,
-        },
-      ]),
-    );
+  const publish = (serverId: string) => {
+    changed.add(serverId);
+    live.updateLazily(withServers);
   };
+  const publishAll = () => {
+    relations = null;
+    live.updateLazily(withServers);
+  };
+
   hub.onReport((serverId, { host, view }) => {
     const before = traces.get(serverId);
     const trace = view ? traceOf(view) : before;
-    const isSame = JSON.stringify(trace) === JSON.stringify(before);
-    if (!isSame) traces.set(serverId, trace ?? null);
-    if (host) reports.set(serverId, host);
-    if (host || !isSame) publish();
+    if (JSON.stringify(trace) !== JSON.stringify(before)) {
+      traces.set(serverId, trace ?? null);
+      if (!relations?.memberOf.has(serverId)) publishAll();
+    }
+    if (!host) return;
+    reports.set(serverId, host);
+    publish(serverId);
   });
+  hub.onConnection(publish);
   hub.onPresence(publish);
   servers.onChange(() => {
-    for (const known of [reports, traces])
+    for (const known of [reports, traces, entries])
       for (const id of known.keys()) if (!servers.get(id)) known.delete(id);
-    publish();
+    publishAll();
   });
-  live.onClusters(publish);
-  publish();
+  let revisions = "";
+  live.onClusters((clusters) => {
+    const before = revisions;
+    revisions = Object.values(clusters)
+      .map(({ id, revision }) => `${id} ${revision}`)
+      .join();
+    if (revisions !== before) publishAll();
+  });
+  publishAll();
+}
+
+/** What a server's entry takes from other servers and from the clusters. It seldom changes. */
+interface Relations {
+  /** Server id → cluster id. */
+  memberOf: Map<string, string>;
+  found: ReturnType<typeof clustersOf>;
+  /** Host names of more than one server, in lower case. */
+  namesakes: Set<string>;
+}
+
+function relationsOf(
+  all: JoinedServer[],
+  state: ConsoleState,
+  traces: Map<string, ClusterTrace | null>,
+): Relations {
+  const memberOf = new Map(
+    Object.values(state.clusters).flatMap((cluster) =>
+      Object.values(cluster.nodes).map((node) => [node.serverId, cluster.id] as const),
+    ),
+  );
+  const found = clustersOf(
+    all.flatMap(({ id }): [string, ClusterTrace][] => {
+      const trace = memberOf.has(id) ? null : traces.get(id);
+      return trace ? [[id, trace]] : [];
+    }),
+  );
+  const names = all.map(({ hostname }) => hostname.toLowerCase()).sort();
+  return { memberOf, found, namesakes: new Set(names.filter((name, index) => name === names[index - 1])) };
 }
 
 function connectionOf(hub: AgentHub, serverId: string): ServerState["connection"] {

@@ -1,29 +1,17 @@
 import type { Server as HttpServer } from "node:http";
 import { Server } from "socket.io";
-import type { z } from "zod";
-import { browserToConsole, type consoleToBrowser } from "@/protocol/browser-messages";
+import { browserToConsole } from "@/protocol/browser-messages";
 import type { Rights } from "@/protocol/role-order";
-import { patchBetween } from "@/protocol/state-patch";
-import { viewKey, visibleState, WHOLE_VIEW } from "@/server/access/visible-state";
-import { youOf } from "@/server/access/you";
 import type { RequestAudit } from "@/server/audit/request-audit";
 import { peerOf } from "@/server/http/peer";
 import { isSameOrigin } from "@/server/http/same-origin";
 import type { SessionGuard } from "@/server/identity/session-guard";
 import type { SignedIn } from "@/server/identity/standing-sessions";
+import { type BrowserServer, LiveFeed } from "@/server/live/live-feed";
 import type { LiveState } from "@/server/live/live-state";
 import type { Log } from "@/server/log";
 
-const PULSE_MS = 1000;
 const SESSIONS_CHECKED_EVERY_MS = 2000;
-
-type Messages = {
-  [M in keyof typeof consoleToBrowser]: (message: z.infer<(typeof consoleToBrowser)[M]>) => void;
-};
-interface SocketData {
-  signedIn: SignedIn;
-}
-type Sockets = { data: SocketData }[];
 
 export interface LiveSocket {
   /** Cuts the sockets whose sessions have ended or whose rights are others now; also done every two seconds. */
@@ -43,7 +31,7 @@ export function createLiveSocket(
     guard: SessionGuard;
     audit: Pick<RequestAudit, "strangerRefused">;
     behindProxy: boolean;
-    heard: () => Record<string, number>;
+    heardAt: (serverId: string) => number | null;
     /** Of these session ids, those that stand; null while that cannot be known. */
     standing: (ids: string[]) => Promise<Map<string, SignedIn> | null>;
     /** Somebody is at the screen. */
@@ -52,12 +40,7 @@ export function createLiveSocket(
   log: Log,
 ): LiveSocket {
   const { state, guard, audit } = parts;
-  const io = new Server<
-    Record<string, (message: unknown) => void>,
-    Messages,
-    Record<string, never>,
-    SocketData
-  >(server, {
+  const io: BrowserServer = new Server(server, {
     path: "/live",
     serveClient: false,
     destroyUpgrade: false,
@@ -77,18 +60,7 @@ export function createLiveSocket(
       );
     },
   });
-  const snapshot = ({ user }: SignedIn) => ({
-    version: state.version,
-    now: Date.now(),
-    state: visibleState(state.published, user.rights),
-    you: youOf(user),
-  });
-
-  const pulse = ({ user }: SignedIn, heard = parts.heard()) => {
-    const { servers } = visibleState(state.published, user.rights);
-    const seen = Object.fromEntries(Object.entries(heard).filter(([id]) => Object.hasOwn(servers, id)));
-    return { version: state.version, now: Date.now(), heard: seen };
-  };
+  const feed = new LiveFeed(io, state, parts.heardAt);
 
   io.use((socket, proceed) => {
     guard.require(socket.handshake.headers.cookie).then(
@@ -101,13 +73,9 @@ export function createLiveSocket(
   });
   io.on("connection", (socket) => {
     const { signedIn } = socket.data;
-    void socket.join(viewKey(signedIn.user.rights));
-    socket.emit("snapshot", snapshot(signedIn));
-    // The snapshot only says when each agent had been heard at the last change of the state.
-    socket.emit("pulse", pulse(signedIn));
+    feed.start(socket);
     socket.on("resync", (message: unknown) => {
-      if (browserToConsole.resync.safeParse(message ?? {}).success)
-        socket.emit("snapshot", snapshot(signedIn));
+      if (browserToConsole.resync.safeParse(message ?? {}).success) feed.start(socket);
     });
     socket.on("present", (message: unknown) => {
       if (!browserToConsole.present.safeParse(message ?? {}).success) return;
@@ -118,22 +86,6 @@ export function createLiveSocket(
     });
     socket.on("error", (error) => log.debug({ error }, "a browser's socket failed"));
   });
-  /** One of those who see the same, for each such view. */
-  const views = () => new Map(all().map(({ data }) => [viewKey(data.signedIn.user.rights), data.signedIn]));
-  const all = (): Sockets => [...io.sockets.sockets.values()];
-  state.onPatch(({ version, patch, before, after }) => {
-    for (const [view, { user }] of views()) {
-      const seen =
-        view === WHOLE_VIEW
-          ? patch
-          : (patchBetween(visibleState(before, user.rights), visibleState(after, user.rights)) ?? {});
-      io.to(view).emit("patch", { version, now: Date.now(), patch: seen });
-    }
-  });
-  const pulses = setInterval(() => {
-    const heard = parts.heard();
-    for (const [view, signedIn] of views()) io.to(view).emit("pulse", pulse(signedIn, heard));
-  }, PULSE_MS);
 
   const cutEnded = async () => {
     const sockets = [...io.sockets.sockets.values()];
@@ -159,7 +111,7 @@ export function createLiveSocket(
   return {
     checkSessions,
     async close() {
-      clearInterval(pulses);
+      feed.close();
       clearInterval(sessions);
       io.disconnectSockets(true);
       io.engine.close();

@@ -3,6 +3,10 @@ import { patchBetween, type StatePatch } from "@/protocol/state-patch";
 import { Throttle } from "@/server/live/throttle";
 
 const PATCH_EVERY_MS = 50;
+/** While many browsers make a patch expensive. */
+const STRETCH = { share: 0.2, longestMs: 200 };
+
+type Change = (state: ConsoleState) => ConsoleState;
 
 export interface VersionedPatch {
   version: number;
@@ -20,9 +24,10 @@ export class LiveState {
   version = 1;
   #published: ConsoleState;
   #current: ConsoleState;
-  readonly #patches = new Throttle(PATCH_EVERY_MS, () => this.#publish());
+  readonly #patches = new Throttle(PATCH_EVERY_MS, () => this.#publish(), STRETCH);
+  readonly #deferred = new Set<Change>();
   readonly #listeners: ((patch: VersionedPatch) => void)[] = [];
-  readonly #clusterListeners: (() => void)[] = [];
+  readonly #clusterListeners: ((clusters: ConsoleState["clusters"]) => void)[] = [];
 
   constructor(initial: ConsoleState) {
     this.#published = initial;
@@ -35,20 +40,36 @@ export class LiveState {
   }
 
   get current(): ConsoleState {
+    for (const change of this.#deferred) {
+      this.#deferred.delete(change);
+      this.#current = change(this.#current);
+    }
     return this.#current;
   }
 
+  /** Of the current state, without the cost of applying lazy changes. */
+  get operations(): ConsoleState["operations"] {
+    return this.#current.operations;
+  }
+
+  /** Applies a frequent change only once before the state is next read or published. It must leave clusters and operations alone. */
+  updateLazily(change: Change): void {
+    this.#deferred.add(change);
+    this.#patches.trigger();
+  }
+
   /** `change` answers the new state and must not alter the old one. */
-  update(change: (state: ConsoleState) => ConsoleState): void {
+  update(change: Change): void {
     const before = this.#current;
     this.#current = change(before);
-    if (this.#current.clusters !== before.clusters) for (const listener of this.#clusterListeners) listener();
+    if (this.#current.clusters !== before.clusters)
+      for (const listener of this.#clusterListeners) listener(this.#current.clusters);
     if (this.#current === this.#published) return;
     this.#patches.trigger();
   }
 
   /** Called when a cluster's part of the state was replaced. */
-  onClusters(listener: () => void): void {
+  onClusters(listener: (clusters: ConsoleState["clusters"]) => void): void {
     this.#clusterListeners.push(listener);
   }
 
@@ -62,7 +83,7 @@ export class LiveState {
   }
 
   #publish(): void {
-    const [before, after] = [this.#published, this.#current];
+    const [before, after] = [this.#published, this.current];
     const patch = patchBetween(before, after);
     this.#published = after;
     if (patch === null) return;

@@ -1,23 +1,28 @@
 /** Runs `act` at most once per interval. The first trigger after a quiet time runs it at once, with no wait for others. */
 export class Throttle {
   #timer: NodeJS.Timeout | null = null;
-  #ranAt = Number.NEGATIVE_INFINITY;
+  #dueAt = Number.NEGATIVE_INFINITY;
 
   constructor(
     private readonly everyMs: number,
     private readonly act: () => void,
+    /** While `act` is slow, the interval grows up to `longestMs`, so that it takes only this share of the time. */
+    private readonly stretch = { share: 1, longestMs: everyMs },
   ) {}
 
   trigger(): void {
-    const wait = Math.max(0, this.#ranAt + this.everyMs - performance.now());
+    const wait = Math.max(0, this.#dueAt - performance.now());
     this.#timer ??= setTimeout(() => this.run(), wait);
   }
 
   /** Runs it now, and forgets a pending trigger. */
   run(): void {
     this.cancel();
-    this.#ranAt = performance.now();
+    const began = performance.now();
+    this.#dueAt = began + this.everyMs;
     this.act();
+    const stretchedMs = Math.min(this.stretch.longestMs, (performance.now() - began) / this.stretch.share);
+    this.#dueAt = began + Math.max(this.everyMs, stretchedMs);
   }
 
   cancel(): void {

@@ -7,6 +7,7 @@ import { openPlace } from "@/features/backups/server/places/open-place";
 import type { PlanStore } from "@/features/backups/server/plan-store";
 import { phrase } from "@/protocol/phrase";
 import type { Phrase } from "@/protocol/problem";
+import { withConsoleAttention } from "@/server/attention/console-attention";
 import { withConsoleDatabase } from "@/server/backup/console-database";
 import { Refusal } from "@/server/backup/refusal";
 import { writeBackup } from "@/server/backup/write-backup";
@@ -84,9 +85,7 @@ export class BackupSchedule {
   }
 
   #publish(attention: ReturnType<typeof backupTrouble>): void {
-    this.parts.live.update((state) =>
-      JSON.stringify(state.attention) === JSON.stringify(attention) ? state : { ...state, attention },
-    );
+    this.parts.live.update((state) => withConsoleAttention(state, "backup-overdue", attention));
   }
 
   async #run({ id, name, place }: StoredFile, plan: BackupPlan): Promise<void> {

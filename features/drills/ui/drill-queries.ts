@@ -2,6 +2,7 @@
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { callApi } from "@/components/console/api-client";
 import { useConsole } from "@/components/console/use-console";
+import { useNewestEvent } from "@/components/console/use-newest-event";
 import type { DrillPlan } from "@/features/drills/protocol";
 import type { ClusterState } from "@/protocol/console-state";
 
@@ -26,7 +27,7 @@ export function useDrills(clusterId: string) {
 /** With what the nodes recorded, also what comes a moment after its end. */
 export function useDrill(clusterId: string, drill: string) {
   const states = useDrillStates(clusterId);
-  const newest = useConsole((state) => state.newestEventId);
+  const newest = useNewestEvent();
   return useQuery({
     queryKey: ["drill", clusterId, drill, states, newest],
     placeholderData: keepPreviousData,

@@ -18,6 +18,8 @@ const DAY = 24 * 3600_000;
 const KEPT = 30 * DAY;
 /** Also without new events: whether an incident is over depends on the time. */
 const READ_EVERY = 10_000;
+/** Limits these readings where there are many clusters. */
+const ROUTINE_READS_PER_LOOK = 5;
 /** Nodes record the last of a drill after its end. */
 const AFTER_DRILL = 15_000;
 
@@ -28,7 +30,10 @@ interface Watched {
   items: SeenItems;
   incidents: Incident[];
   drills: PlannedFailure[];
-  newestEventId: number;
+  /** The cluster's recent incidents at the time of reading: another array after each event that matters. */
+  recent: readonly Incident[];
+  /** An operation was running, which may be a drill. */
+  wasChanging: boolean;
   readAt: number;
 }
 type Parts = Pick<FeatureParts, "database" | "live" | "clusters" | "log" | "operations">;
@@ -73,15 +78,22 @@ export class ClusterWatch {
     this.#alerts ??= await this.#readAlerts();
     const alerts = this.#alerts;
     const failures: unknown[] = [];
-    for (const cluster of Object.values(this.parts.live.current.clusters))
-      if (!cluster.creation) await this.#look(cluster, alerts).catch((error) => failures.push(error));
+    const { clusters } = this.parts.live.current;
+    const due = [...this.#watched]
+      .filter(([id, { readAt }]) => id in clusters && Date.now() - readAt >= READ_EVERY)
+      .sort(([, a], [, b]) => a.readAt - b.readAt)
+      .slice(0, ROUTINE_READS_PER_LOOK)
+      .map(([id]) => id);
+    for (const cluster of Object.values(clusters))
+      if (!cluster.creation)
+        await this.#look(cluster, alerts, due.includes(cluster.id)).catch((error) => failures.push(error));
     await this.#lookAtConsole(alerts).catch((error) => failures.push(error));
     if (failures.length > 0) throw new AggregateError(failures, "some clusters could not be looked at");
   }
 
-  async #look(cluster: ClusterState, alerts: Alert[]): Promise<void> {
+  async #look(cluster: ClusterState, alerts: Alert[], isDue: boolean): Promise<void> {
     const now = Date.now();
-    const watched = await this.#read(cluster.id, now);
+    const watched = await this.#read(cluster.id, now, isDue);
     const known = alerts.filter(({ clusterId }) => clusterId === cluster.id);
     const before = new Set(known);
     const up = Object.values(cluster.nodes).filter(({ state }) => state === "up");
@@ -124,14 +136,20 @@ export class ClusterWatch {
     alerts.push(...known.filter((alert) => !before.has(alert)));
   }
 
-  async #read(clusterId: string, now: number): Promise<Watched> {
-    const { live, clusters } = this.parts;
-    const { newestEventId } = live.current;
+  async #read(clusterId: string, now: number, isDue: boolean): Promise<Watched> {
+    const { clusters, operations } = this.parts;
+    const recent = clusters.incidents(clusterId);
+    const isChanging = operations.changeOf(clusterId) !== null;
     const known = this.#watched.get(clusterId);
-    if (known && known.newestEventId === newestEventId && now - known.readAt < READ_EVERY) return known;
+    if (known?.recent === recent && !known.wasChanging && !isChanging && !isDue) return known;
     const since = now - DAY;
     const watched = {
-      ...{ newestEventId, readAt: now, items: known?.items ?? new SeenItems(this.#startedAt) },
+      ...{
+        recent,
+        wasChanging: isChanging,
+        readAt: now,
+        items: known?.items ?? new SeenItems(this.#startedAt),
+      },
       // Read as the history reads them, so that the figures are the same.
       incidents: (await clusters.readIncidents(clusters.require(clusterId), {})).filter(
         ({ begin }) => begin > since,

@@ -1,0 +1,40 @@
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { MergeSchedule } from "@/server/clusters/merge-schedule";
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+function scheduleOf(count: number) {
+  const ids = Array.from({ length: count }, (_, index) => String(index));
+  const runs: string[][] = [];
+  const schedule = new MergeSchedule({
+    ids: () => ids,
+    isUnsettled: (id) => id === "7",
+    merge: (due) => runs.push(due),
+  });
+  return { ids, runs, schedule };
+}
+
+test("a report merges its own cluster only, and a flood of reports is merged in slices", () => {
+  const { ids, runs, schedule } = scheduleOf(500);
+  schedule.soon("3");
+  vi.advanceTimersByTime(1);
+  expect(runs.splice(0)).toEqual([["3"]]);
+  for (const id of ids) schedule.soon(id);
+  vi.advanceTimersByTime(498);
+  expect(runs).toHaveLength(9);
+  expect(runs.flat()).toEqual(ids.slice(0, 450));
+});
+
+test.each([
+  [2, 10],
+  [500, 1],
+])(
+  "in five seconds without reports, each of %i clusters is merged %i times, an unsettled one ten times",
+  (count, times) => {
+    const { ids, runs } = scheduleOf(count);
+    vi.advanceTimersByTime(5100);
+    const merged = runs.flat();
+    for (const id of ids) expect(merged.filter((each) => each === id)).toHaveLength(id === "7" ? 10 : times);
+  },
+);
