@@ -1,11 +1,15 @@
 "use client";
 import { CircleCheck, Clock } from "lucide-react";
+import { useState } from "react";
 import { useTranslations } from "use-intl";
 import { AttentionLine } from "@/components/attention/attention-line";
 import { worstFirst } from "@/components/attention/worst-first";
 import { useConsoleView } from "@/components/console/use-console";
+import { Button } from "@/components/ui/button";
 import type { Attention, AttentionKind } from "@/protocol/attention";
 import type { ClusterState } from "@/protocol/console-state";
+
+const MORE_ITEMS = 25;
 
 interface Props {
   clusters: readonly ClusterState[];
@@ -13,10 +17,18 @@ interface Props {
   ofConsole?: readonly Attention[];
   /** Kinds that the page shows in notices of their own. */
   without?: readonly AttentionKind[];
+  /** How many items are shown before "Show More"; default: all. */
+  first?: number;
 }
 
 /** Everything that needs attention, worst first; a single line if there is nothing. */
-export function AttentionList({ clusters, ofConsole = [], without = [] }: Props) {
+export function AttentionList({
+  clusters,
+  ofConsole = [],
+  without = [],
+  first = Number.POSITIVE_INFINITY,
+}: Props) {
+  const [limit, setLimit] = useState(first);
   const t = useTranslations("attention");
   const isSilent = useConsoleView((view) => view.status === "silent");
   const items = worstFirst(clusters, ofConsole).filter(({ item }) => !without.includes(item.kind));
@@ -24,7 +36,7 @@ export function AttentionList({ clusters, ofConsole = [], without = [] }: Props)
   const seen = items.filter(({ item }) => item.acknowledged !== null);
   const lines = (shown: typeof items) => (
     <ul className="flex flex-col divide-y divide-line border-line border-t">
-      {shown.map(({ cluster, item }) => (
+      {shown.slice(0, limit).map(({ cluster, item }) => (
         <AttentionLine
           key={`${cluster?.id} ${item.id}`}
           cluster={cluster}
@@ -32,6 +44,13 @@ export function AttentionList({ clusters, ofConsole = [], without = [] }: Props)
           named={clusters.length > 1}
         />
       ))}
+      {shown.length > limit ? (
+        <li className="px-3 py-2">
+          <Button onClick={() => setLimit(limit + MORE_ITEMS)}>
+            {t("more", { count: shown.length - limit })}
+          </Button>
+        </li>
+      ) : null}
     </ul>
   );
   if (clusters.length === 0 && ofConsole.length === 0) return null;

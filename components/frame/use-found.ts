@@ -1,12 +1,12 @@
 "use client";
-import { useMemo } from "react";
+import { useMemo, useState } from "react";
 import { useTranslations } from "use-intl";
 import { useConsole } from "@/components/console/use-console";
 import { addressOf, type Place } from "@/components/frame/place";
 import { useGo } from "@/components/frame/use-place";
 import { usePlaceWords } from "@/components/frame/use-place-words";
 import type { verbs as texts } from "@/components/i18n/en/verbs";
-import { treeReader } from "@/components/tree/tree-items";
+import { type Tree, treeReader } from "@/components/tree/tree-items";
 import { useVerbLabel } from "@/components/verbs/use-verb-label";
 import { useOffer, useVerbs } from "@/components/verbs/use-verbs";
 import { applies, type Verb } from "@/components/verbs/verb";
@@ -27,9 +27,9 @@ const SHOWN = 12;
 const SHOWN_OF_ONE = 5;
 
 /** Every object: what stands in the tree, then what only lists show. */
-function placesOf(state: ConsoleState): Place[] {
+function placesOf(state: ConsoleState, tree: Tree): Place[] {
   return [
-    ...[...treeReader()(state).values()].flatMap((item) => item.place ?? []),
+    ...[...tree.values()].flatMap((item) => item.place ?? []),
     ...Object.values(state.servers).map(({ id }): Place => ({ kind: "server", id })),
     ...Object.values(state.clusters).flatMap(({ id, resources }) =>
       Object.keys(resources).map((name): Place => ({ kind: "resource", clusterId: id, name })),
@@ -49,7 +49,8 @@ export function useFound(text: string, targets: readonly Place[]): Found[] {
   const own = useVerbs(targets);
   const wordsOf = usePlaceWords();
   const state = useConsole((all) => all);
-  const places = useMemo(() => (state ? placesOf(state) : []), [state]);
+  const [readTree] = useState(treeReader);
+  const places = useMemo(() => (state ? placesOf(state, readTree(state)) : []), [state, readTree]);
   const wanted = text.trim().toLocaleLowerCase().split(/\s+/).filter(Boolean);
   const holds = (...texts: string[]) => {
     const all = texts.join(" ").toLocaleLowerCase();

@@ -1,5 +1,4 @@
 "use client";
-import { GitCompareArrows } from "lucide-react";
 import dynamic from "next/dynamic";
 import { useTranslations } from "use-intl";
 import { adoptClusterDialog } from "@/components/adopt/adopt-cluster-dialog";
@@ -10,17 +9,17 @@ import { openDialog } from "@/components/dialogs/dialog-request";
 import { addressOf } from "@/components/frame/place";
 import { usePhrase } from "@/components/i18n/use-phrase";
 import { OperationLine } from "@/components/operation/operation-view";
-import { ClusterPicture } from "@/components/picture/cluster-picture";
-import { WitnessLine } from "@/components/picture/witness-line";
+import { ClusterCards } from "@/components/picture/cluster-cards";
+import { MANY_CLUSTERS, worstClusterFirst } from "@/components/picture/cluster-search";
+import { ManyClusters } from "@/components/picture/many-clusters";
 import { StateBadge } from "@/components/state/state-badge";
-import { Badge } from "@/components/ui/badge";
 import { Button } from "@/components/ui/button";
 import { Link } from "@/components/ui/link";
 import { Tooltip } from "@/components/ui/tooltip";
 import { useRoleReason } from "@/components/verbs/use-role-reason";
 import { VerbButton } from "@/components/verbs/verb-button";
 import { dashboardHints } from "@/features/ui";
-import { type ClusterState, type ConsoleState, serverName } from "@/protocol/console-state";
+import { type ConsoleState, serverName } from "@/protocol/console-state";
 
 /** Only an empty console shows it. */
 const FirstJoinLine = dynamic(() =>
@@ -28,15 +27,6 @@ const FirstJoinLine = dynamic(() =>
 );
 
 const hints = Object.entries(dashboardHints).map(([name, load]) => ({ name, Hint: dynamic(load) }));
-
-const worstFirst: Record<ClusterState["state"], number> = {
-  down: 0,
-  partitioned: 1,
-  unknown: 2,
-  degraded: 3,
-  creating: 4,
-  up: 5,
-};
 
 /** Clusters on joined servers that the console does not manage yet. */
 function FoundClusters({ state }: { state: ConsoleState }) {
@@ -72,16 +62,13 @@ function FoundClusters({ state }: { state: ConsoleState }) {
   );
 }
 
-/** Every cluster as a card with its picture, worst first; then free servers and what was asked last. */
+/** The clusters, worst first; then free servers and what was asked last. */
 export function Dashboard() {
   const t = useTranslations("dashboard");
-  const drift = useTranslations("drift");
   const phrase = usePhrase();
   const state = useConsole((all) => all);
   if (!state) return null;
-  const clusters = Object.values(state.clusters).sort(
-    (a, b) => worstFirst[a.state] - worstFirst[b.state] || a.name.localeCompare(b.name),
-  );
+  const clusters = Object.values(state.clusters).sort(worstClusterFirst);
   const witnesses = clusters.map(({ witness }) => witness?.decided?.serverId);
   const free = Object.values(state.servers)
     .filter((server) => !server.clusterId && !server.report?.existingCluster.corosyncConf)
@@ -100,41 +87,14 @@ export function Dashboard() {
           <FirstJoinLine />
         </section>
       ) : null}
-      <AttentionList clusters={clusters} ofConsole={state.attention} />
-      <div className="mt-4 grid gap-4 min-[1500px]:grid-cols-2">
-        {clusters.map((cluster) => (
-          <section
-            key={cluster.id}
-            data-cluster={cluster.name}
-            className="rounded-md border border-line bg-surface"
-          >
-            <header className="flex flex-wrap items-center gap-x-3 gap-y-1 border-line border-b px-3 py-2">
-              <h2 className="font-semibold text-[15px]">
-                <Link
-                  href={addressOf({ kind: "cluster", clusterId: cluster.id })}
-                  className="hover:underline"
-                >
-                  {cluster.name}
-                </Link>
-              </h2>
-              <StateBadge kind="cluster" state={cluster.state} since={cluster.since} />
-              {cluster.drift ? (
-                <Badge tone="warn">
-                  <GitCompareArrows size={12} aria-hidden />
-                  {drift("count", { count: cluster.drift.count })}
-                </Badge>
-              ) : null}
-              {cluster.reason ? (
-                <span className="min-w-0 text-ink-soft">{phrase(cluster.reason)}</span>
-              ) : null}
-            </header>
-            <div className="p-3">
-              <ClusterPicture cluster={cluster} />
-              <WitnessLine cluster={cluster} />
-            </div>
-          </section>
-        ))}
-      </div>
+      {clusters.length > MANY_CLUSTERS ? (
+        <ManyClusters clusters={clusters} ofConsole={state.attention} />
+      ) : (
+        <>
+          <AttentionList clusters={clusters} ofConsole={state.attention} />
+          <ClusterCards clusters={clusters} />
+        </>
+      )}
       {clusters.length > 0 ? hints.map(({ name, Hint }) => <Hint key={name} />) : null}
       <FoundClusters state={state} />
       {free.length > 0 ? (

@@ -98,6 +98,15 @@ export function ObjectTree() {
   virtualized.current = virtual;
   // biome-ignore lint/correctness/useExhaustiveDependencies: every line has this height
   useLayoutEffect(() => virtual.measure(), [lineHeight]);
+  const home =
+    place && "clusterId" in place ? addressOf({ kind: "cluster", clusterId: place.clusterId }) : "";
+  const isAmongMany = !filtered && items.get(home)?.isFolded;
+  const homeIndex = isAmongMany ? lines.findIndex((line) => line.getId() === home) : -1;
+  // Scrolls to a cluster that was opened from elsewhere. Lines never move while the user works in the tree.
+  useLayoutEffect(() => {
+    if (homeIndex >= 0 && !scroller.current?.contains(document.activeElement))
+      virtual.scrollToIndex(homeIndex, { align: "start" });
+  }, [homeIndex, virtual]);
   const pressed = useTreeKeys(tree, label);
   const container = tree.getContainerProps(t("tree"));
   return (

@@ -1,11 +1,16 @@
 import { addressOf, type ClusterList, type Place, pagesAfter } from "@/components/frame/place";
 import type { lists } from "@/components/i18n/en/lists";
+import { labelsOf, MANY_CLUSTERS } from "@/components/picture/cluster-search";
 import { type ConsoleState, serverName } from "@/protocol/console-state";
 
 /** One line of the tree; ids are addresses, so that a line stays itself while the state changes. */
 export interface TreeItem {
   place: Place | null;
   children: string[];
+  /** Closed at first, whatever its kind. */
+  isFolded?: boolean;
+  /** Found by the filter besides its name. */
+  labels?: string[];
 }
 export const TREE_ROOT = "root";
 const names = new Intl.Collator(undefined, { numeric: true });
@@ -32,6 +37,7 @@ function shapeOf(state: ConsoleState): string[] {
   return Object.values(state.clusters).flatMap((cluster) => [
     cluster.id,
     cluster.name,
+    cluster.description,
     ...Object.keys(cluster.nodes),
     "/",
     ...Object.values(cluster.networks).map(({ name, priority }) => `${priority} ${name}`),
@@ -46,12 +52,13 @@ const sameTexts = (a: string[], b: string[]) =>
 
 function treeOf(state: ConsoleState): Tree {
   const items = new Map<string, TreeItem>();
-  const add = (place: Place, children: string[] = []): string => {
+  const add = (place: Place, children: string[] = [], more: Partial<TreeItem> = {}): string => {
     const id = addressOf(place);
-    items.set(id, { place, children });
+    items.set(id, { place, children, ...more });
     return id;
   };
   const tops = [add({ kind: "dashboard" })];
+  const areMany = Object.keys(state.clusters).length > MANY_CLUSTERS;
   for (const cluster of Object.values(state.clusters).sort(byName)) {
     const clusterId = cluster.id;
     const groups = Object.values(cluster.groups)
@@ -71,19 +78,30 @@ function treeOf(state: ConsoleState): Tree {
       ...pagesAfter(kind).map((page) => add({ kind: page, clusterId })),
     ];
     tops.push(
-      add({ kind: "cluster", clusterId }, [
-        ...listed("groups", groups),
-        ...listed("resources"),
-        ...listed("resource-types"),
-        ...listed("networks", networks),
-        ...listed("interfaces"),
-        ...listed("nodes", nodes),
-        ...listed("fence-devices", devices),
-        ...listed("events"),
-      ]),
+      add(
+        { kind: "cluster", clusterId },
+        [
+          ...listed("groups", groups),
+          ...listed("resources"),
+          ...listed("resource-types"),
+          ...listed("networks", networks),
+          ...listed("interfaces"),
+          ...listed("nodes", nodes),
+          ...listed("fence-devices", devices),
+          ...listed("events"),
+        ],
+        { isFolded: areMany, labels: labelsOf(cluster.description) },
+      ),
     );
   }
-  tops.push(add({ kind: "servers" }), add({ kind: "operations" }), add({ kind: "audit" }));
+  // Below hundreds of clusters these would be hard to reach.
+  tops.splice(
+    areMany ? 1 : tops.length,
+    0,
+    add({ kind: "servers" }),
+    add({ kind: "operations" }),
+    add({ kind: "audit" }),
+  );
   items.set(TREE_ROOT, { place: null, children: tops });
   return items;
 }
@@ -101,7 +119,9 @@ export function filterTree(
     const item = tree.get(id);
     if (!item) return false;
     const children = item.children.filter(keep);
-    const holds = item.place !== null && label(item.place).toLocaleLowerCase().includes(wanted);
+    const holds =
+      item.place !== null &&
+      [label(item.place), ...(item.labels ?? [])].some((name) => name.toLocaleLowerCase().includes(wanted));
     if (holds) found += 1;
     if (!holds && children.length === 0 && id !== TREE_ROOT) return false;
     kept.set(id, { ...item, children });
@@ -117,7 +137,7 @@ export interface Folds {
   closed: readonly string[];
 }
 const openAtFirst = ["cluster", "groups", "nodes"];
-const comesOpen = (item: TreeItem) => openAtFirst.includes(item.place?.kind ?? "");
+const comesOpen = (item: TreeItem) => !item.isFolded && openAtFirst.includes(item.place?.kind ?? "");
 
 /** The lines that stand open. */
 export function openLines(tree: Tree, folds: Folds): string[] {

@@ -57,4 +57,5 @@ export const attention = {
     },
     ...featureRemedies,
   },
+  more: "Show More ({count} left)",
 };

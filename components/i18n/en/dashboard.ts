@@ -22,4 +22,12 @@ export const dashboard = {
   picture: "Picture of {cluster}",
   open: "Open",
   served: "outage {outage}",
+  clusters: "Clusters",
+  search: "Search clusters, nodes, groups, addresses",
+  matching: "{count} of {all}",
+  noMatch: "No cluster matches.",
+  labelHint: "To label a cluster, add a word like #production to its description.",
+  hiddenNotUp:
+    "The filter hides {count, plural, one {# cluster that is} other {# clusters that are}} not up.",
+  warnings: "{count, plural, one {# warning} other {# warnings}}",
 };

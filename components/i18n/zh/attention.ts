@@ -58,4 +58,5 @@ export const attention: typeof en = {
     },
     ...featureRemedies,
   },
+  more: "显示更多（还有 {count} 条）",
 };

@@ -23,4 +23,11 @@ export const dashboard: typeof en = {
   picture: "{cluster} 的示意图",
   open: "打开",
   served: "中断 {outage}",
+  clusters: "群集",
+  search: "搜索群集、节点、组或地址",
+  matching: "{count} / {all}",
+  noMatch: "没有匹配的群集。",
+  labelHint: "在群集的描述中加入“#生产”这样的词，即可添加标签。",
+  hiddenNotUp: "筛选条件隐藏了 {count} 个状态异常的群集。",
+  warnings: "{count} 条警告",
 };
