@@ -1,5 +1,6 @@
 import { Command, InvalidArgumentError } from "commander";
 import type { FailoverBenchOptions } from "@/e2e/bench-failover";
+import type { ScaleBenchOptions } from "@/e2e/bench-scale";
 import { type SceneName, scenes } from "@/e2e/failover-bench/scenes";
 
 /** `npm run bench -- NAME`: each loads only what it measures with. */
@@ -67,4 +68,18 @@ program
   .command("ui")
   .description("the built screens over 10,000 generated resources")
   .action(async () => (await import("@/e2e/bench-ui")).benchUi());
+program
+  .command("scale")
+  .description("one console against simulated agents and browsers, then its restart")
+  .option("--clusters <number>", "of four nodes each", count, 500)
+  .option("--browsers <number>", "live connections", count, 200)
+  .option("--events <number>", "per second", count, 1000)
+  .option("--failovers <number>", "per minute", count, 60)
+  .option("--seconds <number>", "how long", count, 600)
+  .option("--data <folder>", "keep the console's data here for the next run")
+  .action(async (options: ScaleBenchOptions) => (await import("@/e2e/bench-scale")).benchScale(options));
+program
+  .command("scale-record")
+  .description("records the reports that the scale bench replays, on four real hosts")
+  .action(async () => (await import("@/e2e/scale-bench/record")).recordCluster());
 await program.parseAsync();

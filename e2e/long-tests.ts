@@ -19,6 +19,7 @@ export const longTests: readonly string[] = [
   "e2e/full-disk.e2e.ts",
   "e2e/identity-provider.e2e.ts",
   "e2e/keyboard-tasks.e2e.ts",
+  "e2e/many-clusters.e2e.ts",
   "e2e/network-path.e2e.ts",
   "e2e/networks.e2e.ts",
   "e2e/policies.e2e.ts",

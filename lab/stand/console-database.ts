@@ -12,7 +12,7 @@ export const dumpDatabase = (dataDir: string): Promise<string> =>
     everyRow(async <T extends object>(statement: string) => (await client.query<T>(statement)).rows),
   );
 
-async function inDatabase<T>(dataDir: string, work: (client: Client) => Promise<T>): Promise<T> {
+export async function inDatabase<T>(dataDir: string, work: (client: Client) => Promise<T>): Promise<T> {
   const client = new Client(
     process.env.DATABASE_URL
       ? { connectionString: process.env.DATABASE_URL }

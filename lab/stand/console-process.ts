@@ -57,6 +57,10 @@ export class ConsoleProcess {
     return `http://localhost:${this.options.port}`;
   }
 
+  get pid(): number | null {
+    return this.#child?.pid ?? null;
+  }
+
   get dataDir(): string {
     return this.options.dataDir;
   }

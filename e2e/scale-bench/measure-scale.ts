@@ -1,0 +1,112 @@
+import { setTimeout as pause } from "node:timers/promises";
+import { quantile } from "@/e2e/failover-bench/quantile";
+import { usedBy } from "@/e2e/scale-bench/console-use";
+import { Delays } from "@/e2e/scale-bench/delays";
+import type { SimulatedBrowsers } from "@/e2e/scale-bench/simulated-browsers";
+import type { SimulatedCluster } from "@/e2e/scale-bench/simulated-cluster";
+import type { Rates, Traffic } from "@/e2e/scale-bench/traffic";
+import { inDatabase } from "@/lab/stand/console-database";
+import type { ConsoleProcess } from "@/lab/stand/console-process";
+import { until } from "@/lab/stand/until";
+
+const VISIT_EVERY_MS = 10_000;
+
+export interface Scale {
+  server: ConsoleProcess;
+  fleet: SimulatedCluster[];
+  /** Not driven by `traffic`. */
+  probed: SimulatedCluster;
+  browsers: SimulatedBrowsers;
+  traffic: Traffic;
+}
+
+/** Waits until the browsers show all clusters as up, and no agent keeps an event. */
+export const settled = ({ fleet, browsers }: Scale): Promise<true> =>
+  until("all clusters are up and all events are stored", 180, async () => {
+    const shown = Object.values(browsers.state?.clusters ?? {});
+    const other = shown.find(({ state }) => state !== "up");
+    if (other) throw new Error(`${other.name} is ${other.state}: ${other.reason?.fallback}`);
+    const isStored = fleet.every(({ agents }) => agents.every(({ waiting }) => waiting.length === 0));
+    return (browsers.connected && shown.length === fleet.length && isStored) || null;
+  });
+
+/** Costs and delays during a time of load; without `rates`, of idle clusters. */
+export async function measureLoad(scale: Scale, seconds: number, rates: Rates | null) {
+  const { server, traffic, browsers } = scale;
+  const counters = async () => ({
+    ...(await usedBy(server)),
+    ...{
+      at: Date.now(),
+      events: traffic.count("events"),
+      reports: traffic.count("reports"),
+      bytes: browsers.bytes,
+    },
+  });
+  const before = await counters();
+  const delays = new Delays(browsers, scale.probed);
+  traffic.load(rates);
+  const slowestVisitMs = await visitDuring(server, pause(seconds * 1000));
+  delays.stop();
+  const after = await counters();
+  traffic.load(null);
+  await settled(scale);
+  // The last patch may still be on its way.
+  await pause(1000);
+  const stored = await storedSince(server, before.at);
+  const perSecond = (name: keyof typeof after) =>
+    ((after[name] - before[name]) * 1000) / (after.at - before.at);
+  return {
+    eventsPerSecond: Math.round(perSecond("events")),
+    reportsPerSecond: Math.round(perSecond("reports")),
+    consolePercent: Math.round(perSecond("consoleMs") / 10),
+    databasePercent: Math.round(perSecond("databaseMs") / 10),
+    browserKBPerSecond: Math.round(perSecond("bytes") / 1000),
+    peakMB: after.peakMB,
+    reportP95Ms: quantile(delays.ofReports(), 0.95),
+    eventP95Ms: quantile(delays.ofEvents(stored), 0.95),
+    slowestVisitMs,
+    eventsLost: traffic.count("events") - before.events - stored.length,
+  };
+}
+
+/** Kills the console while events arrive. All agents and browsers come back at once. */
+export async function measureRestart(scale: Scale, events: number) {
+  const { server, traffic } = scale;
+  const before = { at: Date.now(), events: traffic.count("events") };
+  traffic.load({ events, failovers: 0 });
+  await pause(1000);
+  await server.stop("SIGKILL");
+  const killed = Date.now();
+  await server.start();
+  const answersAfterMs = Date.now() - killed;
+  traffic.load(null);
+  const allUp = settled(scale).then(() => Date.now() - killed);
+  const slowestVisitMs = await visitDuring(server, allUp);
+  const { consoleMs, peakMB } = await usedBy(server);
+  const eventsLost = traffic.count("events") - before.events - (await storedSince(server, before.at)).length;
+  return { answersAfterMs, allUpAfterMs: await allUp, consoleMs, peakMB, slowestVisitMs, eventsLost };
+}
+
+/** Signs in and loads the dashboard's page at intervals. Returns the longest time; a failure counts as infinite. */
+async function visitDuring(server: ConsoleProcess, time: Promise<unknown>): Promise<number> {
+  const visit = async () => {
+    const began = Date.now();
+    const { cookie } = await server.signIn();
+    const page = await fetch(server.url, { headers: { cookie }, signal: AbortSignal.timeout(30_000) });
+    await page.text();
+    return page.ok ? Date.now() - began : Number.POSITIVE_INFINITY;
+  };
+  const visits: Promise<number>[] = [];
+  const begin = () => visits.push(visit().catch(() => Number.POSITIVE_INFINITY));
+  begin();
+  const timer = setInterval(begin, VISIT_EVERY_MS);
+  await time.finally(() => clearInterval(timer));
+  return Math.max(...(await Promise.all(visits)));
+}
+
+const storedSince = ({ dataDir }: ConsoleProcess, since: number) =>
+  inDatabase(dataDir, async (client) => {
+    const statement = 'SELECT "id", "at" FROM "Event" WHERE "at" >= $1 ORDER BY "id"';
+    const { rows } = await client.query<{ id: number; at: Date }>(statement, [new Date(since)]);
+    return rows.map(({ id, at }) => ({ id, at: at.getTime() }));
+  });
