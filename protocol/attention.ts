@@ -10,13 +10,13 @@ const platformKinds = [
   "quorum-lost",
   "partitioned",
   "cluster-stopped",
+  "console-overloaded", // may be the cause of the next kind
   "cluster-unknown",
   "node-not-fenced", // its groups stay down until an administrator confirms that it is off
   "group-down",
   "group-stuck", // it has been stopping or starting for too long
   "resource-blocked",
   "address-taken",
-  "console-overloaded",
   "group-partial",
   "node-down",
   "node-unfenceable",
