@@ -129,7 +129,7 @@ import {
   syncedFolders,
 } from "@/features/synced-folders/words.en";
 
-/** English texts of features. One line per feature in each list. */
+/** Texts of features. One line per feature in each list. */
 
 /** Texts of their screens, one namespace per feature. */
 export const featureWords = {
