@@ -9,8 +9,8 @@ export const webFarm: Template = {
     zh: "每个节点都运行 Apache，共用一个数据库和一个文件服务器。",
   },
   advice: {
-    en: "The address is on one working server at a time. To spread requests, give your load balancer the addresses of the nodes.",
-    zh: "该地址同一时间只位于一台正常的服务器上。如需分担请求，请在负载均衡器中填写各节点的地址。",
+    en: "The address is on one working server at a time. To spread requests, use New Web Farm afterwards.",
+    zh: "该地址同一时间只位于一台正常的服务器上。如需分担请求，请随后使用“新建 Web 服务器场”。",
   },
   farm: { mountPoint: "/var/www/html" },
   // Its pages wait while the file server fails over and lets clients reclaim their locks.

@@ -78,7 +78,7 @@ const container = (engine: "podman" | "docker", packages: string[]): TriedApplic
   settings: {
     "Container image": "localhost/shop:1",
     // Lab hosts may not raise their limits.
-    Options: `--network=host${engine === "podman" ? " --cgroups=disabled --ulimit=nofile=1024 --ulimit=nproc=1024" : ""}`,
+    Options: `--network=host --stop-signal=KILL${engine === "podman" ? " --cgroups=disabled --ulimit=nofile=1024 --ulimit=nproc=1024" : ""}`,
     Port: "8080",
   },
   async prepare(host) {
@@ -97,6 +97,13 @@ const container = (engine: "podman" | "docker", packages: string[]): TriedApplic
       await host.run(["systemctl", "restart", "docker"], slow);
     }
     await host.run(["tar", "--create", "--file=/root/shop.tar", "/bin/busybox", "/var/www/html/index.html"]);
+    await host.run([
+      "tar",
+      "--append",
+      "--file=/root/shop.tar",
+      "--transform=s/busybox/true/",
+      "/bin/busybox",
+    ]);
     const command = JSON.stringify("/bin/busybox httpd -f -p 8080 -h /var/www/html".split(" "));
     await host.run([engine, "import", `--change=CMD ${command}`, "/root/shop.tar", "localhost/shop:1"], slow);
   },
