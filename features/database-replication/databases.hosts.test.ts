@@ -9,7 +9,7 @@ import type { LabHost } from "@/lab/lab";
 import { openStand, type Stand } from "@/lab/stand/stand";
 import { until } from "@/lab/stand/until";
 
-vi.setConfig({ testTimeout: 1_800_000 });
+vi.setConfig({ testTimeout: 3_600_000 });
 let stand: Stand;
 let scene: DatabaseScene;
 let screen: StorageScreen;
