@@ -269,8 +269,13 @@ export function badRequests(known: Known): Record<string, TriedRequest> {
   const tried: Record<string, TriedRequest> = {
     ...Object.fromEntries(aboutNode),
     "configuration.analyse": {
-      good: { clusterName: "Third", serverIds: free, clusterId: null },
-      bad: { clusterName: [...notNames, MISSING], ...servers, clusterId: notNull([...notUuids, nobody]) },
+      good: { clusterName: "Third", serverIds: free, clusterId: null, routed: false },
+      bad: {
+        clusterName: [...notNames, MISSING],
+        ...servers,
+        clusterId: notNull([...notUuids, nobody]),
+        routed: flags,
+      },
     },
     "packages.install": { good: { serverIds: free }, bad: servers },
     "agents.update": { good: { serverIds: free }, bad: servers },
