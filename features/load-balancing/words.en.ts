@@ -242,6 +242,7 @@ export const farmPhrases = {
   "farm.not-a-farm": "{resource} is not the resource of a web farm.",
   "farm.not-a-service": "{group} is not a group that runs a service on several nodes.",
   "farm.no-such-server": "{node} is not a server of {farm}.",
+  "farm.in-cloud": "Cloud networks do not flood, so shares cannot work there.",
 };
 
 export const farmOperationTypes = {

@@ -234,6 +234,7 @@ export const farmPhrases: typeof en.farmPhrases = {
   "farm.not-a-farm": "{resource} 不是 Web 服务器场的资源。",
   "farm.not-a-service": "{group} 不是在多个节点上运行服务的组。",
   "farm.no-such-server": "{node} 不是 {farm} 的服务器。",
+  "farm.in-cloud": "云网络不支持泛洪，无法使用份额分担。",
 };
 
 export const farmOperationTypes: typeof en.farmOperationTypes = {

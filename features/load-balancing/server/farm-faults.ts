@@ -1,4 +1,5 @@
-import { isFencingEnabled } from "@/compiler/editing/cluster-objects";
+import { fenceDevicesOf, isFencingEnabled } from "@/compiler/editing/cluster-objects";
+import { cloudRange } from "@/features/cloud/protocol";
 import type { FarmLayout } from "@/features/load-balancing/compiler/read-farms";
 import { serversInSubnet } from "@/features/load-balancing/compiler/with-farm";
 import type { Findings, Inspection } from "@/features/load-balancing/protocol";
@@ -27,6 +28,7 @@ export function designFaults(definition: Definition, farm: FarmLayout): Findings
   const ports = rules.reduce((sum, { from, to }) => sum + to - from + 1, 0);
   return {
     shares: [
+      ...when(cloudRange(fenceDevicesOf(definition)) !== null, phrase("farm.in-cloud")),
       ...when(ip.includes(":"), phrase("farm.no-ipv6")),
       ...when(
         rules.some((rule) => readsHttp(rule) || changesPort(rule)),

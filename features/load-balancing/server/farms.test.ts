@@ -1,12 +1,15 @@
 import { describe, expect, it } from "vitest";
 import { applyEdit } from "@/compiler/editing/apply-edit";
+import { groupsOf } from "@/compiler/editing/cluster-objects";
+import { definitionOfPlan } from "@/compiler/plan/definition-of-plan";
+import { CLOUD_ADDRESS_TYPE, CLOUD_FENCE_TYPE } from "@/features/cloud/protocol";
 import { type DefinedFarm, farmsOf } from "@/features/load-balancing/compiler/read-farms";
 import { layoutOf, objectsOf, withFarm, withSettings } from "@/features/load-balancing/compiler/with-farm";
 import type { Inspection, ServerReport } from "@/features/load-balancing/protocol";
 import { type Mechanism, settingsSchema } from "@/features/load-balancing/protocol-settings";
 import { designFaults, serverFaults } from "@/features/load-balancing/server/farm-faults";
 import { concludeFarm } from "@/features/load-balancing/server/farm-state";
-import { sampleDefinition as cluster } from "@/server/clusters/sample-reports";
+import { sampleDefinition as cluster, samplePlan } from "@/server/clusters/sample-reports";
 
 const address = "192.0.2.80";
 const both = ["alpha", "beta"];
@@ -56,6 +59,20 @@ describe("the choice of a mechanism", () => {
       shares,
       haproxy,
     ]);
+  });
+
+  it("is HAProxy in a cloud, with an address that the provider moves", () => {
+    const devices = samplePlan.fencing.devices.map((each) => ({
+      ...each,
+      type: CLOUD_FENCE_TYPE,
+      parameters: { provider: "aws", address_range: "203.0.113.0/24" },
+    }));
+    const cloud = definitionOfPlan({ ...samplePlan, fencing: { ...samplePlan.fencing, devices } });
+    const local = farmWith("haproxy");
+    const farm = { ...local, ...layoutOf(cloud, "203.0.113.5", { ...local, servers: both }) };
+    expect(Object.values(designFaults(cloud, farm)).map(codes)).toEqual([["farm.in-cloud"], []]);
+    expect(farmsOf(withFarm(cloud, farm))).toEqual([farm]);
+    expect(groupsOf(withFarm(cloud, farm)).at(-1)?.resources[0]?.type).toBe(CLOUD_ADDRESS_TYPE);
   });
 
   it("excludes shares with the timing of a cloud", () => {
