@@ -25,7 +25,11 @@ export async function findPlanted(directory: string, search: SecretSearch): Prom
 
 async function namesIn(path: string, search: SecretSearch): Promise<Set<string>> {
   const names = new Set<string>();
-  const file = await open(path);
+  // A running database deletes files between the listing and now.
+  const file = await open(path).catch((error: NodeJS.ErrnoException) => {
+    if (error.code !== "ENOENT") throw error;
+  });
+  if (!file) return names;
   try {
     const chunk = Buffer.alloc(CHUNK);
     let before = Buffer.alloc(0);
