@@ -21,15 +21,14 @@ import { createApprovals } from "@/server/approvals/approvals";
 import { keepExpiry } from "@/server/approvals/keep-expiry";
 import { AuditLog } from "@/server/audit/audit-log";
 import { RequestAudit } from "@/server/audit/request-audit";
-import { backUpBeforeUpgrade } from "@/server/backup/backup-before-upgrade";
-import { upgradePostgres } from "@/server/backup/upgrade-postgres";
+import { openUpgradedDatabase } from "@/server/backup/open-upgraded-database";
 import { checkSettings, portsOf } from "@/server/check-settings";
 import type { Clusters } from "@/server/clusters/clusters";
 import { createClusters } from "@/server/clusters/create-clusters";
 import type { Config } from "@/server/config";
 import { claimDataDirectory } from "@/server/data-directory";
 import { checkDataDirectory } from "@/server/data-directory-check";
-import { type Database, openDatabase } from "@/server/database/database";
+import type { Database } from "@/server/database/database";
 import { watchDiskSpace } from "@/server/disk-space";
 import type { FeatureParts } from "@/server/feature-parts";
 import { keepRetention } from "@/server/history/retention";
@@ -105,12 +104,7 @@ export async function startConsole(
   await checkDataDirectory(config.dataDir);
   toEnd("data directory", await claimDataDirectory(config.dataDir));
   await checkSettings(config);
-  const migrations = join(options.root, "prisma/migrations");
-  await upgradePostgres(config, { migrations, version: options.version }, log);
-  const database = await openDatabase(config, migrations, log, {
-    version: options.version,
-    backUp: () => backUpBeforeUpgrade(config, options.version, log),
-  });
+  const database = await openUpgradedDatabase(config, options, log);
   toEnd("database", () => database.close());
   const firstSignIn = new FirstSignIn(database.prisma, config.dataDir, log);
   await ensureFirstAdministrator(database.prisma, config, firstSignIn, (text) => process.stdout.write(text));

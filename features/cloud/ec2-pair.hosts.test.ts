@@ -9,6 +9,7 @@ import { makeInstance, openEc2, routedAddress } from "@/features/cloud/testing/c
 import { CloudScreen, see } from "@/features/cloud/testing/cloud-screen";
 import { debianResources, redirectDebianAgents } from "@/features/cloud/testing/debian-agents";
 import { type Moto, REGION, startMoto } from "@/features/cloud/testing/moto";
+import { type Condition, otherThan, waitForPair, waitServed } from "@/features/cloud/testing/pair-state";
 import { KEY, type StandIn } from "@/features/cloud/testing/stand-in";
 import type { LabHost } from "@/lab/lab";
 import { requireNoMetadataRoute } from "@/lab/metadata-routes";
@@ -17,7 +18,6 @@ import { openStand, type Stand } from "@/lab/stand/stand";
 import { until } from "@/lab/stand/until";
 import { webGroup, writeStartPages } from "@/lab/stand/web-cluster";
 import { fetchPage, servedBy } from "@/lab/stand/web-page";
-import type { ClusterState } from "@/protocol/console-state";
 
 // The tests follow one pair through its life, so each needs those before it.
 vi.setConfig({ testTimeout: 900_000 });
@@ -43,12 +43,9 @@ beforeAll(async () => {
   serverIds = [...(await joinServers(stand.client, nodes)).values()];
   await writeStartPages(nodes);
   browser = await chromium.launch(config.use?.launchOptions);
-  screen = new CloudScreen(
-    await (
-      await browser.newContext({ viewport: { width: 1440, height: 1000 }, reducedMotion: "reduce" })
-    ).newPage(),
-    stand.console.url,
-  );
+  const viewport = { width: 1440, height: 1000 };
+  const context = await browser.newContext({ viewport, reducedMotion: "reduce" });
+  screen = new CloudScreen(await context.newPage(), stand.console.url);
   await signIn(screen.page, stand);
 });
 afterEach(async () => {
@@ -61,20 +58,8 @@ afterAll(async () => {
   await stand?.close();
 });
 
-const shown = (what: string, isSo: (cluster: ClusterState) => unknown) =>
-  stand.client.waitForState(what, 240, ({ clusters }) => Object.values(clusters).find(isSo));
-const otherThan = (node: string | null | undefined) => (node === "alpha" ? "bravo" : "alpha");
-
-async function settled(): Promise<{ owner: string; standby: string }> {
-  const { groups } = await shown(
-    "Web online on two nodes",
-    ({ nodes, groups }) =>
-      groups.Web?.state === "online" && Object.values(nodes).every(({ state }) => state === "up"),
-  );
-  const owner = groups.Web?.owner ?? "";
-  await servedBy(address, owner);
-  return { owner, standby: otherThan(owner) };
-}
+const shown = (what: string, isSo: Condition) => waitForPair(stand, what, isSo);
+const settled = () => waitServed(stand, address);
 
 it("the wizard recognises EC2 by the firmware, and asks nothing before the user does", async () => {
   const { page, dialog } = screen;
