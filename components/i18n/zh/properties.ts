@@ -64,7 +64,7 @@ export const properties: typeof en = {
     noCheck: "没有对它的定期检查，因此只能发现启动或停止失败。",
     actsNot: "它仅被监视：检查失败不会触发任何操作。",
     pidFile: "PID 文件",
-    pidFileHint: "如果资源类型本身已定义该文件（如 `nginx`、`Apache`、数据库和 `systemd` 服务），请留空。",
+    pidFileHint: "如果资源类型本身已定义该文件（如 `nginx`、Apache、数据库和 `systemd` 服务），请留空。",
     notPath: "应为绝对路径，例如 /run/`service`.pid",
     watching: "正在监视 {node} 上的进程 {pid}，已有",
     reason: {
@@ -72,7 +72,7 @@ export const properties: typeof en = {
       "no-process": "{node} 通过 {file} 找不到正在运行的进程：只有检查能发现故障。",
       "no-check": "{node} 正在等待第一次成功的检查。",
       "not-managed": "资源在 {node} 上处于维护中，因此该节点不监视其进程。",
-      unable: "{node} 无法发现进程结束（需要 `Linux` 5.3 和 `Perl`）：只有检查能发现故障。",
+      unable: "{node} 无法发现进程结束（需要 Linux 5.3 和 Perl）：只有检查能发现故障。",
     },
   },
   check: {

@@ -4,7 +4,7 @@ export const security = {
   traffic: "节点之间以及节点与控制台之间的通信",
   column: {
     node: "节点",
-    cipher: "`Corosync` 当前的保护",
+    cipher: "Corosync 当前的保护",
     key: "密钥（其 `SHA-256` 的开头）",
     certificate: "其代理的证书",
   },

@@ -5,7 +5,7 @@ export const why: Record<keyof typeof english, string> = {
   "why.maintenance.node": "该节点处于维护模式：不会在其上启动或停止任何资源。",
   "why.unmanaged": "{resource} 未受管理（维护中）：群集不会启动、停止或移动它。",
   "why.no-quorum": "相互连通的节点没有仲裁，因此群集不启动任何资源。",
-  "why.no-fence-device": "隔离已启用，但没有配置隔离设备：在配置之前，`Pacemaker` 不启动任何资源。",
+  "why.no-fence-device": "隔离已启用，但没有配置隔离设备：在配置之前，Pacemaker 不启动任何资源。",
   "why.unclean": "{node} 已失联且尚未被隔离，其上可能仍有资源在运行。",
   "why.taken-offline": "{name} 已脱机（`target-role` 为 `Stopped`），在您使其联机之前保持脱机。",
   "why.blocked": "{resource} 因故障而被阻止：群集不会启动、停止或移动它。请先排除原因，再清除失败记录。",
