@@ -65,6 +65,7 @@ export const application = {
     address: "Enter an IP address.",
     notOfNetwork: "Not an address of this network ({value}).",
     inUse: "{by} already uses {value}.",
+    notChecked: "The nodes have not confirmed yet that the address is free.",
     notFree: "The address is already in use on its network.",
     service: "Choose a service.",
     port: "Enter a port from 1 to 65535.",

@@ -61,6 +61,7 @@ export const application: typeof en = {
     address: "请输入 IP 地址。",
     notOfNetwork: "此地址不在该网络（{value}）内。",
     inUse: "{by} 已在使用 {value}。",
+    notChecked: "节点尚未确认该地址未被占用。",
     notFree: "该地址在其网络上已被占用。",
     service: "请选择一项服务。",
     port: "请输入 1 到 65535 之间的端口。",

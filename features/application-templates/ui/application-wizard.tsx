@@ -61,6 +61,7 @@ function Wizard({ cluster }: { cluster: ClusterState }) {
   };
   const isFree = (field: keyof typeof checks) =>
     guestAddress || draft[field] === "" || checks[field].data?.taken === false;
+  const isTaken = Object.values(checks).some(({ data }) => data?.taken);
   const isOnSettings = at === 2 && !faults.port && !faults.directory;
   const nodeCheck = useNodeCheck(cluster.id, isOnSettings ? nodeNeeds(draft, site) : null);
   const plan = applicationPlan(draft, site);
@@ -96,7 +97,9 @@ function Wizard({ cluster }: { cluster: ClusterState }) {
       "address",
       <AddressChoice {...{ cluster, draft, checks }} faults={told} onChange={change} />,
       blockedBy("address", "secondAddress") ??
-        (isFree("address") && isFree("secondAddress") ? null : t("fault.notFree")),
+        (isFree("address") && isFree("secondAddress")
+          ? null
+          : t(isTaken ? "fault.notFree" : "fault.notChecked")),
     ),
     page(
       "parts",
