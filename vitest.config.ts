@@ -1,4 +1,5 @@
 import { readFileSync, statfsSync } from "node:fs";
+import { availableParallelism } from "node:os";
 import { fileURLToPath } from "node:url";
 import { defineConfig } from "vitest/config";
 
@@ -22,8 +23,8 @@ export default defineConfig({
     environment: "node",
     env: { ...temporaryFolder(), FUZZ_SEED: process.env.FUZZ_SEED ?? "1" },
     setupFiles: ["e2e/seed-properties.ts"],
-    // All cores: by itself vitest leaves one idle, of two half the machine.
-    maxWorkers: "100%",
+    // One more than cores, because many tests wait for Postgres or a timer.
+    maxWorkers: availableParallelism() + 1,
     // What counts is whether something comes, not how soon on a machine that does other work beside.
     testTimeout: 30_000,
     projects: [
