@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { idSchema } from "@/protocol/names";
+import { idSchema, parameterNameSchema } from "@/protocol/names";
 import type { ResourceDefinition } from "@/protocol/resource-definition";
 
 /** Its parameters are the cloud settings of the whole cluster. */
@@ -50,7 +50,9 @@ const maintenanceSchema = z.strictObject({
 });
 export type Maintenance = z.infer<typeof maintenanceSchema>;
 
-const settings = z.record(z.string(), z.string()).describe("the fence device's parameters and secrets");
+const settings = z
+  .record(parameterNameSchema, z.string())
+  .describe("the fence device's parameters and secrets");
 const ofInstance = z.strictObject({ settings, instance: z.string() });
 
 export const cloudTasks = {
