@@ -216,7 +216,7 @@ export const farmPhrases = {
   "farm.address-taken": "{address} is in use by {user}. Choose a free address.",
   "farm.node-away": "{node} is not up, or its agent is not connected. Start or resume it, or add it later.",
   "farm.agent-too-old": "The agent on {node} is too old for web farms. Choose Update Agents first.",
-  "farm.no-ipv6": "Shares need an IPv4 address. IPv6 needs HAProxy.",
+  "farm.address-family": "Shares need an IPv4 address. IPv6 needs HAProxy.",
   "farm.needs-proxy": "A port rule reads HTTP, ends TLS or changes the port. Only HAProxy can do that.",
   "farm.other-subnet": "{node} ({address}) is not in {subnet}. Shares need all servers in one subnet.",
   "farm.slow-timing":

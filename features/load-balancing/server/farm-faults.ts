@@ -29,7 +29,7 @@ export function designFaults(definition: Definition, farm: FarmLayout): Findings
   return {
     shares: [
       ...when(cloudRange(fenceDevicesOf(definition)) !== null, phrase("farm.in-cloud")),
-      ...when(ip.includes(":"), phrase("farm.no-ipv6")),
+      ...when(ip.includes(":"), phrase("farm.address-family")),
       ...when(
         rules.some((rule) => readsHttp(rule) || changesPort(rule)),
         phrase("farm.needs-proxy"),
