@@ -127,11 +127,14 @@ describe("people", { timeout: 60_000 }, () => {
       const other = await people.tested.addPerson(people.owner, name, everywhere("owner"));
       const id = await idOf(name);
       await people.tested.confirmAll();
+      // A session's first request is slower, and the two would not overlap.
+      await people.tested.call("GET", "/api/v1/session", other);
       const said = await Promise.all([
         people.tested.call("PUT", `/api/v1/people/${me}/rights`, other, everywhere("viewer")),
         people.tested.call("PUT", `/api/v1/people/${id}/rights`, people.owner, everywhere("viewer")),
       ]);
-      expect(said.map(({ status }) => status).sort()).toEqual([200, 422]);
+      // 403: the slower request came when its sender was demoted already.
+      expect(said.map(({ status }) => status).sort()).toEqual([200, expect.toBeOneOf([403, 422])]);
       const left = said[0]?.status === 200 ? other : people.owner;
       for (const each of [me, id])
         await people.tested.call("PUT", `/api/v1/people/${each}/rights`, left, everywhere("owner"));

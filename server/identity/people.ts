@@ -3,7 +3,7 @@ import { problemError } from "@/protocol/phrase";
 import type { Rights } from "@/protocol/role-order";
 import type { Database } from "@/server/database/database";
 import type { Prisma } from "@/server/database/generated/client";
-import { rightsOf, type StandingSessions, withWaysIn } from "@/server/identity/standing-sessions";
+import { rightsOf, type StandingSessions } from "@/server/identity/standing-sessions";
 
 export interface People {
   list(): Promise<Person[]>;
@@ -56,7 +56,8 @@ export function createPeople(database: Database, standing: StandingSessions, end
         orderBy: { name: "asc" },
         include: {
           clusterRoles: true,
-          ...withWaysIn,
+          accounts: { where: { providerId: "credential" }, select: { id: true } },
+          providerLink: { select: { id: true } },
           sessions: { where: standing.standing(), orderBy: { createdAt: "desc" } },
         },
       });

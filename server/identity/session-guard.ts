@@ -24,7 +24,7 @@ export class SessionGuard {
     if (!cookie) return null;
     const key = createHash("sha256").update(cookie).digest("hex");
     if (this.database.state === "down") return this.#remembered(key);
-    const found = await this.#read(cookie).catch(() => {
+    const found = await this.#read(cookie, key).catch(() => {
       this.database.require();
       throw new ProblemError({
         code: "database.down",
@@ -41,14 +41,15 @@ export class SessionGuard {
     return found;
   }
 
-  /** Who the signed cookie belongs to says better-auth; whether that still stands, and what it may, say our own rows. */
-  async #read(cookie: string): Promise<SignedIn | null> {
-    const known = await this.signIn.api.getSession({
-      headers: new Headers({ cookie }),
-      query: { disableRefresh: true },
-    });
-    if (!known) return null;
-    return (await this.sessions.find([known.session.id])).get(known.session.id) ?? null;
+  /** better-auth verifies a cookie once. Whether its session is still valid, and its rights, are read for each request. */
+  async #read(cookie: string, key: string): Promise<SignedIn | null> {
+    const id = this.#seen.get(key)?.signedIn.sessionId ?? (await this.#sessionIdOf(cookie));
+    return id ? ((await this.sessions.find([id])).get(id) ?? null) : null;
+  }
+
+  async #sessionIdOf(cookie: string): Promise<string | undefined> {
+    const headers = new Headers({ cookie });
+    return (await this.signIn.api.getSession({ headers, query: { disableRefresh: true } }))?.session.id;
   }
 
   /** Like {@link find}, for what only signed-in users may do; it counts as use. @throws ProblemError `sign-in.needed` */

@@ -1,6 +1,6 @@
 import type { Rights } from "@/protocol/role-order";
 import type { Database } from "@/server/database/database";
-import type { Prisma } from "@/server/database/generated/client";
+import type { ClusterRole, Session, User } from "@/server/database/generated/client";
 
 /** Who is behind a session, and what that one may, as the database has it now. */
 export interface SignedIn {
@@ -22,13 +22,10 @@ export interface SignedIn {
   confirmedAt: number | null;
 }
 
-/** What a person can sign in with. */
-export const withWaysIn = {
-  accounts: { where: { providerId: "credential" }, select: { id: true } },
-  providerLink: { select: { id: true } },
-} as const;
-const withUser = { user: { include: { clusterRoles: true, ...withWaysIn } } } as const;
-type Row = Prisma.SessionGetPayload<{ include: typeof withUser }>;
+type Roles = Pick<User, "role"> & { clusterRoles: Pick<ClusterRole, "clusterId" | "role">[] };
+type Row = Pick<Session, "id" | "userId" | "expiresAt" | "seenAt" | "confirmedAt"> &
+  Roles &
+  Omit<SignedIn["user"], "id" | "rights">;
 
 /** Sessions end by age, for want of use, by being ended, and with their person. */
 export class StandingSessions {
@@ -39,10 +36,17 @@ export class StandingSessions {
 
   /** Of these session ids, those that still stand, with who is behind them. */
   async find(ids: string[]): Promise<Map<string, SignedIn>> {
-    const rows = await this.database.prisma.session.findMany({
-      where: { id: { in: ids }, ...this.standing(), user: { disabledAt: null } },
-      include: withUser,
-    });
+    const { expiresAt, seenAt } = this.standing();
+    // Every request runs this. Prisma would send one statement for each of the five tables.
+    const rows = await this.database.prisma.$queryRaw<Row[]>`
+      SELECT s."id", s."userId", s."expiresAt", s."seenAt", s."confirmedAt",
+        coalesce(u."username", u."name") AS "name", u."role"::text, u."twoFactorEnabled" AS "secondFactor",
+        EXISTS (SELECT FROM "Account" WHERE "userId" = u."id" AND "providerId" = 'credential') AS "password",
+        EXISTS (SELECT FROM "ProviderLink" WHERE "userId" = u."id") AS "linked",
+        (SELECT coalesce(json_agg(r), '[]') FROM "ClusterRole" r WHERE r."userId" = u."id") AS "clusterRoles"
+      FROM "Session" s JOIN "User" u ON u."id" = s."userId"
+      WHERE s."id" = ANY(${ids}::text[]) AND s."expiresAt" > ${expiresAt.gt} AND s."seenAt" > ${seenAt.gt}
+        AND u."disabledAt" IS NULL`;
     return new Map(rows.map((row) => [row.id, signedIn(row)]));
   }
 
@@ -59,23 +63,19 @@ export class StandingSessions {
   }
 }
 
-const signedIn = ({ id, user, expiresAt, seenAt, confirmedAt }: Row): SignedIn => ({
-  via: "session",
-  sessionId: id,
-  user: {
-    id: user.id,
-    name: user.username ?? user.name,
-    rights: rightsOf(user),
-    secondFactor: user.twoFactorEnabled,
-    password: user.accounts.length > 0,
-    linked: user.providerLink !== null,
-  },
-  expiresAt: expiresAt.getTime(),
-  seenAt: seenAt.getTime(),
-  confirmedAt: confirmedAt?.getTime() ?? null,
-});
+function signedIn(row: Row): SignedIn {
+  const { name, secondFactor, password, linked } = row;
+  return {
+    via: "session",
+    sessionId: row.id,
+    user: { id: row.userId, name, rights: rightsOf(row), secondFactor, password, linked },
+    expiresAt: row.expiresAt.getTime(),
+    seenAt: row.seenAt.getTime(),
+    confirmedAt: row.confirmedAt?.getTime() ?? null,
+  };
+}
 
-export function rightsOf(user: Pick<Row["user"], "role" | "clusterRoles">): Rights {
+export function rightsOf(user: Roles): Rights {
   const clusters: Rights["clusters"] = {};
   for (const { clusterId, role } of user.clusterRoles) if (role !== "owner") clusters[clusterId] = role;
   return { console: user.role, clusters };
