@@ -127,17 +127,17 @@ export class ConsoleUnderTest {
   }
 }
 
-/** Polls until `look` answers something true. */
+/** Polls until `look` answers something true; ever less often, so that it leaves the processor to what it waits for. */
 export async function eventually<T>(
   what: string,
   look: () => Promise<T> | T,
   seconds = 10,
 ): Promise<NonNullable<T>> {
   const deadline = Date.now() + seconds * 1000;
-  for (;;) {
+  for (let pauseMs = 20; ; pauseMs = Math.min(200, pauseMs * 1.1)) {
     const found = await look();
     if (found) return found;
     if (Date.now() > deadline) throw new Error(`not within ${seconds} s: ${what}`);
-    await new Promise((resolve) => setTimeout(resolve, 20));
+    await new Promise((resolve) => setTimeout(resolve, pauseMs));
   }
 }

@@ -1,5 +1,5 @@
-import { AxeBuilder } from "@axe-core/playwright";
 import { expect as check, type Locator, type Page } from "@playwright/test";
+import { accessibilityViolations } from "@/e2e/accessibility";
 
 export const see: typeof check = check.configure({ timeout: 120_000 });
 
@@ -40,8 +40,7 @@ export class CloudScreen {
   }
 
   async expectAccessible(): Promise<void> {
-    const axe = new AxeBuilder({ page: this.page }).setLegacyMode().include("[role=dialog]");
-    see((await axe.withTags(["wcag2a", "wcag2aa"]).analyze()).violations).toEqual([]);
+    see(await accessibilityViolations(this.page)).toEqual([]);
   }
 
   /** The wizard's test names the cause, and the wizard does not go on. */
