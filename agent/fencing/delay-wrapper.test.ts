@@ -50,8 +50,13 @@ it("passes all other parameters to the real agent, and its exit code back", asyn
   expect(input).toBe("action=reboot\nnodename=bravo\npassword=a=b c\n");
 });
 
+it("reports a node that is already off as fenced at once, and switches it on afterwards", async () => {
+  expect((await fence({ answer: "OFF", plug: "1" })).exitCode).toBe(0);
+  const switchedOn = () => readFile(join(folder, "fence_real.on"), "utf8").catch(() => "");
+  await expect.poll(switchedOn, { timeout: 20_000 }).toBe("action=on\nnodename=alpha\nanswer=OFF\nplug=1\n");
+});
+
 it.each([
-  ["a node that is already off", { answer: "OFF" }],
   ["switching on", { action: "on" }],
   ["the device's monitor", { action: "monitor" }],
 ])("does not delay %s", async (_, given) => {
