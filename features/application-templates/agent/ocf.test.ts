@@ -1,4 +1,4 @@
-import { chmod, mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
+import { chmod, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { type AddressInfo, createServer, type Server } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -149,5 +149,36 @@ describe("a program with its own commands", () => {
   ])("with %o is refused", async (change, exitCode, text) => {
     const refused = await act("program", "validate-all", { ...(await commands()), ...change });
     expect(refused).toMatchObject({ exitCode, stderr: expect.stringContaining(text) });
+  });
+});
+
+describe("nginx", () => {
+  const pidFile = () => join(folder, "web.pid");
+  /** A daemon that names and groups its processes as nginx does, and whose PID file is set in an included file. */
+  async function parameters() {
+    const [httpd, configfile] = [join(folder, "httpd"), join(folder, "nginx.conf")];
+    const daemon = `#!/usr/bin/perl
+exit 0 if fork;
+setpgrp; close STDOUT; close STDERR;
+$0 = 'nginx: master process';
+if (my $worker = fork) { open(my $file, '>', '${pidFile()}'); syswrite($file, "$$ $worker") }
+sleep 60;`;
+    await writeFile(httpd, daemon, { mode: 0o755 });
+    await writeFile(configfile, "# pid /run/other.pid;\ninclude *.part;\n");
+    await writeFile(join(folder, "main.part"), `pid "${pidFile()}";`);
+    return { httpd, configfile };
+  }
+  const commandLine = (pid: number) => readFile(`/proc/${pid}/cmdline`, "utf8").catch(() => "");
+
+  it("is found by an included pid directive, and its stop ends the workers of a killed master", async () => {
+    const web = await parameters();
+    const exitOf = async (action: string) => (await act("nginx", action, web)).exitCode;
+    expect([await exitOf("monitor"), await exitOf("start")]).toEqual([NOT_RUNNING, SUCCESS]);
+    const [master, worker] = (await readFile(pidFile(), "utf8")).split(" ").map(Number) as [number, number];
+    process.kill(master, "SIGKILL");
+    await expect.poll(() => exitOf("monitor"), { timeout: 10_000 }).toBe(NOT_RUNNING);
+    expect(await commandLine(worker)).toMatch(/^nginx: /);
+    expect(await exitOf("stop")).toBe(SUCCESS);
+    expect(await commandLine(worker)).toBe("");
   });
 });
