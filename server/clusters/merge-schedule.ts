@@ -1,6 +1,7 @@
 import { Throttle } from "@/server/live/throttle";
+import { collectMs } from "@/server/load/limits";
 
-const MERGE_EVERY_MS = 50;
+const LONGEST_COLLECT_MS = 50;
 /** Node accepts one connection per turn of its event loop: without short runs and rests, agents time out while connecting. */
 const CLUSTERS_PER_RUN = 50;
 const STRETCH = { share: 0.4, longestMs: 2000 };
@@ -18,7 +19,11 @@ interface Parts {
 /** Decides when each cluster is merged, so that a report costs the same however many clusters there are. */
 export class MergeSchedule {
   readonly #due = new Set<string>();
-  readonly #runs = new Throttle(MERGE_EVERY_MS, () => this.#run(), STRETCH);
+  readonly #runs = new Throttle(
+    () => collectMs(this.parts.ids().length, LONGEST_COLLECT_MS),
+    () => this.#run(),
+    STRETCH,
+  );
   readonly #timer = setInterval(() => this.#tick(), TICK_MS);
   #ticks = 0;
 

@@ -35,7 +35,11 @@ interface Audience {
 /** Sends the live state to browsers. Each message is prepared once for all who may see the same. */
 export class LiveFeed {
   readonly #waiting = new Set<Browser>();
-  readonly #snapshots = new Throttle(0, () => this.#sendSnapshots(), STRETCH);
+  readonly #snapshots = new Throttle(
+    () => 0,
+    () => this.#sendSnapshots(),
+    STRETCH,
+  );
   readonly #pulses = setInterval(() => {
     for (const audience of this.#audiences()) this.io.to(audience.room).emit("pulse", this.#pulse(audience));
   }, PULSE_MS);

@@ -1,8 +1,9 @@
 import type { ConsoleState } from "@/protocol/console-state";
 import { patchBetween, type StatePatch } from "@/protocol/state-patch";
 import { Throttle } from "@/server/live/throttle";
+import { collectMs } from "@/server/load/limits";
 
-const PATCH_EVERY_MS = 50;
+const LONGEST_COLLECT_MS = 100;
 /** While many browsers make a patch expensive. */
 const STRETCH = { share: 0.2, longestMs: 200 };
 
@@ -17,14 +18,18 @@ export interface VersionedPatch {
 }
 
 /**
- * The one state every browser shows. A change becomes a patch with the next version at once, those within 50 ms after it
+ * The one state every browser shows. A change becomes a patch with the next version at once, those soon after it
  * one more; a change that leaves everything as it was becomes none.
  */
 export class LiveState {
   version = 1;
   #published: ConsoleState;
   #current: ConsoleState;
-  readonly #patches = new Throttle(PATCH_EVERY_MS, () => this.#publish(), STRETCH);
+  readonly #patches = new Throttle(
+    () => collectMs(Object.keys(this.#current.clusters).length, LONGEST_COLLECT_MS),
+    () => this.#publish(),
+    STRETCH,
+  );
   readonly #deferred = new Set<Change>();
   readonly #listeners: ((patch: VersionedPatch) => void)[] = [];
   readonly #clusterListeners: ((clusters: ConsoleState["clusters"]) => void)[] = [];

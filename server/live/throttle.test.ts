@@ -7,7 +7,10 @@ afterEach(() => void vi.useRealTimers());
 const begun = () => {
   const at: number[] = [];
   const started = performance.now();
-  const runner = new Throttle(50, () => at.push(performance.now() - started));
+  const runner = new Throttle(
+    () => 50,
+    () => at.push(performance.now() - started),
+  );
   return { at, runner };
 };
 

@@ -4,10 +4,10 @@ export class Throttle {
   #dueAt = Number.NEGATIVE_INFINITY;
 
   constructor(
-    private readonly everyMs: number,
+    private readonly intervalMs: () => number,
     private readonly act: () => void,
     /** While `act` is slow, the interval grows up to `longestMs`, so that it takes only this share of the time. */
-    private readonly stretch = { share: 1, longestMs: everyMs },
+    private readonly stretch = { share: 1, longestMs: 0 },
   ) {}
 
   trigger(): void {
@@ -19,10 +19,11 @@ export class Throttle {
   run(): void {
     this.cancel();
     const began = performance.now();
-    this.#dueAt = began + this.everyMs;
+    const everyMs = this.intervalMs();
+    this.#dueAt = began + everyMs;
     this.act();
     const stretchedMs = Math.min(this.stretch.longestMs, (performance.now() - began) / this.stretch.share);
-    this.#dueAt = began + Math.max(this.everyMs, stretchedMs);
+    this.#dueAt = began + Math.max(everyMs, stretchedMs);
   }
 
   cancel(): void {
