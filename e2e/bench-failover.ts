@@ -50,6 +50,7 @@ export async function benchFailover(options: FailoverBenchOptions): Promise<void
       for (const scene of options.scenes)
         for (const contestant of contestants) {
           if (performance.now() > until) continue;
+          if (scene === options.scenes[0]) await takeTurn(contestant, number);
           const key = keyOf(scene, contestant);
           const round = await play(contestant, scenes[scene]);
           rounds.set(key, [...(rounds.get(key) ?? []), round]);
@@ -59,6 +60,12 @@ export async function benchFailover(options: FailoverBenchOptions): Promise<void
   } finally {
     await stand.close();
   }
+}
+
+/** Each round begins on another host. Otherwise an even number of takeovers would always hit the same one with the same scene. */
+async function takeTurn(contestant: Contestant, round: number): Promise<void> {
+  const first = contestant.hosts[round % contestant.hosts.length];
+  if (first && (await contestant.ready()).name !== first.name) await contestant.move(first);
 }
 
 const keyOf = (scene: SceneName, contestant: Contestant) => `${scene} ${contestant.name}`;

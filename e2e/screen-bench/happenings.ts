@@ -23,6 +23,15 @@ export interface Hosts {
 const standby = ({ owner, standby }: Hosts, value: "on" | "off") =>
   owner.run(["crm_standby", "--node", standby.name, "--update", value]);
 
+const targetRole = ({ owner }: Hosts, role: "Started" | "Stopped") =>
+  owner.run([
+    "crm_resource",
+    "--resource=Web",
+    "--meta",
+    "--set-parameter=target-role",
+    `--parameter-value=${role}`,
+  ]);
+
 export const happenings: Happening[] = [
   {
     ...{ name: "the standby node is paused with Pacemaker's tool", list: "nodes", instant: "returned" },
@@ -41,6 +50,20 @@ export const happenings: Happening[] = [
       await owner.run(["crm_resource", "--cleanup", "--resource", "Web-Server"]);
     },
     after: () => ({ row: "Web-Server", is: ["online"] }),
+  },
+  {
+    ...{ name: "the group is stopped with Pacemaker's tool", list: "groups", instant: "returned" },
+    wanted: () => ({ row: "Web", isNot: "online" }),
+    act: (on) => targetRole(on, "Stopped"),
+    undo: (on) => targetRole(on, "Started"),
+    after: () => ({ row: "Web", is: ["online"] }),
+  },
+  {
+    ...{ name: "the standby's heartbeat cable is pulled", list: "networks", instant: "returned" },
+    wanted: () => ({ row: "private", isNot: "up" }),
+    act: (on) => on.standby.unplug("private"),
+    undo: (on) => on.standby.plug("private"),
+    after: () => ({ row: "private", is: ["up"] }),
   },
   {
     ...{ name: "the standby's client cable is pulled", list: "networks", instant: "begun" },
