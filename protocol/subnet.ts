@@ -1,19 +1,22 @@
 import ipaddr from "ipaddr.js";
 
+const isIPv6Form = (address: string): boolean => address.includes(":");
+
 /** null: not a complete address, for example while the user is typing. */
 function parse(address: string): ipaddr.IPv4 | ipaddr.IPv6 | null {
-  if (ipaddr.IPv4.isValidFourPartDecimal(address)) return ipaddr.IPv4.parse(address);
-  return ipaddr.IPv6.isValid(address) ? ipaddr.IPv6.parse(address) : null;
+  // The library throws and catches an error for the wrong family, which is slow.
+  if (isIPv6Form(address)) return ipaddr.IPv6.isValid(address) ? ipaddr.IPv6.parse(address) : null;
+  return ipaddr.IPv4.isValidFourPartDecimal(address) ? ipaddr.IPv4.parse(address) : null;
 }
 
 /** An address in its canonical form, `2001:db8::1`. Other text is returned unchanged. */
 export function addressForm(address: string): string {
-  const parsed = parse(address);
-  if (parsed === null) return address;
-  return parsed.kind() === "ipv6" ? (parsed as ipaddr.IPv6).toRFC5952String() : parsed.toString();
+  const parsed = isIPv6Form(address) && parse(address);
+  return parsed ? (parsed as ipaddr.IPv6).toRFC5952String() : address;
 }
 
-export const isSameAddress = (one: string, other: string): boolean => addressForm(one) === addressForm(other);
+export const isSameAddress = (one: string, other: string): boolean =>
+  one === other || (isIPv6Form(one) && isIPv6Form(other) && addressForm(one) === addressForm(other));
 
 /** Prefix length of `192.0.2.0/24`. */
 export const prefixOf = (subnet: string) => Number(subnet.split("/")[1]);
@@ -29,8 +32,9 @@ export function subnetOf(address: string, prefix: number): string {
 /** Whether an address lies in a subnet; false for the other family. */
 export function isInSubnet(address: string, subnet: string): boolean {
   const [network = "", prefix = ""] = subnet.split("/");
+  if (prefix === "") return false;
   const kinds = [address, network].map((each) => parse(each)?.kind());
-  if (prefix === "" || !kinds[0] || kinds[0] !== kinds[1]) return false;
+  if (!kinds[0] || kinds[0] !== kinds[1]) return false;
   return subnetOf(address, Number(prefix)) === subnetOf(network, Number(prefix));
 }
 
@@ -40,7 +44,7 @@ export function isInSubnet(address: string, subnet: string): boolean {
  */
 export function isHostAddress(address: string, subnet: string): boolean {
   if (!isInSubnet(address, subnet)) return false;
-  const isIPv6 = address.includes(":");
+  const isIPv6 = isIPv6Form(address);
   if (prefixOf(subnet) >= (isIPv6 ? 127 : 31)) return true;
   const [network = ""] = subnetOf(address, prefixOf(subnet)).split("/");
   if (isSameAddress(address, network)) return false;
