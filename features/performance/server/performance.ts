@@ -1,6 +1,8 @@
 import { KEPT_MS, loadSampleSchema } from "@/features/performance/protocol";
 import { diskFilling } from "@/features/performance/server/disk-filling";
 import { LoadRecorder } from "@/features/performance/server/load-recorder";
+import type { Prisma } from "@/server/database/generated/client";
+import { GroupCommit } from "@/server/database/group-commit";
 import type { FeatureParts } from "@/server/feature-parts";
 import type { DeleteOld } from "@/server/history/retention";
 import type { Handlers } from "@/server/http/api-routes";
@@ -27,6 +29,9 @@ export const performanceHandlers = ({
 /** Stores the load that nodes report. */
 export function startPerformance({ hub, clusters, database, log }: FeatureParts): Ending[] {
   const recorder = new LoadRecorder();
+  const commits = new GroupCommit((data: Prisma.LoadSampleCreateManyInput[]) =>
+    database.prisma.loadSample.createMany({ data, skipDuplicates: true }),
+  );
   let saving: Promise<unknown> = Promise.resolve();
   clusters.addTroubles(diskFilling(recorder));
   hub.onReport((serverId, { host, at }) => {
@@ -34,10 +39,8 @@ export function startPerformance({ hub, clusters, database, log }: FeatureParts)
     if (!host || !clusterId) return;
     const sample = recorder.take(serverId, host, at);
     if (!sample || database.state === "down") return;
-    saving = saving
-      .then(() =>
-        database.prisma.loadSample.create({ data: { clusterId, serverId, at: new Date(at), sample } }),
-      )
+    saving = commits
+      .add([{ clusterId, serverId, at: new Date(at), sample }])
       .catch((error) => log.warn({ err: error, serverId }, "a sample of a node's load was not saved"));
   });
   return [["load samples", async () => void (await saving)]];
