@@ -1,6 +1,7 @@
 import { chmod, mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { loadavg, tmpdir } from "node:os";
 import { join, resolve } from "node:path";
+import { setTimeout as pause } from "node:timers/promises";
 import { describeMachine } from "@/e2e/failover-bench/machine";
 import { openFleet } from "@/e2e/scale-bench/fleet";
 import { measureLoad, measureRestart, settled } from "@/e2e/scale-bench/measure-scale";
@@ -17,6 +18,8 @@ export interface ScaleBenchOptions extends Rates {
   data?: string;
 }
 
+/** After its start the console searches every cluster for drift. The phase "restart" includes that work. */
+const START_WORK_MS = 20_000;
 const goals = { p95Ms: 500, peakMB: 1500, visitMs: 5000 };
 
 /** `npm run bench -- scale`: one built console against simulated agents and browsers. Exits with 1 if a goal is missed. */
@@ -39,6 +42,7 @@ export async function benchScale(options: ScaleBenchOptions): Promise<void> {
     if (!probed || driven.length === 0) throw new Error("the bench needs at least two clusters");
     const scale = { server, fleet, probed, browsers, traffic };
     await settled(scale);
+    await pause(START_WORK_MS);
     console.log(`measuring ${server.url}`);
     const load = await measureLoad(scale, options.seconds, options);
     const idle = await measureLoad(scale, Math.min(60, options.seconds / 2), null);

@@ -54,5 +54,7 @@ export const taskAckSchema = z.union([
 /** An agent not heard for this long is silent: its facts turn unknown. */
 export const SILENT_AFTER_MS = 2500;
 export const PULSE_EVERY_MS = 1000;
+/** Only every so many pulses ask for the console's time: the answers are a large part of a busy console's work. */
+export const PULSES_PER_ANSWER = 10;
 /** How long an agent waits for a console that has many other agents to accept, as after its restart. */
 export const ACCEPTED_WITHIN_MS = 30_000;

@@ -1,9 +1,10 @@
 import os from "node:os";
 import type { ClockOffset } from "@/agent/connection/clock-offset";
-import { type Reporter, sameClock } from "@/agent/connection/reporter";
+import type { Reporter } from "@/agent/connection/reporter";
 import type { EventDelivery } from "@/agent/events/event-delivery";
 import type { HostWatch } from "@/agent/host/host-watch";
 import { log } from "@/agent/log";
+import { sameClock } from "@/protocol/host-changes";
 
 interface Parts {
   clock: ClockOffset;

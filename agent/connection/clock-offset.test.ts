@@ -40,6 +40,15 @@ describe("the offset of a clock", () => {
     );
   });
 
+  it("follows with the next answer when the console's clock is set", () => {
+    const { now, pass, read } = clocks();
+    const clock = new ClockOffset(read);
+    clock.add(now.steady, now.steady, now.wall);
+    pass(5000);
+    clock.add(now.steady - 20, now.steady, now.wall - 10 + 60_000);
+    expect(clock.best().offsetMs).toBe(-60_000);
+  });
+
   it("follows at once when this clock is set, and reports the difference", () => {
     const { now, pass, read } = clocks();
     const clock = new ClockOffset(read);

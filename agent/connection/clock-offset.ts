@@ -21,7 +21,12 @@ export class ClockOffset {
 
   /** Sent and received by the steady clock, `consoleNow` by the console's, all ms. */
   add(sent: number, received: number, consoleNow: number): void {
-    this.#samples.push({ steadyMs: (sent + received) / 2 - consoleNow, roundTripMs: received - sent });
+    const [steadyMs, roundTripMs] = [(sent + received) / 2 - consoleNow, received - sent];
+    // A sample that contradicts this one is from before the console's clock was set, or this server was suspended.
+    this.#samples = this.#samples.filter(
+      (old) => Math.abs(old.steadyMs - steadyMs) < SET_FROM_MS + (old.roundTripMs + roundTripMs) / 2,
+    );
+    this.#samples.push({ steadyMs, roundTripMs });
     if (this.#samples.length > KEPT) this.#samples.shift();
   }
 

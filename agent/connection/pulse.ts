@@ -3,7 +3,7 @@ import type { ConsoleLink } from "@/agent/connection/console-link";
 import type { Reporter } from "@/agent/connection/reporter";
 import { every } from "@/agent/every";
 import type { ViewWatch } from "@/agent/watch/view-watch";
-import { PULSE_EVERY_MS } from "@/protocol/agent-messages";
+import { PULSE_EVERY_MS, PULSES_PER_ANSWER } from "@/protocol/agent-messages";
 
 /** No pulse is sent when the view could not be read for this long: a pulse confirms the last reported view. */
 const VIEW_VALID_MS = 8000;
@@ -15,12 +15,14 @@ interface Parts {
   clock: ClockMeasurement;
 }
 
-/** Sends a pulse every second; its answer measures the clock. Returns a function that ends it. */
-export const startPulse = ({ link, reporter, view, clock }: Parts): (() => void) =>
-  every(PULSE_EVERY_MS, () => {
+/** Sends a pulse every second; the answer to some of them measures the clock. Returns a function that ends it. */
+export function startPulse({ link, reporter, view, clock }: Parts): () => void {
+  let sent = 0;
+  return every(PULSE_EVERY_MS, () => {
     clock.recordStep();
     if (!link.connected || performance.now() - view.readAt > VIEW_VALID_MS) return;
-    clock
-      .measure(link.askTime("pulse", { at: Date.now(), reportSequence: reporter.sequence }))
-      .catch(() => undefined); // A lost connection is logged when it closes.
+    const pulse = { at: Date.now(), reportSequence: reporter.sequence };
+    if (sent++ % PULSES_PER_ANSWER !== 0) return link.tell("pulse", pulse);
+    clock.measure(link.askTime("pulse", pulse)).catch(() => undefined); // A lost connection is logged when it closes.
   });
+}

@@ -1,8 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import type { ClusterView } from "@/protocol/cluster-view";
+import { isWorthReporting } from "@/protocol/host-changes";
 import type { HostReport } from "@/protocol/host-report";
-
-const CLOCK_STEP_MS = 50;
 
 export interface Report {
   sequence: number;
@@ -31,11 +30,7 @@ export class Reporter {
   }
 
   takeHost(host: HostReport): void {
-    const same =
-      this.#host &&
-      isDeepStrictEqual(bare(host), bare(this.#host)) &&
-      sameClock(host.clock, this.#host.clock);
-    if (same) return;
+    if (!isWorthReporting(host, this.#host)) return;
     this.#host = host;
     this.#tell(host, null);
   }
@@ -55,12 +50,4 @@ export class Reporter {
     this.#sequence += 1;
     this.send({ sequence: this.#sequence, host, view });
   }
-}
-
-const bare = ({ at: _at, clock: _clock, ...rest }: HostReport) => rest;
-
-/** Whether two measurements of the clock differ by no more than jitter. */
-export function sameClock(a: HostReport["clock"], b: HostReport["clock"]): boolean {
-  if (a.offsetMs === null || b.offsetMs === null) return a.offsetMs === b.offsetMs;
-  return Math.abs(a.offsetMs - b.offsetMs) < CLOCK_STEP_MS;
 }

@@ -41,10 +41,13 @@ export async function openFleet(
   };
   const names = Array.from({ length: count }, (_, index) => `site${index + 1}`);
   const missing = names.filter((name) => !known[name]);
+  const hasGrown = missing.length > 0;
   while (missing.length > 0) {
     await Promise.all(missing.splice(0, AT_ONCE).map(adopt));
     await writeFile(file, JSON.stringify(known), { mode: 0o600 });
   }
+  // The console sets the interval of its pings when it starts, and its peak memory would be that of the adoption.
+  if (hasGrown) await server.stop().then(() => server.start());
   return names.map(start);
 }
 

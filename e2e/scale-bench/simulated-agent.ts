@@ -3,9 +3,10 @@ import { Agent } from "node:https";
 import { createSecureContext } from "node:tls";
 import { io, type Socket } from "socket.io-client";
 import type { Step } from "@/e2e/scale-bench/recording";
-import { ACCEPTED_WITHIN_MS, PULSE_EVERY_MS } from "@/protocol/agent-messages";
+import { ACCEPTED_WITHIN_MS, PULSE_EVERY_MS, PULSES_PER_ANSWER } from "@/protocol/agent-messages";
 import { PROTOCOL_VERSION } from "@/protocol/agent-protocol";
 import type { AgentEvent } from "@/protocol/event";
+import { isWorthReporting } from "@/protocol/host-changes";
 
 export interface AgentIdentity {
   serverId: string;
@@ -54,7 +55,7 @@ export class SimulatedAgent {
         { hostname, agentVersion: "bench", bootId: this.#boot, instance: this.#boot },
         () => {},
       );
-      this.report(this.latest);
+      this.#send(this.latest);
     });
     socket.on("task", ({ id, type }: { id: string; type: string }, ack: (answer: object) => void) => {
       const result = type === "host.report" ? this.latest.host : results[type];
@@ -63,10 +64,12 @@ export class SimulatedAgent {
       ack({ accepted: true });
       socket.emit("task-end", { taskId: id, outcome: "succeeded", result }, () => {});
     });
+    let pulses = Math.floor(Math.random() * PULSES_PER_ANSWER);
     const pulse = () => {
       this.#pulse = setTimeout(pulse, PULSE_EVERY_MS);
       if (this.#isRunning && !socket.active) socket.connect();
-      if (socket.connected) socket.emit("pulse", { at: Date.now(), reportSequence: this.reports }, () => {});
+      const ack = pulses++ % PULSES_PER_ANSWER === 0 ? [() => {}] : [];
+      if (socket.connected) socket.emit("pulse", { at: Date.now(), reportSequence: this.reports }, ...ack);
       void this.#sendEvents();
     };
     this.#pulse = setTimeout(pulse, Math.random() * PULSE_EVERY_MS);
@@ -78,10 +81,11 @@ export class SimulatedAgent {
 
   /** Also starts an agent that is not running. */
   report({ host = null, view = null }: Report): void {
+    if (host && !view && this.#isRunning && !isWorthReporting(host, this.latest.host ?? null)) return;
     this.latest = { host: host ?? this.latest.host, view: view ?? this.latest.view };
     if (!this.#isRunning) this.#socket.connect();
     this.#isRunning = true;
-    if (this.connected) this.#socket.emit("report", { sequence: ++this.reports, host, view });
+    this.#send({ host, view });
   }
 
   record(event: AgentEvent): void {
@@ -98,6 +102,10 @@ export class SimulatedAgent {
   close(): void {
     clearTimeout(this.#pulse);
     this.crash();
+  }
+
+  #send({ host = null, view = null }: Report): void {
+    if (this.connected) this.#socket.emit("report", { sequence: ++this.reports, host, view });
   }
 
   async #sendEvents(): Promise<void> {

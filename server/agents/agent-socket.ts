@@ -24,6 +24,7 @@ import type { Log } from "@/server/log";
 
 const MESSAGE_MAX = 8 * 1024 * 1024;
 const TASK_ACCEPTED_WITHIN_MS = 5000;
+const PING_MS_PER_SERVER = 10;
 const MALFORMED_TOLD_EVERY_MS = 60_000;
 
 type Payloads = { [M in keyof typeof agentToConsole]: z.infer<(typeof agentToConsole)[M]> };
@@ -51,7 +52,8 @@ export function createAgentSocket(server: TlsServer, servers: ServerRegistry, lo
     transports: ["websocket"],
     destroyUpgrade: true,
     maxHttpBufferSize: MESSAGE_MAX,
-    pingInterval: 5000,
+    // Agents notice a crashed console by missing pings. With many agents, pings are a tenth of its work.
+    pingInterval: Math.min(20_000, Math.max(5000, servers.all().length * PING_MS_PER_SERVER)),
     pingTimeout: 5000,
     allowRequest: (request, decide) => {
       const serverId = identify(request.socket as TLSSocket, servers)?.serverId ?? null;
@@ -163,6 +165,7 @@ export function createAgentSocket(server: TlsServer, servers: ServerRegistry, lo
           return;
         }
         presence.heard(serverId);
+        if (name === "pulse") return handle.pulse(serverId, message.data as Payloads["pulse"], ack);
         if (name === "report") {
           understanding.reported(message.data as Payloads["report"]);
           presence.refuse(serverId, understanding.refusal);

@@ -172,8 +172,8 @@ export async function createClusters(parts: ClustersParts): Promise<Clusters> {
     if (cluster) recompute(cluster.id);
   });
   hub.onReport((serverId, reported) => {
-    reports.take(serverId, reported);
-    soon(homes.get(serverId));
+    // Measurements wait for the cluster's turn in the rotation.
+    if (reports.take(serverId, reported)) soon(homes.get(serverId));
   });
   hub.onPresence((serverId) => soon(homes.get(serverId)));
   hub.onEvents(async (serverId, received) => {

@@ -23,18 +23,18 @@ test("a report merges its own cluster only, and a flood of reports is merged in 
   for (const id of ids) schedule.soon(id);
   vi.advanceTimersByTime(498);
   expect(runs).toHaveLength(9);
-  expect(runs.flat()).toEqual(ids.slice(0, 450));
+  expect(runs.flat()).toEqual(ids.slice(0, 90));
 });
 
 test.each([
-  [2, 10],
+  [2, 50],
   [500, 1],
 ])(
-  "in five seconds without reports, each of %i clusters is merged %i times, an unsettled one ten times",
+  "in 25 s without reports, each of %i clusters is merged %i times, an unsettled one twice a second",
   (count, times) => {
     const { ids, runs } = scheduleOf(count);
-    vi.advanceTimersByTime(5100);
+    vi.advanceTimersByTime(25_200);
     const merged = runs.flat();
-    for (const id of ids) expect(merged.filter((each) => each === id)).toHaveLength(id === "7" ? 10 : times);
+    for (const id of ids) expect(merged.filter((each) => each === id)).toHaveLength(id === "7" ? 50 : times);
   },
 );

@@ -2,12 +2,12 @@ import { Throttle } from "@/server/live/throttle";
 import { collectMs } from "@/server/load/limits";
 
 const LONGEST_COLLECT_MS = 50;
-/** Node accepts one connection per turn of its event loop: without short runs and rests, agents time out while connecting. */
-const CLUSTERS_PER_RUN = 50;
+/** Everything else waits during a run, and Node accepts only one connection per turn of its event loop. */
+const CLUSTERS_PER_RUN = 10;
 const STRETCH = { share: 0.4, longestMs: 2000 };
 /** Timeouts and features' records cause no report, so clusters are also merged in turn. */
 const TICK_MS = 500;
-const CLUSTERS_PER_TICK = 50;
+const CLUSTERS_PER_TICK = 10;
 
 interface Parts {
   ids(): string[];

@@ -1,3 +1,4 @@
+import { sameFacts } from "@/protocol/host-changes";
 import type { NodeReport } from "@/server/clusters/evidence";
 
 type Reported = Pick<NodeReport, "host" | "view">;
@@ -10,10 +11,11 @@ export class NewestReports {
     return this.#reports.get(serverId) ?? { host: null, view: null };
   }
 
-  /** Agents send null for a part that has not changed. */
-  take(serverId: string, { host, view }: Reported): void {
+  /** Agents send null for a part that has not changed. Returns false if only measurements changed, as they do all the time. */
+  take(serverId: string, { host, view }: Reported): boolean {
     const before = this.of(serverId);
     this.#reports.set(serverId, { host: host ?? before.host, view: view ?? before.view });
+    return view !== null || !host || !before.host || !sameFacts(host, before.host);
   }
 
   /** Drops a server's view, because the server may have restarted. Returns whether there was one. */

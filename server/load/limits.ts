@@ -6,4 +6,4 @@ export const MANY_SERVERS = 100;
 
 /** How long changes are collected before they are merged or sent. Few clusters can afford to show each one almost at once. */
 export const collectMs = (clusters: number, longestMs: number): number =>
-  Math.min(longestMs, Math.max(10, clusters / 5));
+  Math.min(longestMs, Math.max(10, clusters * 0.4));
