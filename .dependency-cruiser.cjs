@@ -76,6 +76,12 @@ module.exports = {
       // net is allowed for BlockList, its pure arithmetic of subnets.
       to: { dependencyTypes: ["core"], pathNot: "^net$" },
     },
+    {
+      name: "the-lab-is-prepared-before-npm-has-installed",
+      severity: "error",
+      from: { path: "^lab/prepare-lab\\.ts$" },
+      to: { path: "^node_modules/", reachable: true },
+    },
     { name: "no-circles", severity: "error", from: {}, to: { circular: true } },
   ],
   options: {

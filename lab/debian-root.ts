@@ -4,7 +4,7 @@ import { mkdir, mkdtemp, readdir, readFile, rename, rm, writeFile } from "node:f
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { fetchExtraPackages, hasExtraPackages, indexPackages } from "@/lab/extra-packages";
-import { listRecords } from "@/lab/lab-record";
+import { labsFolder } from "@/lab/layout";
 import { writeSourcesOf } from "@/lab/package-sources";
 import { command } from "@/lab/run-command";
 import type { Suite } from "@/lab/suite";
@@ -168,7 +168,8 @@ export async function lockCache(path: string, say: (line: string) => void): Prom
  * None while labs stand, whose hosts run on them.
  */
 export async function removeOlder(suite: string, keep: string): Promise<void> {
-  if ((await listRecords()).length > 0) return;
+  const labs = await readdir(labsFolder).catch((): string[] => []);
+  if (labs.some((name) => !name.startsWith("."))) return;
   const older = new RegExp(`^${suite}-[0-9a-f]{12}$|^making-`);
   for (const entry of await readdir(cacheFolder())) {
     if (entry !== keep && older.test(entry))

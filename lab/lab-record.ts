@@ -1,11 +1,8 @@
 import { mkdir, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { z } from "zod";
-import { networkNames } from "@/lab/layout";
+import { labsFolder, networkNames } from "@/lab/layout";
 import { processIdentitySchema } from "@/lab/process-identity";
-
-/** Where every lab of this machine keeps what it is made of. /run: gone with the machine's own restart. */
-export const labsFolder = "/run/understudy-lab";
 
 const recordSchema = z.object({
   name: z.string(),

@@ -60,3 +60,6 @@ export type Kernel = (typeof kernels)[number];
 
 /** Where clouds have their metadata services. If the lab runs in a cloud, its hosts must not reach the real one. */
 export const metadataNetworks = ["169.254.0.0/16", "100.100.100.200/32"] as const;
+
+/** Each lab has a folder here; names with a dot in front are no labs. A restart of the machine empties it. */
+export const labsFolder = "/run/understudy-lab";

@@ -4,7 +4,8 @@
  * file, then hands over to the TypeScript program named as the first argument.
  */
 import { spawn, spawnSync } from "node:child_process";
-import { existsSync, statSync } from "node:fs";
+import { existsSync, mkdtempSync, readFileSync, rmSync, statSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 
@@ -17,12 +18,15 @@ if (major < 20 || (major === 20 && minor < 19)) {
   process.exit(1);
 }
 
+const [program, ...args] = process.argv.slice(2);
 const installed = join(project, "node_modules", ".package-lock.json");
 const stale =
   !existsSync(installed) ||
   statSync(installed).mtimeMs < statSync(join(project, "package-lock.json")).mtimeMs;
 if (stale) {
   console.log("npm: installing the project's packages");
+  // Arguments may ask for another Debian release, or for tests without hosts.
+  if (program !== "server/start.ts" && args.length === 0) prepareLab();
   // Not `npm ci`: it refuses a lock file that lacks optional packages of platforms the registry at hand did not have.
   const result = spawnSync("npm", ["install", "--no-save", "--prefer-offline", "--no-audit", "--no-fund"], {
     cwd: project,
@@ -38,7 +42,6 @@ if (stale) {
   }
 }
 
-const [program, ...args] = process.argv.slice(2);
 const child = spawn(process.execPath, ["--import", "tsx", join(project, program), ...args], {
   cwd: project,
   stdio: "inherit",
@@ -53,3 +56,25 @@ const watch = setInterval(() => {
   child.kill("SIGTERM");
 }, 500).unref();
 child.on("exit", (code, signal) => process.exit(code ?? (signal === "SIGINT" ? 130 : 1)));
+
+/** Makes the hosts' Debian roots in the background. If it fails, the program makes them itself and reports why. */
+function prepareLab() {
+  const { version } = JSON.parse(readFileSync(join(project, "package-lock.json"), "utf8")).packages[
+    "node_modules/tsx"
+  ];
+  // Another prefix, because the project's own tsx is not installed yet.
+  const prefix = mkdtempSync(join(tmpdir(), "understudy-tsx-"));
+  const tsx = [
+    "exec",
+    "--yes",
+    "--prefer-offline",
+    `--prefix=${prefix}`,
+    `--package=tsx@${version}`,
+    "--",
+    "tsx",
+  ];
+  spawn("npm", [...tsx, "lab/prepare-lab.ts"], { cwd: project, stdio: ["ignore", "inherit", "ignore"] })
+    .on("error", () => {})
+    .unref();
+  process.on("exit", () => rmSync(prefix, { recursive: true, force: true }));
+}

@@ -2,6 +2,8 @@ import { spawn } from "node:child_process";
 import { existsSync } from "node:fs";
 import { prometheusFolder, unpackPrometheus } from "@/lab/prometheus";
 
+const APT_LOCK = "/run/understudy-apt.lock";
+
 /** The Debian package that brings what the lab or the tests need, and a file of it. */
 const programs = {
   lab: {
@@ -46,7 +48,8 @@ export async function installSystemPackages(
 
 function aptGet(args: string[]): Promise<void> {
   return new Promise((resolve, reject) => {
-    const child = spawn("/usr/bin/apt-get", ["--quiet", ...args], {
+    // prepare-lab.ts may be installing too, and apt fails instead of waiting for its lock.
+    const child = spawn("flock", [APT_LOCK, "/usr/bin/apt-get", "--quiet", ...args], {
       stdio: ["ignore", "ignore", "pipe"],
       env: { ...process.env, DEBIAN_FRONTEND: "noninteractive" },
     });

@@ -1,0 +1,8 @@
+import { debianCache } from "@/lab/debian-root";
+import { missingForLab } from "@/lab/fitness";
+import { defaultSuite } from "@/lab/suite";
+import { installSystemPackages } from "@/lab/system-packages";
+
+// set-up.mjs runs this while npm still installs, so it must not import any npm package.
+await installSystemPackages("lab", console.log);
+if ((await missingForLab()).length === 0) await debianCache(await defaultSuite(), console.log);
