@@ -127,14 +127,23 @@ describe("people", { timeout: 60_000 }, () => {
       const other = await people.tested.addPerson(people.owner, name, everywhere("owner"));
       const id = await idOf(name);
       await people.tested.confirmAll();
-      // A session's first request is slower, and the two would not overlap.
-      await people.tested.call("GET", "/api/v1/session", other);
-      const said = await Promise.all([
-        people.tested.call("PUT", `/api/v1/people/${me}/rights`, other, everywhere("viewer")),
-        people.tested.call("PUT", `/api/v1/people/${id}/rights`, people.owner, everywhere("viewer")),
-      ]);
-      // 403: the slower request came when its sender was demoted already.
-      expect(said.map(({ status }) => status).sort()).toEqual([200, expect.toBeOneOf([403, 422])]);
+      // The owners stay locked until both requests wait for them: neither can end before the other was authorised.
+      const { prisma } = people.tested.parts.database;
+      const requests = await prisma.$transaction(
+        async (transaction) => {
+          await transaction.$queryRaw`SELECT "id" FROM "User" WHERE "role" = 'owner' FOR UPDATE`;
+          const sent = [
+            people.tested.call("PUT", `/api/v1/people/${me}/rights`, other, everywhere("viewer")),
+            people.tested.call("PUT", `/api/v1/people/${id}/rights`, people.owner, everywhere("viewer")),
+          ];
+          const waiting = () => prisma.$queryRaw<unknown[]>`SELECT pid FROM pg_locks WHERE NOT granted`;
+          await eventually("both wait", async () => (await waiting()).length >= 2);
+          return sent;
+        },
+        { timeout: 20_000 },
+      );
+      const said = await Promise.all(requests);
+      expect(said.map(({ status }) => status).sort()).toEqual([200, 422]);
       const left = said[0]?.status === 200 ? other : people.owner;
       for (const each of [me, id])
         await people.tested.call("PUT", `/api/v1/people/${each}/rights`, left, everywhere("owner"));
