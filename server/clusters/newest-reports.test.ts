@@ -2,13 +2,15 @@ import { expect, test } from "vitest";
 import { NewestReports } from "@/server/clusters/newest-reports";
 import { sampleHost } from "@/server/clusters/sample-reports";
 
-test("a changed adapter is news for the cluster's state, and new measurements alone are not", () => {
+test("a changed adapter or a set clock is news for the cluster's state, and new measurements alone are not", () => {
   const reports = new NewestReports();
-  const host = sampleHost(1);
+  const host = { ...sampleHost(1), clock: { offsetMs: 0, roundTripMs: 1 } };
   expect(reports.take("alpha", { host, view: null })).toBe(true);
   const measured = { ...host, at: host.at + 10_000, clock: { offsetMs: 3, roundTripMs: 1 } };
   expect(reports.take("alpha", { host: measured, view: null })).toBe(false);
   expect(reports.of("alpha").host).toBe(measured);
   const interfaces = host.interfaces.map((each) => ({ ...each, carrier: false }));
   expect(reports.take("alpha", { host: { ...measured, interfaces }, view: null })).toBe(true);
+  const clock = { offsetMs: 60_000, roundTripMs: 1 };
+  expect(reports.take("alpha", { host: { ...measured, interfaces, clock }, view: null })).toBe(true);
 });

@@ -1,4 +1,4 @@
-import { sameFacts } from "@/protocol/host-changes";
+import { sameClock, sameFacts } from "@/protocol/host-changes";
 import type { NodeReport } from "@/server/clusters/evidence";
 
 type Reported = Pick<NodeReport, "host" | "view">;
@@ -15,7 +15,8 @@ export class NewestReports {
   take(serverId: string, { host, view }: Reported): boolean {
     const before = this.of(serverId);
     this.#reports.set(serverId, { host: host ?? before.host, view: view ?? before.view });
-    return view !== null || !host || !before.host || !sameFacts(host, before.host);
+    if (view || !host || !before.host) return true;
+    return !sameFacts(host, before.host) || !sameClock(host.clock, before.host.clock);
   }
 
   /** Drops a server's view, because the server may have restarted. Returns whether there was one. */
