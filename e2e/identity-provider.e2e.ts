@@ -31,7 +31,7 @@ test("a person comes in by an identity provider instead of a password, and by no
   });
 
   await test.step("its account says so; what takes the password again takes a new sign-in there", async () => {
-    await page.getByRole("button", { name: "Account" }).click();
+    await openAccount(page);
     await expect(account(page)).toHaveAttribute("data-provider-link", "linked");
     await expect(page.getByRole("dialog").getByText("You have no password here")).toBeVisible();
     await expect(page.getByRole("button", { name: "Change Password" })).toHaveCount(0);
@@ -86,7 +86,7 @@ test("a person comes in by an identity provider instead of a password, and by no
   });
 
   await test.step("the owner links an account with the password again, and unlinks it", async () => {
-    await owner.getByRole("button", { name: "Account" }).click();
+    await openAccount(owner);
     await expect(account(owner)).toHaveAttribute("data-provider-link", "none");
     await account(owner).getByRole("button", { name: "Link" }).click();
     await account(owner)
@@ -97,7 +97,7 @@ test("a person comes in by an identity provider instead of a password, and by no
     await expect(owner.getByRole("heading", { name: "Linked" })).toBeVisible();
     await seen(owner, "linked");
     await owner.getByRole("link", { name: "To the Console" }).click();
-    await owner.getByRole("button", { name: "Account" }).click();
+    await openAccount(owner);
     await expect(account(owner)).toHaveAttribute("data-provider-link", "linked");
     await seen(owner, "account-linked");
     await account(owner).getByRole("button", { name: "Unlink" }).click();
@@ -135,4 +135,10 @@ async function atProvider(page: Page, login: string): Promise<void> {
 async function newPage(browser: Browser): Promise<Page> {
   const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, locale: "en-GB" });
   return context.newPage();
+}
+
+/** The button is on the page before the scripts that make it work. */
+async function openAccount(page: Page): Promise<void> {
+  await expect(page.locator("[data-live=live]")).toBeVisible();
+  await page.getByRole("button", { name: "Account" }).click();
 }
