@@ -7,9 +7,10 @@ import { fetchPage } from "@/lab/stand/web-page";
  * would measure nothing.
  */
 export const servedByOwner = (stand: Stand, cluster: WebCluster): Promise<string> =>
-  until("two nodes up and the page served by the owner", 120, async () => {
+  until(`all nodes of ${cluster.name} up and the page served by the owner`, 120, async () => {
     const seen = (await stand.client.state()).clusters[cluster.id];
-    const up = Object.values(seen?.nodes ?? {}).every((node) => node.state === "up");
+    const other = Object.values(seen?.nodes ?? {}).find((node) => node.state !== "up");
+    if (other) throw new Error(`${other.name} is ${other.state}: ${other.reason?.fallback}`);
     const owner = seen?.groups.Web?.state === "online" ? seen.groups.Web.owner : null;
-    return up && owner && (await fetchPage(cluster.address)) === `served by ${owner}` && owner;
+    return owner && (await fetchPage(cluster.address)) === `served by ${owner}` && owner;
   });

@@ -28,6 +28,7 @@ const platformKinds = [
   "disk-full",
   "network-down",
   "witness-lost",
+  "witness-too-fast",
   "agent-silent",
   "agent-not-understood",
   "drift",
@@ -44,7 +45,7 @@ export const attentionKindSchema = z.enum(
 );
 export type AttentionKind = z.infer<typeof attentionKindSchema>;
 
-const settings = ["quorum", "fencing", "fence-device"] as const;
+const settings = ["quorum", "fencing", "fence-device", "timing"] as const;
 const featureSettingNames = Object.keys(featureSettings) as (keyof typeof featureSettings)[];
 
 /** A button that solves the problem: it opens a dialog or a page, or starts an operation. */

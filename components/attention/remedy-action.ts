@@ -84,5 +84,6 @@ export const settingVerbs = {
   quorum: "configure-quorum",
   fencing: "switch-fencing",
   "fence-device": "new-fence-device",
+  timing: "detection-timing",
   ...featureSettings,
 } as const satisfies Record<string, VerbId>;

@@ -60,6 +60,8 @@ export const attention = {
   "attention.network-down": "The network {network} does not connect all nodes.",
   "attention.witness-lost":
     "The witness does not answer {nodes}. Until it does, the cluster survives fewer failures.",
+  "attention.witness-too-fast":
+    "With a witness, this detection timing needs two processors on each node. There is only one on {nodes}, so the cluster can lose quorum when a node returns. Choose LAN-safe, or add a processor.",
   "attention.agent-silent":
     "The agent on {node} does not answer. The cluster keeps running, but you cannot manage {node} from this console.",
   "attention.agent-restart": "On {node}, run: systemctl restart understudy-agent",

@@ -80,6 +80,26 @@ describe("the attention list", () => {
     expect(twice.map(({ causes }) => causes[0]?.fallback)).toEqual(["It is also on alpha"]);
   });
 
+  it.each([
+    { tokenMs: 300, cpus: 1, hasWitness: true, ids: ["witness-too-fast:Shop"] },
+    { tokenMs: 300, cpus: 2, hasWitness: true, ids: [] },
+    { tokenMs: 1000, cpus: 1, hasWitness: true, ids: [] },
+    { tokenMs: 300, cpus: 1, hasWitness: false, ids: [] },
+  ])(
+    "warns of a witness with a short token only on one processor: %j",
+    ({ tokenMs, cpus, hasWitness, ids }) => {
+      const found = attentionWhen(({ membership, report }, server) => {
+        Object.assign(
+          membership,
+          { tokenMs },
+          hasWitness && { device: { alive: true, casts: true, votes: 1 } },
+        );
+        if (report.host && server === BETA) report.host.cpus = cpus;
+      });
+      expect(found.map(({ id }) => id)).toEqual(ids);
+    },
+  );
+
   it("contains a network that is down, a lost witness and a wrong clock", () => {
     const unplugged = attentionWhen(({ report, membership }, server) => {
       const adapter = report.host?.interfaces.find(({ name }) => name === "priv0");

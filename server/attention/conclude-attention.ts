@@ -24,6 +24,7 @@ import { partitioned } from "@/server/attention/kinds/partitioned";
 import { quorumLost } from "@/server/attention/kinds/quorum-lost";
 import { resourceBlocked } from "@/server/attention/kinds/resource-blocked";
 import { witnessLost } from "@/server/attention/kinds/witness-lost";
+import { witnessTooFast } from "@/server/attention/kinds/witness-too-fast";
 import type { FindTrouble, Situation } from "@/server/attention/situation";
 
 /** Every kind of trouble the console looks for; features add their own. */
@@ -47,6 +48,7 @@ const kinds: readonly FindTrouble[] = [
   diskFull,
   networkDown,
   witnessLost,
+  witnessTooFast,
   agentAway,
   drift,
   failover,

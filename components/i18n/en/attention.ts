@@ -53,6 +53,7 @@ export const attention = {
       quorum: "Configure Quorum…",
       fencing: "Switch On Fencing…",
       "fence-device": "New Fence Device…",
+      timing: "Detection Timing…",
       ...featureSettings,
     },
     ...featureRemedies,

@@ -54,6 +54,7 @@ export const attention: typeof en = {
       quorum: "配置仲裁…",
       fencing: "启用隔离…",
       "fence-device": "新建隔离设备…",
+      timing: "检测时间…",
       ...featureSettings,
     },
     ...featureRemedies,

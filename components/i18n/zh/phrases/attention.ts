@@ -50,6 +50,8 @@ export const attention: Record<keyof typeof english, string> = {
   "attention.address-also-on": "它同时存在于 {nodes}",
   "attention.network-down": "网络 {network} 未连通所有节点。",
   "attention.witness-lost": "见证未响应 {nodes}。在它恢复之前，群集能承受的故障更少。",
+  "attention.witness-too-fast":
+    "使用见证时，当前的检测时间设置要求每个节点有两个处理器。{nodes} 只有一个，节点重新加入时群集可能失去仲裁。请改用“局域网稳妥”，或增加处理器。",
   "attention.agent-silent": "{node} 上的代理没有响应。群集继续运行，但无法从此控制台管理 {node}。",
   "attention.agent-restart": "请在 {node} 上运行：`systemctl restart understudy-agent`",
   "attention.agent-not-understood": "{node} 上的代理使用的协议版本与此控制台不兼容。",
