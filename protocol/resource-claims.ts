@@ -48,6 +48,10 @@ const sharedFileSystem =
   /^(nfs4?|cifs|smb\w*|gluster\w*|ceph|gfs2|ocfs2|lustre|gpfs|tmpfs|overlay|aufs|none|bind|fuse.*)$/;
 
 export const FARM_AGENT = "ocf:understudy:farm";
+export const FAST_ADDRESS_AGENT = "ocf:understudy:address";
+
+/** Agents that add the address `ip` to an adapter and announce it on the LAN. */
+export const isLanAddress = (type: string): boolean => /:IPaddr2?$/.test(type) || type === FAST_ADDRESS_AGENT;
 
 /** A web farm with shares has its address on all its servers. With HAProxy, an IPaddr2 has it. */
 const sharesAddress = (type: string, { mechanism }: Readonly<Record<string, string>>): boolean =>
@@ -58,7 +62,7 @@ export function claimsOf(type: string, parameters: Readonly<Record<string, strin
   const [standard, provider, agent = ""] = type.split(":");
   if (standard === "systemd" || standard === "service" || standard === "lsb")
     return [service(type.replace(/^[^:]*:/, "").replace(/\.service$/, ""))];
-  if (sharesAddress(type, parameters) || agent === "cloud-address")
+  if (sharesAddress(type, parameters) || agent === "cloud-address" || type === FAST_ADDRESS_AGENT)
     return claimsOf("ocf:heartbeat:IPaddr2", parameters);
   if (type === "ocf:understudy:nginx") return claimsOf("ocf:heartbeat:nginx", parameters);
   if (standard !== "ocf" || provider !== "heartbeat") return [];
@@ -110,7 +114,9 @@ export const addressOfResource = ({
   type: string;
   parameters: Readonly<Record<string, string>>;
 }): string | null =>
-  ((/:(IPaddr2?|cloud-address|aws-vpc-move-ip)$/.test(type) || sharesAddress(type, parameters)) &&
+  ((isLanAddress(type) ||
+    /:(cloud-address|aws-vpc-move-ip)$/.test(type) ||
+    sharesAddress(type, parameters)) &&
     parameters.ip) ||
   null;
 

@@ -1,6 +1,6 @@
 import ipaddr from "ipaddr.js";
 
-const isIPv6Form = (address: string): boolean => address.includes(":");
+export const isIPv6Form = (address: string): boolean => address.includes(":");
 
 /** null: not a complete address, for example while the user is typing. */
 function parse(address: string): ipaddr.IPv4 | ipaddr.IPv6 | null {

@@ -18,6 +18,7 @@ const container: Question[] = [
 /** What people set first, type by type. Everything else is under More, by the agent's own names. */
 export const firstQuestions: Readonly<Record<string, readonly Question[]>> = {
   "ocf:heartbeat:IPaddr2": [{ parameter: "ip", label: "address" }],
+  "ocf:understudy:address": [{ parameter: "ip", label: "address" }],
   "ocf:heartbeat:Filesystem": [
     { parameter: "device", label: "device", placeholder: "/dev/disk/by-id/…" },
     { parameter: "directory", label: "mountPoint" },

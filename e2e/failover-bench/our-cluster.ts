@@ -53,11 +53,12 @@ export async function makeOurCluster(
 ): Promise<WebCluster> {
   const { nodes: count, addressAlone, profile }: Kind = ourKinds[kind];
   const nodes = hosts.slice(0, count);
+  const witness = hosts[nodes.length];
+  if (witness) await Promise.all(nodes.map(withoutRealTime));
   const cluster = await makeWebCluster(stand, {
     ...{ name: `ours-${addressOffset}`, hosts: nodes.map(({ name }) => name) },
-    ...{ timing: timingOf(kind), addressOffset, serverType: "ocf:understudy:nginx" },
+    ...{ timing: timingOf(kind), addressOffset, fastAgents: true },
   });
-  const witness = hosts[nodes.length];
   if (witness) await addWitness(stand, cluster, witness);
   else if (count === 2 && profile === "lan-fast") await delayInMilliseconds(stand.client, cluster.id);
   if (addressAlone) await serveOnAll(stand, cluster);
@@ -70,6 +71,15 @@ export async function makeOurCluster(
     { type: "set-detection", resource: "Web-Server", detection: "fast", pidFile: null },
   ]);
   return cluster;
+}
+
+/** LAN-fast with a witness needs two processors per node (docs/quorum.md), and lab hosts share the machine's. */
+async function withoutRealTime(host: LabHost): Promise<void> {
+  await host.writeFile(
+    "/etc/systemd/system/corosync.service.d/bench.conf",
+    "[Service]\nRestrictRealtime=yes\n",
+  );
+  await host.run(["systemctl", "daemon-reload"]);
 }
 
 /** As *Configure Quorum* does it: the head start, which only two nodes alone need, is taken out with it. */

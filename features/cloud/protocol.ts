@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { idSchema, parameterNameSchema } from "@/protocol/names";
+import { isLanAddress } from "@/protocol/resource-claims";
 import type { ResourceDefinition } from "@/protocol/resource-definition";
 
 /** Its parameters are the cloud settings of the whole cluster. */
@@ -117,7 +118,8 @@ export function asCloudAddress<Resource extends Typed & Partial<ResourceDefiniti
   devices: readonly Typed[],
   resource: Resource,
 ): Resource {
-  if (!cloudDeviceOf(devices) || !/:(IPaddr2?|cloud-address)$/.test(resource.type)) return resource;
+  if (!cloudDeviceOf(devices) || !(isLanAddress(resource.type) || resource.type === CLOUD_ADDRESS_TYPE))
+    return resource;
   return {
     ...resource,
     type: CLOUD_ADDRESS_TYPE,

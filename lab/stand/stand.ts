@@ -109,13 +109,13 @@ export async function makeCluster(
 /** The same with the group Web. `addressOffset`: of its address among those of the lab; default 0. */
 export async function makeWebCluster(
   { lab, client }: Pick<Stand, "lab" | "client">,
-  plan: ClusterOptions & { addressOffset?: number; serverType?: string },
+  plan: ClusterOptions & { addressOffset?: number; fastAgents?: boolean },
 ): Promise<WebCluster> {
   const { id, createMs } = await makeCluster({ lab, client }, plan);
   const { onStep } = plan;
   const address = groupAddress(lab, plan.addressOffset);
   await client.operate(
-    { type: "group.create", clusterId: id, group: webGroup(address, plan.serverType) },
+    { type: "group.create", clusterId: id, group: webGroup(address, plan.fastAgents) },
     { onStep },
   );
   await client.waitForState("group Web online", 60, (state) => {

@@ -1,6 +1,7 @@
 import type { Lab, LabHost } from "@/lab/lab";
 import type { ClusterPlanInput } from "@/protocol/cluster-plan";
-import type { GroupDefinition, Secrets } from "@/protocol/definition";
+import type { GroupDefinition, ResourceDefinition, Secrets } from "@/protocol/definition";
+import { FAST_ADDRESS_AGENT } from "@/protocol/resource-claims";
 
 export interface LabCluster {
   name: string;
@@ -72,8 +73,17 @@ export function groupAddress(lab: Lab, offset = 0): string {
   return `${lab.gateway.split(".").slice(0, 3).join(".")}.${100 + offset}`;
 }
 
-/** The group "Web": an address and nginx behind it. */
-export function webGroup(address: string, serverType = "ocf:heartbeat:nginx"): GroupDefinition {
+/** Type and parameters of an address in the lab's public network. */
+export const addressResource = (
+  ip: string,
+  fastAgent: boolean,
+): Pick<ResourceDefinition, "type" | "parameters"> =>
+  fastAgent
+    ? { type: FAST_ADDRESS_AGENT, parameters: { ip } }
+    : { type: "ocf:heartbeat:IPaddr2", parameters: { ip, cidr_netmask: "24" } };
+
+/** The group "Web": an address and nginx behind it. `fastAgents`: Understudy's instead of those of resource-agents. */
+export function webGroup(address: string, fastAgents = false): GroupDefinition {
   const resource = { description: "", dependsOn: [], online: true, pendingTimeoutSeconds: null };
   return {
     name: "Web",
@@ -84,14 +94,13 @@ export function webGroup(address: string, serverType = "ocf:heartbeat:nginx"): G
       {
         ...resource,
         name: "Web-Address",
-        type: "ocf:heartbeat:IPaddr2",
-        parameters: { ip: address, cidr_netmask: "24" },
+        ...addressResource(address, fastAgents),
         monitorSeconds: 5,
       },
       {
         ...resource,
         name: "Web-Server",
-        type: serverType,
+        type: fastAgents ? "ocf:understudy:nginx" : "ocf:heartbeat:nginx",
         parameters: {},
         monitorSeconds: 5,
       },

@@ -23,7 +23,7 @@ const program = new Command("torture")
   .option("--only <round>", "this round of the seed alone", whole)
   .option("--minutes <number>", "begin no round after so many minutes", whole)
   .option("--without-fencing", "nothing is ever fenced: proves that the checkers see two owners", false)
-  .option("--fast", "the timing LAN-fast and a fencing delay in milliseconds", false)
+  .option("--fast", "the timing LAN-fast, a fencing delay in milliseconds and the fast address agent", false)
   .addOption(
     new Option(
       "--kernel <kernel>",

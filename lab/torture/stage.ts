@@ -5,7 +5,7 @@ import { command } from "@/lab/run-command";
 import { delayInMilliseconds } from "@/lab/stand/delay-in-milliseconds";
 import { joinServers } from "@/lab/stand/join-servers";
 import { openStand, type Stand } from "@/lab/stand/stand";
-import { groupAddress, labClusterPlan, labClusterSecrets } from "@/lab/stand/web-cluster";
+import { addressResource, groupAddress, labClusterPlan, labClusterSecrets } from "@/lab/stand/web-cluster";
 import { LEDGER_PORT } from "@/lab/torture/ledger/ledger-client";
 import type { GroupDefinition } from "@/protocol/definition";
 import type { Edit } from "@/protocol/edit";
@@ -33,7 +33,7 @@ export interface StageOptions {
   name: string;
   /** false: the nodes are never fenced, and a split makes two owners. */
   fencing: boolean;
-  /** The timing LAN-fast, and a fencing delay in milliseconds. */
+  /** The timing LAN-fast, a fencing delay in milliseconds and the fast address agent. */
   fast?: boolean;
   onProgress: (line: string) => void;
 }
@@ -73,7 +73,7 @@ async function setStage(stand: Stand, { fencing, fast, onProgress: say }: StageO
   });
   if (fast && fencing) await delayInMilliseconds(client, clusterId);
   const address = groupAddress(lab);
-  await client.operate({ type: "group.create", clusterId, group: ledgerGroup(address) });
+  await client.operate({ type: "group.create", clusterId, group: ledgerGroup(address, fast) });
   await change(stand, clusterId, [
     { type: "set-detection", resource: "Ledger", detection: "fast", pidFile: "/run/lab-ledger.pid" },
     {
@@ -114,7 +114,7 @@ const resource = {
   monitorSeconds: 10,
 };
 
-function ledgerGroup(address: string): GroupDefinition {
+function ledgerGroup(address: string, fast?: boolean): GroupDefinition {
   return {
     ...{ name: LEDGER_GROUP, description: "", online: true, preferredOwners: [] },
     resources: [
@@ -127,17 +127,18 @@ function ledgerGroup(address: string): GroupDefinition {
           force_unmount: "safe",
         },
       },
-      ...ledgerResources(address, "/dev/shared0"),
+      ...ledgerResources(address, "/dev/shared0", fast),
     ],
   };
 }
 
 /** The address and the service. `tokens`: the disk on which the service notes where it runs. */
-export const ledgerResources = (address: string, tokens: string): GroupDefinition["resources"] => [
-  {
-    ...{ ...resource, name: "Ledger-Address", type: "ocf:heartbeat:IPaddr2" },
-    parameters: { ip: address, cidr_netmask: "24" },
-  },
+export const ledgerResources = (
+  address: string,
+  tokens: string,
+  fast = false,
+): GroupDefinition["resources"] => [
+  { ...resource, name: "Ledger-Address", ...addressResource(address, fast) },
   {
     ...{ ...resource, name: "Ledger", type: "ocf:lab:ledger" },
     parameters: {

@@ -19,7 +19,7 @@ const [SUCCESS, FAILED, NOT_INSTALLED, NOT_CONFIGURED, NOT_RUNNING] = [0, 1, 5, 
 
 /** Runs an action as the cluster does: parameters in the environment. */
 async function act(
-  agent: "answer" | "program" | "nginx",
+  agent: "address" | "answer" | "program" | "nginx",
   action: string,
   parameters: Record<string, string> = {},
 ) {
@@ -34,13 +34,36 @@ async function act(
   return { exitCode, stdout, stderr };
 }
 
-it.each(["answer", "program", "nginx"] as const)("%s describes itself in both languages", async (agent) => {
-  const { stdout } = await act(agent, "meta-data");
-  const metadata = parseAgentMetadata(`ocf:understudy:${agent}`, stdout);
-  expect(metadata.actions.map(({ name }) => name)).toContain("validate-all");
-  for (const { shortDescription, longDescription } of [metadata, ...metadata.parameters])
-    for (const text of [shortDescription, longDescription])
-      expect([text.en, text.zh]).toEqual([expect.stringMatching(/\w/), expect.stringMatching(/\p{sc=Han}/u)]);
+it.each(["address", "answer", "program", "nginx"] as const)(
+  "%s describes itself in both languages",
+  async (agent) => {
+    const { stdout } = await act(agent, "meta-data");
+    const metadata = parseAgentMetadata(`ocf:understudy:${agent}`, stdout);
+    expect(metadata.actions.map(({ name }) => name)).toContain("validate-all");
+    for (const { shortDescription, longDescription } of [metadata, ...metadata.parameters])
+      for (const text of [shortDescription, longDescription])
+        expect([text.en, text.zh]).toEqual([
+          expect.stringMatching(/\w/),
+          expect.stringMatching(/\p{sc=Han}/u),
+        ]);
+  },
+);
+
+it.each([
+  "",
+  "10.0.0",
+  "10.0.0.256",
+  "10.0.0.1/24",
+  "10.0.0.01",
+  "10.0.0.1.",
+  "10.0.0.1\n",
+  "2001:db8::1",
+  "-h",
+])("the address agent refuses %j", async (ip) => {
+  expect(await act("address", "validate-all", { ip })).toMatchObject({
+    exitCode: NOT_CONFIGURED,
+    stderr: expect.stringContaining("is not an IPv4 address"),
+  });
 });
 
 describe("the check of an answer", () => {

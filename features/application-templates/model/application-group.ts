@@ -8,6 +8,8 @@ import {
 } from "@/features/application-templates/model/application-draft";
 import { templateOf } from "@/features/application-templates/templates/all";
 import type { Check, Part } from "@/features/application-templates/templates/template";
+import { FAST_ADDRESS_AGENT } from "@/protocol/resource-claims";
+import { isIPv6Form } from "@/protocol/subnet";
 
 export interface Member {
   name: string;
@@ -48,16 +50,23 @@ export function partsOf(draft: ApplicationDraft, site: ApplicationSite): Member[
   });
 }
 
+/** Where nothing else has to start, the address is most of a takeover, so it gets the faster agent. */
+function addressOf(draft: ApplicationDraft, site: ApplicationSite): Member {
+  const [name, ip] = [`${draft.name}-Address`, draft.address];
+  if (runsEverywhere(draft) && !isIPv6Form(ip)) return { name, type: FAST_ADDRESS_AGENT, parameters: { ip } };
+  const prefix = site.subnet.split("/")[1];
+  return {
+    name,
+    type: "ocf:heartbeat:IPaddr2",
+    parameters: { ip, ...(prefix ? { cidr_netmask: prefix } : {}) },
+  };
+}
+
 /** Its resources in the order they start; each needs the one before it. */
 export function membersOf(draft: ApplicationDraft, site: ApplicationSite): Member[] {
   const { name } = draft;
   const template = templateOf(draft.template);
-  const prefix = site.subnet.split("/")[1];
-  const address: Member = {
-    name: `${name}-Address`,
-    type: "ocf:heartbeat:IPaddr2",
-    parameters: { ip: draft.address, ...(prefix ? { cidr_netmask: prefix } : {}) },
-  };
+  const address = addressOf(draft, site);
   const disk: Member = {
     name: `${name}-Disk`,
     type: "ocf:heartbeat:Filesystem",

@@ -5,6 +5,7 @@ import type { ClusterState } from "@/protocol/console-state";
 import type { Definition } from "@/protocol/definition";
 import { phrase } from "@/protocol/phrase";
 import type { Phrase } from "@/protocol/problem";
+import { FAST_ADDRESS_AGENT } from "@/protocol/resource-claims";
 import { subnetOf } from "@/protocol/subnet";
 
 export interface CableFacts {
@@ -25,7 +26,7 @@ const TAKEOVER_S = 2;
 export function addressCheckSeconds(definition: Definition, group: string): number | null {
   const seconds = (groupsOf(definition).find(({ name }) => name === group)?.resources ?? []).flatMap(
     ({ name, type, parameters: { nic, cidr_netmask, netmask } }) =>
-      type.endsWith(":IPaddr2") && !(nic && (cidr_netmask || netmask))
+      type === FAST_ADDRESS_AGENT || (type.endsWith(":IPaddr2") && !(nic && (cidr_netmask || netmask)))
         ? (monitorSecondsOf(definition, name) ?? [])
         : [],
   );

@@ -9,7 +9,7 @@ import type { FindTrouble } from "@/server/attention/situation";
 /** DRBD needs 6 s to notice that its peer is gone, and up to 10 s to bar it. */
 const PAUSE_S = 16;
 /** Their checks do not touch the disk. */
-const unaffected = /:(IPaddr2?|IPv6addr|cloud-address|drbd)$/;
+const unaffected = /:(IPaddr2?|IPv6addr|address|cloud-address|drbd)$/;
 
 /** Checks that time out while writes pause. Such a service cannot be stopped either, so its healthy node would be fenced. */
 export const shortTimeouts: FindTrouble = ({ definition, cluster }) => {
