@@ -61,6 +61,7 @@ import { StandingSessions } from "@/server/identity/standing-sessions";
 import { publishServers } from "@/server/live/joined-servers";
 import { createLiveSocket } from "@/server/live/live-socket";
 import { LiveState } from "@/server/live/live-state";
+import { setHeapGrowth } from "@/server/load/heap-growth";
 import { LoadWatch } from "@/server/load/load-watch";
 import type { Log } from "@/server/log";
 import { executorParts } from "@/server/operations/engine/executor-parts";
@@ -165,6 +166,7 @@ export async function startConsole(
   live.onClusters((states) => recorder.observe(states));
   toEnd("states' record", () => recorder.close());
   toEnd("states' retention", keepRetention(database, config.history, featureRetention, log));
+  setHeapGrowth(servers.all().length);
   const load = new LoadWatch(live);
   toEnd("watch of the load", () => load.close());
   const clusters = await createClusters({

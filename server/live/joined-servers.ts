@@ -1,9 +1,14 @@
-import type { ConsoleState, ServerState } from "@/protocol/console-state";
+import type { ClusterState, ConsoleState, ServerState } from "@/protocol/console-state";
 import type { HostReport } from "@/protocol/host-report";
 import type { AgentHub } from "@/server/agents/agent-hub";
 import type { JoinedServer, ServerRegistry } from "@/server/agents/server-registry";
 import { type ClusterTrace, clustersOf, traceOf } from "@/server/live/found-clusters";
 import type { LiveState } from "@/server/live/live-state";
+import { Throttle } from "@/server/live/throttle";
+import { MANY_SERVERS } from "@/server/load/limits";
+
+/** With many servers, some host reports all the time, and each update copies and compares the entries of all. */
+const COLLECT_REPORTS_MS = 2000;
 
 /**
  * Keeps `servers` of the live state: who has joined, who is heard, and each one's last report. Which cluster a
@@ -46,6 +51,10 @@ export function publishServers(live: LiveState, servers: ServerRegistry, hub: Ag
     changed.add(serverId);
     live.updateLazily(withServers);
   };
+  const collected = new Throttle(
+    () => COLLECT_REPORTS_MS,
+    () => live.updateLazily(withServers),
+  );
   const publishAll = () => {
     relations = null;
     live.updateLazily(withServers);
@@ -60,7 +69,9 @@ export function publishServers(live: LiveState, servers: ServerRegistry, hub: Ag
     }
     if (!host) return;
     reports.set(serverId, host);
-    publish(serverId);
+    if (entries.size <= MANY_SERVERS) return publish(serverId);
+    changed.add(serverId);
+    collected.trigger();
   });
   hub.onConnection(publish);
   hub.onPresence(publish);
@@ -69,13 +80,13 @@ export function publishServers(live: LiveState, servers: ServerRegistry, hub: Ag
       for (const id of known.keys()) if (!servers.get(id)) known.delete(id);
     publishAll();
   });
-  let revisions = "";
+  let shown: ClusterState[] = [];
   live.onClusters((clusters) => {
-    const before = revisions;
-    revisions = Object.values(clusters)
-      .map(({ id, revision }) => `${id} ${revision}`)
-      .join();
-    if (revisions !== before) publishAll();
+    const before = shown;
+    shown = Object.values(clusters);
+    const isSame = ({ id, revision }: ClusterState, index: number) =>
+      id === before[index]?.id && revision === before[index].revision;
+    if (shown.length !== before.length || !shown.every(isSame)) publishAll();
   });
   publishAll();
 }

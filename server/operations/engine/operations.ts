@@ -271,7 +271,7 @@ export async function createOperations(parts: {
     },
 
     changeOf: (clusterId) =>
-      Object.values(live.current.operations).find(
+      Object.values(live.operations).find(
         (operation) =>
           operation.clusterId === clusterId &&
           (operation.state === "accepted" || operation.state === "running") &&
