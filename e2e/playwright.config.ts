@@ -1,6 +1,6 @@
 import { defineConfig } from "@playwright/test";
 
-const firstHalf = "e2e/[a-h]*.e2e.ts";
+const firstHalf = "e2e/[a-g]*.e2e.ts";
 
 /**
  * Browser tests against real hosts: one file per user task. Each worker has a console and hosts of its own. No retries: a
