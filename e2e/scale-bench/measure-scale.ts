@@ -22,7 +22,7 @@ export interface Scale {
 
 /** Waits until the browsers show all clusters as up, and no agent keeps an event. */
 export const settled = ({ fleet, browsers }: Scale): Promise<true> =>
-  until("all clusters are up and all events are stored", 600, async () => {
+  until("all clusters are up and all events are stored", 180 * Math.max(1, fleet.length / 500), async () => {
     const shown = Object.values(browsers.state?.clusters ?? {});
     const other = shown.find(({ state }) => state !== "up");
     if (other) throw new Error(`${other.name} is ${other.state}: ${other.reason?.fallback}`);
