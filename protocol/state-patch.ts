@@ -1,3 +1,5 @@
+import { largeRecord } from "@/protocol/large-record";
+
 /**
  * How one state becomes the next: members to set whole, members that are gone, and members that changed within.
  * (Not RFC 7396: there null means gone, and a member that became null could not be told.)
@@ -7,6 +9,9 @@ export interface StatePatch {
   gone?: string[];
   within?: Record<string, StatePatch>;
 }
+
+/** Smaller objects are read faster with hidden classes. */
+const LARGE_FROM = 100;
 
 type Tree = Record<string, unknown>;
 const isTree = (value: unknown): value is Tree =>
@@ -42,5 +47,5 @@ export function patched(target: unknown, { set, gone, within }: StatePatch): Rec
   for (const key of gone ?? []) members.delete(key);
   for (const [key, value] of Object.entries(set ?? {})) members.set(key, value);
   for (const [key, inner] of Object.entries(within ?? {})) members.set(key, patched(members.get(key), inner));
-  return Object.fromEntries(members);
+  return members.size < LARGE_FROM ? Object.fromEntries(members) : largeRecord(members);
 }

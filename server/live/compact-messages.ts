@@ -1,5 +1,6 @@
 import { constants, gzipSync } from "node:zlib";
 import { PULSE_EVERY_MS } from "@/protocol/agent-messages";
+import { largeRecord } from "@/protocol/large-record";
 
 /** Shorter messages cost less as one text frame than as socket.io's two frames for binary data. */
 const PACK_FROM_CHARACTERS = 16_000;
@@ -17,7 +18,7 @@ export function compactHeard(
 ): { heard: Record<string, number>; othersHeardAt: number } {
   const isLate = (at: number) => now - at > 1.5 * PULSE_EVERY_MS;
   return {
-    heard: Object.fromEntries(heard.filter(([, at]) => isLate(at))),
+    heard: largeRecord(heard.filter(([, at]) => isLate(at))),
     othersHeardAt: heard.reduce((oldest, [, at]) => (isLate(at) ? oldest : Math.min(oldest, at)), now),
   };
 }

@@ -1,5 +1,6 @@
 import type { ClusterState, ConsoleState, ServerState } from "@/protocol/console-state";
 import type { HostReport } from "@/protocol/host-report";
+import { largeRecord } from "@/protocol/large-record";
 import type { AgentHub } from "@/server/agents/agent-hub";
 import type { JoinedServer, ServerRegistry } from "@/server/agents/server-registry";
 import { type ClusterTrace, clustersOf, traceOf } from "@/server/live/found-clusters";
@@ -7,8 +8,8 @@ import type { LiveState } from "@/server/live/live-state";
 import { Throttle } from "@/server/live/throttle";
 import { MANY_SERVERS } from "@/server/load/limits";
 
-/** With many servers, some host reports all the time, and each update copies and compares the entries of all. */
-const COLLECT_REPORTS_MS = 2000;
+/** With many servers, one of them changes all the time, and each update copies and compares the entries of all. */
+const COLLECT_MS = 1000;
 
 /**
  * Keeps `servers` of the live state: who has joined, who is heard, and each one's last report. Which cluster a
@@ -45,16 +46,17 @@ export function publishServers(live: LiveState, servers: ServerRegistry, hub: Ag
     relations ??= relationsOf(outdated, state, traces);
     changed.clear();
     for (const server of outdated) entries.set(server.id, entryOf(server, state, relations));
-    return { ...state, servers: Object.fromEntries(entries) };
-  };
-  const publish = (serverId: string) => {
-    changed.add(serverId);
-    live.updateLazily(withServers);
+    return { ...state, servers: largeRecord(entries) };
   };
   const collected = new Throttle(
-    () => COLLECT_REPORTS_MS,
+    () => COLLECT_MS,
     () => live.updateLazily(withServers),
   );
+  const publish = (serverId: string) => {
+    changed.add(serverId);
+    if (entries.size > MANY_SERVERS) collected.trigger();
+    else live.updateLazily(withServers);
+  };
   const publishAll = () => {
     relations = null;
     live.updateLazily(withServers);
@@ -69,9 +71,7 @@ export function publishServers(live: LiveState, servers: ServerRegistry, hub: Ag
     }
     if (!host) return;
     reports.set(serverId, host);
-    if (entries.size <= MANY_SERVERS) return publish(serverId);
-    changed.add(serverId);
-    collected.trigger();
+    publish(serverId);
   });
   hub.onConnection(publish);
   hub.onPresence(publish);
@@ -84,8 +84,9 @@ export function publishServers(live: LiveState, servers: ServerRegistry, hub: Ag
   live.onClusters((clusters) => {
     const before = shown;
     shown = Object.values(clusters);
-    const isSame = ({ id, revision }: ClusterState, index: number) =>
-      id === before[index]?.id && revision === before[index].revision;
+    const isSame = (cluster: ClusterState, index: number) =>
+      cluster === before[index] ||
+      (cluster.id === before[index]?.id && cluster.revision === before[index].revision);
     if (shown.length !== before.length || !shown.every(isSame)) publishAll();
   });
   publishAll();

@@ -2,6 +2,7 @@ import type { Server, Socket } from "socket.io";
 import type { z } from "zod";
 import type { consoleToBrowser } from "@/protocol/browser-messages";
 import type { ConsoleState } from "@/protocol/console-state";
+import { largeRecord } from "@/protocol/large-record";
 import type { Rights } from "@/protocol/role-order";
 import { patchBetween } from "@/protocol/state-patch";
 import { viewKey, visibleState, WHOLE_VIEW } from "@/server/access/visible-state";
@@ -98,7 +99,7 @@ export class LiveFeed {
       .map((id) => [id, this.heardAt(id)])
       .filter((entry): entry is [string, number] => entry[1] !== null);
     const { version } = this.state;
-    return { version, now, ...(isCompact ? compactHeard(heard, now) : { heard: Object.fromEntries(heard) }) };
+    return { version, now, ...(isCompact ? compactHeard(heard, now) : { heard: largeRecord(heard) }) };
   }
 
   #audiences(browsers: Iterable<Browser> = this.io.sockets.sockets.values()): Audience[] {
