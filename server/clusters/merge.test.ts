@@ -48,6 +48,18 @@ describe("mergeCluster", () => {
     expect(state.groups.Web?.state).not.toBe("online");
   });
 
+  it("shows a group as pending once its stop is ordered, without calling a waiting resource stuck", () => {
+    const reports = well();
+    for (const seen of viewOf(reports, ALPHA).pacemaker.resources)
+      if (seen.name === "Address") seen.targetRole = "stopped";
+    const state = merge(reports);
+    expect(state.groups.Web).toMatchObject({ state: "pending", owner: "beta" });
+    expect(state.resources.Address).toMatchObject({
+      state: "online",
+      reason: { code: "reason.to-be-stopped" },
+    });
+  });
+
   it("calls what runs on two nodes at once failed, unless it is migrating", () => {
     const reports = well();
     const seen = viewOf(reports, ALPHA).pacemaker.resources.find(({ name }) => name === "Address");

@@ -69,6 +69,7 @@ export function resourceState(name: string, evidence: Evidence, wanted: Wanted):
 
 const NOT_EVERYWHERE = "reason.not-everywhere";
 const NOT_PROMOTED = "reason.not-promoted";
+const TO_BE_STOPPED = "reason.to-be-stopped";
 /** A resource that is only monitored: its failure stops neither it nor its group. */
 const IGNORED = "reason.failure-ignored";
 
@@ -156,9 +157,9 @@ function instanceState(
     // What is not looked at is not known to work, even where Pacemaker last saw it started.
     if (chosen.pacemaker.maintenance || ownerSeen?.maintenance)
       return { state: "unmanaged", reason: phrase("reason.in-maintenance") };
-    return seen.managed
-      ? { state: "online", reason: null }
-      : { state: "unmanaged", reason: phrase("reason.unmanaged") };
+    if (!seen.managed) return { state: "unmanaged", reason: phrase("reason.unmanaged") };
+    // Not yet offline-pending: it may wait long for other stops, and must not count as stuck.
+    return { state: "online", reason: seen.targetRole === "stopped" ? phrase(TO_BE_STOPPED) : null };
   }
   if (!quorate) return { state: "unknown", reason: phrase("reason.no-quorum") };
   if (!wanted.online || seen.targetRole === "stopped") {
@@ -201,6 +202,8 @@ export function groupState(
       : online.length > 0 && broken.reason?.code === IGNORED;
     return { state: othersServe ? "partially-online" : "failed", reason: because(broken), ...where };
   }
+  const ending = members.find(({ reason }) => reason?.code === TO_BE_STOPPED);
+  if (ending) return { state: "pending", reason: because(ending), ...where };
   const partial = members.find(
     ({ reason }) => reason?.code === NOT_EVERYWHERE || reason?.code === NOT_PROMOTED,
   );
