@@ -1,6 +1,7 @@
 import type { ClusterState, ConsoleState } from "@/protocol/console-state";
 import type { Definition } from "@/protocol/definition";
 import type { Incident } from "@/protocol/history";
+import { largeRecord } from "@/protocol/large-record";
 import type { AgentHub } from "@/server/agents/agent-hub";
 import { Acknowledgements } from "@/server/attention/acknowledgements";
 import { AddressWatch } from "@/server/attention/address-watch";
@@ -18,6 +19,7 @@ import { FenceTests } from "@/server/clusters/fence-tests";
 import { mergeCluster } from "@/server/clusters/merge";
 import { MergeSchedule } from "@/server/clusters/merge-schedule";
 import { NewestReports } from "@/server/clusters/newest-reports";
+import { nextState } from "@/server/clusters/next-state";
 import { sealOldSecrets } from "@/server/clusters/seal-old-secrets";
 import type { FeatureConclusions } from "@/server/clusters/state-parts";
 import { storeEvents } from "@/server/clusters/store-events";
@@ -64,7 +66,6 @@ export async function createClusters(parts: ClustersParts): Promise<Clusters> {
   const history = new EventHistory(database);
   const clusters = new Map((await store.all()).map((cluster) => [cluster.id, cluster]));
   const states = new Map<string, ClusterState>();
-  const texts = new WeakMap<ClusterState, string>();
   const reports = new NewestReports();
   const failovers = new Map<string, RecentFailovers>();
   const troubles = [...parts.features.troubles];
@@ -133,18 +134,16 @@ export async function createClusters(parts: ClustersParts): Promise<Clusters> {
       merged.attention = acknowledgements.applyTo(id, merged.attention, Date.now(), merged.seenBy !== null);
       drifts.consider(cluster, merged, confsOf(definition));
       addresses.consider(merged, (serverId) => report(serverId).host);
-      // heardAt moves with each pulse; browsers get it by the pulse, not as a patch.
-      const text = JSON.stringify({ ...merged, heardAt: 0 });
-      if (previous && texts.get(previous) === text) continue;
-      texts.set(merged, text);
-      states.set(id, merged);
+      const next = nextState(previous, merged);
+      if (next === previous) continue;
+      states.set(id, next);
       fenceTests
         .learn(id, definition, merged)
         .then((news) => news && soon(id))
         .catch((error) => log.warn({ error }, "what a fencing proved was not kept"));
       changed = true;
     }
-    if (changed) publish((state) => ({ ...state, clusters: Object.fromEntries(states) }));
+    if (changed) publish((state) => ({ ...state, clusters: largeRecord(states) }));
   };
 
   const events = (clusterId: string) => history.recent(clusterId);
@@ -181,7 +180,7 @@ export async function createClusters(parts: ClustersParts): Promise<Clusters> {
     const cluster = ofServer(serverId);
     const host = reports.of(serverId).host;
     const newestEventId = await storeEvents({ history, hub, cluster, serverId, host }, received);
-    publish((state) => ({ ...state, newestEventId }));
+    publish((state) => (state.newestEventId === newestEventId ? state : { ...state, newestEventId }));
     if (cluster && (received.some(isIncidentEvent) || unmeasured.has(cluster.id))) measureSoon(cluster.id);
   });
 

@@ -1,9 +1,14 @@
 import { isDeepStrictEqual } from "node:util";
-import { fenceDevicesOf } from "@/compiler/editing/cluster-objects";
 import { fenceDeviceProperties } from "@/compiler/editing/fence-devices";
 import type { ClusterState } from "@/protocol/console-state";
 import type { Definition } from "@/protocol/definition";
-import { type FenceTest, fenceTestSchema, type ShownFenceTest } from "@/protocol/fencing";
+import {
+  type FenceDeviceProperties,
+  type FenceTest,
+  fenceTestSchema,
+  type ShownFenceTest,
+} from "@/protocol/fencing";
+import { decidedIn } from "@/server/clusters/decided";
 import { provenByFencing } from "@/server/clusters/fencing-proof";
 import type { Database } from "@/server/database/database";
 
@@ -40,7 +45,7 @@ export class FenceTests {
 
   async record(clusterId: string, definition: Definition, device: string, test: FenceTest): Promise<void> {
     this.database.require();
-    const tested = testedPart(definition, device);
+    const tested = testedPart(fenceDeviceProperties(definition, device));
     const row = { tested: tested as object, at: new Date(test.at), by: test.by, answers: test.answers };
     await this.database.prisma.fenceTest.upsert({
       where: { clusterId_device: { clusterId, device } },
@@ -84,11 +89,11 @@ export class FenceTests {
   of(clusterId: string, definition: Definition): Record<string, ShownFenceTest> {
     const kept = this.#kept.get(clusterId);
     return Object.fromEntries(
-      fenceDevicesOf(definition).flatMap(({ name }) => {
-        const found = kept?.get(name);
+      decidedIn(definition).fenceDevices.flatMap((device) => {
+        const found = kept?.get(device.name);
         if (!found) return [];
-        const current = isDeepStrictEqual(found.tested, testedPart(definition, name));
-        return [[name, { ...found.test, current }]];
+        const current = isDeepStrictEqual(found.tested, testedPart(device));
+        return [[device.name, { ...found.test, current }]];
       }),
     );
   }
@@ -100,7 +105,6 @@ export class FenceTests {
 }
 
 /** What a test is of: when one of these changes, it must be tested again. As JSON has it, so that it compares. */
-function testedPart(definition: Definition, device: string): unknown {
-  const { fenceType, parameters, secretParameters, plugs } = fenceDeviceProperties(definition, device);
+function testedPart({ fenceType, parameters, secretParameters, plugs }: FenceDeviceProperties): unknown {
   return JSON.parse(JSON.stringify({ fenceType, parameters, secretParameters, plugs }));
 }

@@ -1,6 +1,3 @@
-import { clusterAddressOf, fenceDevicesOf } from "@/compiler/editing/cluster-objects";
-import { fenceDeviceProperties } from "@/compiler/editing/fence-devices";
-import { tellsEvents } from "@/compiler/editing/our-alert";
 import type { ClusterState } from "@/protocol/console-state";
 import type { Definition } from "@/protocol/definition";
 import type { ShownFenceTest } from "@/protocol/fencing";
@@ -8,6 +5,7 @@ import type { Incident } from "@/protocol/history";
 import { addressOfResource } from "@/protocol/resource-claims";
 import { concludeAttention } from "@/server/attention/conclude-attention";
 import { clusterStateName } from "@/server/clusters/cluster-state-name";
+import { decidedIn } from "@/server/clusters/decided";
 import { collectEvidence, type NodeReport } from "@/server/clusters/evidence";
 import { heartbeatCarriers } from "@/server/clusters/heartbeat-carriers";
 import { interfaceState, linkMatrix, networkState, pathState } from "@/server/clusters/network-state";
@@ -58,6 +56,7 @@ const maintenanceSince = (previous: ClusterState | null, now: number) =>
  */
 export function mergeCluster(input: MergeInput): ClusterState {
   const { definition, previous, now } = input;
+  const decided = decidedIn(definition);
   const evidence = collectEvidence(definition, input.reports, now, input.changing);
   const { chosen } = evidence;
   const stateSince = (state: Stated, before: (Stated & { since: number | null }) | null | undefined) =>
@@ -169,10 +168,9 @@ export function mergeCluster(input: MergeInput): ClusterState {
     };
   });
 
-  const devices = record(fenceDevicesOf(definition), byName, ({ name, type, plugs }) => {
+  const devices = record(decided.fenceDevices, byName, ({ name, fenceType: type, plugs, delay }) => {
     const { state, reason, owner } = resourceState(name, evidence, { online: true, dependsOn: [] });
     const since = stateSince({ state }, previous?.fencing.devices[name]);
-    const { delay } = fenceDeviceProperties(definition, name);
     return {
       ...{ name, type, state, reason, owner, since, plugs, delay },
       test: input.fenceTests[name] ?? null,
@@ -200,7 +198,7 @@ export function mergeCluster(input: MergeInput): ClusterState {
     maintenance: chosen?.pacemaker.maintenance ?? null,
     maintenanceSince: chosen?.pacemaker.maintenance ? maintenanceSince(previous, now) : null,
     approval: input.approval,
-    tellsEvents: tellsEvents(definition),
+    tellsEvents: decided.tellsEvents,
     quorum: membership
       ? {
           quorate: membership.quorate,
@@ -219,7 +217,7 @@ export function mergeCluster(input: MergeInput): ClusterState {
     survives: survives !== null && nextFailureCosts ? 0 : survives,
     dataGaps,
     timing: timingState(evidence),
-    address: clusterAddressOf(definition),
+    address: decided.address,
     nodes,
     networks,
     interfaces,

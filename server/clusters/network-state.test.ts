@@ -14,6 +14,8 @@ const network = {
 const definition = {
   nodes: names.map((name, i) => ({ name, nodeId: i + 1 })),
   networks: [network],
+  configuration: {},
+  notes: { emptyGroups: [] },
 } as unknown as Definition;
 
 const pinged = (value: string) =>

@@ -1,9 +1,8 @@
-import { linkNumbers } from "@/compiler/corosync-conf/links";
-import { networkPathOf } from "@/compiler/editing/network-path";
 import type { ClusterState, NodeState } from "@/protocol/console-state";
 import type { Definition, NetworkDefinition } from "@/protocol/definition";
 import { type PhraseCode, phrase, phraseOf } from "@/protocol/phrase";
 import { isSameAddress } from "@/protocol/subnet";
+import { decidedIn } from "@/server/clusters/decided";
 import type { Evidence, NodeEvidence } from "@/server/clusters/evidence";
 import type { Judged } from "@/server/clusters/node-state";
 
@@ -65,8 +64,8 @@ export function pathState(
   definition: Definition,
   evidence: Evidence,
 ): ClusterState["interfaces"][string]["path"] {
-  const decided = networkPathOf(definition, network);
-  if (decided.targets.length === 0) return null;
+  const decided = decidedIn(definition).paths.get(network.name);
+  if (!decided || decided.targets.length === 0) return null;
   const own = evidence.nodes.find(({ definition: { name } }) => name === node);
   const told = own?.live ? own.view?.pacemaker?.paths?.find(({ subnet }) => subnet === network.subnet) : null;
   const as = (state: "here" | "lost" | "unknown", code: PhraseCode | null): ReturnType<typeof pathState> => ({
@@ -114,7 +113,7 @@ function isBroken(node: string, network: NetworkDefinition, evidence: Evidence):
  * where it does not use the network or does not run, "missing" where it should use it and has no such link.
  */
 function linkPeers(own: NodeEvidence, network: NetworkDefinition, definition: Definition) {
-  const number = linkNumbers(definition).get(network.name);
+  const number = decidedIn(definition).linkNumbers.get(network.name);
   const membership = own.view?.membership;
   if (number === undefined || !membership) return null;
   const link = membership.links.find((each) => each.link === number);
@@ -134,7 +133,7 @@ export function linkMatrix(
   evidence: Evidence,
   nodes: NodeStates,
 ): ClusterState["networks"][string]["links"] {
-  const number = linkNumbers(definition).get(network.name);
+  const number = decidedIn(definition).linkNumbers.get(network.name);
   if (number === undefined) return [];
   const isOut = (name: string) => outOfUse.has(nodes[name]?.state ?? "unknown");
   return evidence.nodes.flatMap((own) => {

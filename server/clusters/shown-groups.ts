@@ -1,13 +1,9 @@
 import { nativeTexts } from "@/compiler/cib-model/coverage";
-import {
-  fencePrimitivesOf,
-  type GroupObject,
-  groupsOf,
-  type ResourceObject,
-} from "@/compiler/editing/cluster-objects";
+import { type GroupObject, groupsOf, type ResourceObject } from "@/compiler/editing/cluster-objects";
 import { withoutInstance } from "@/protocol/clone-instance";
 import type { ViewResource } from "@/protocol/cluster-view";
 import type { Definition } from "@/protocol/definition";
+import { decidedIn } from "@/server/clusters/decided";
 
 type Shown<T> = T & { readOnly?: true };
 type ShownGroup = Shown<Omit<GroupObject, "resources">> & { resources: Shown<ResourceObject>[] };
@@ -23,12 +19,10 @@ export function shownGroups(
   hasDrift: boolean,
 ): readonly ShownGroup[] {
   const decided = groupsOf(definition);
-  const known = new Set([
-    ...decided.flatMap(({ resources }) => resources.map(({ name }) => name)),
-    ...fencePrimitivesOf(definition).map(({ id }) => id),
-  ]);
-  const others = seen.filter(({ name }) => !known.has(withoutInstance(name)));
+  const { resourceNames } = decidedIn(definition);
+  const others = seen.filter(({ name }) => !resourceNames.has(withoutInstance(name)));
   if (others.length === 0) return decided;
+  const known = new Set(resourceNames);
   const carried = carriedIds(definition);
   const groups = new Map<string, ShownGroup>(decided.map((group) => [group.name, group]));
   for (const resource of others) {
