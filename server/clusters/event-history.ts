@@ -1,7 +1,6 @@
 import type { AgentEvent } from "@/protocol/event";
 import type { TimedEvent } from "@/server/clusters/outage";
 import type { Database } from "@/server/database/database";
-import { Prisma } from "@/server/database/generated/client";
 import { GroupCommit } from "@/server/database/group-commit";
 
 const RECENT = 2000;
@@ -22,14 +21,12 @@ export class EventHistory {
     offsetMs: number,
   ): Promise<number> {
     this.database.require();
+    const storedAt = Date.now();
     return this.#commits.add(
-      events.map(({ clockOffsetMs, ...event }) => ({
-        ...event,
-        ...from,
-        at: new Date(event.at),
-        occurredAt: new Date(Math.max(0, Math.round(event.at - (clockOffsetMs ?? offsetMs)))),
-        storedAt: new Date(),
-      })),
+      events.map((event) => {
+        const occurredAt = Math.max(0, Math.round(event.at - (event.clockOffsetMs ?? offsetMs)));
+        return { event, from, occurredAt, storedAt };
+      }),
     );
   }
 
@@ -37,12 +34,17 @@ export class EventHistory {
   async #insert(rows: object[]): Promise<number> {
     this.database.require();
     this.database.requireUnfrozen();
-    const columns = Prisma.sql`"serverId", "clusterId", "reporter", "boot", "sequence", "at", "occurredAt", "storedAt",
-      "kind", "node", "resource", "durationMs", "params", "text"`;
     const [inserted] = await this.database.prisma.$queryRaw<{ id: number | null }[]>`
       WITH added AS (
-        INSERT INTO "Event" (${columns})
-        SELECT ${columns} FROM json_populate_recordset(NULL::"Event", ${JSON.stringify(rows)}::text::json)
+        INSERT INTO "Event" ("serverId", "clusterId", "reporter", "boot", "sequence", "kind", "node", "resource",
+          "durationMs", "params", "text", "at", "occurredAt", "storedAt")
+        SELECT "serverId", "clusterId", "reporter", "boot", "sequence", "kind", "node", "resource", "durationMs", "params", "text",
+          to_timestamp("at" / 1000), to_timestamp("occurredAt" / 1000), to_timestamp("storedAt" / 1000)
+        FROM json_to_recordset(${JSON.stringify(rows)}::text::json)
+            AS given("event" json, "from" json, "occurredAt" float8, "storedAt" float8),
+          json_to_record(given."from") AS sender("serverId" uuid, "clusterId" uuid, "reporter" text),
+          json_to_record(given."event") AS event("boot" text, "sequence" bigint, "at" float8, "kind" text, "node" text,
+            "resource" text, "durationMs" float8, "params" jsonb, "text" text)
         ON CONFLICT DO NOTHING RETURNING "id"
       ) SELECT max("id") AS "id" FROM added`;
     return inserted?.id ?? this.newestId();

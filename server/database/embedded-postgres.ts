@@ -98,6 +98,8 @@ export class EmbeddedPostgres {
       "unix_socket_permissions=0700",
       "max_connections=50",
       "shared_buffers=16MB",
+      // An insert of events pays for the whole list of words that wait for the index: 4 MB by default.
+      "gin_pending_list_limit=256kB",
       // Without four idle processes.
       "max_logical_replication_workers=0",
       ...((this.#major ?? 0) >= 18 ? ["io_method=sync"] : []),

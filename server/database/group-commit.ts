@@ -2,8 +2,6 @@ import { setTimeout as pause } from "node:timers/promises";
 
 const ROWS_PER_WRITE = 2000;
 export const MAX_WAITING_ROWS = 50_000;
-/** After a write, so that the next one collects more rows. */
-const COLLECT_MS = 40;
 
 interface Request<Row, Result> {
   rows: Row[];
@@ -17,8 +15,14 @@ export class GroupCommit<Row, Result> {
   #waitingRows = 0;
   #isWriting = false;
 
-  /** @param write must be safe to repeat */
-  constructor(private readonly write: (rows: Row[]) => Promise<Result>) {}
+  /**
+   * @param write must be safe to repeat
+   * @param collectMs the pause after a write, in which the next one collects rows
+   */
+  constructor(
+    private readonly write: (rows: Row[]) => Promise<Result>,
+    private readonly collectMs = 40,
+  ) {}
 
   /** Resolves when the rows are written. Rejects at once while too many wait. */
   add(rows: Row[]): Promise<Result> {
@@ -39,7 +43,7 @@ export class GroupCommit<Row, Result> {
         rows += this.#waiting[requests++]?.rows.length ?? 0;
       this.#waitingRows -= rows;
       await this.#commit(this.#waiting.splice(0, requests));
-      if (this.#waitingRows < ROWS_PER_WRITE) await pause(COLLECT_MS);
+      if (this.#waitingRows < ROWS_PER_WRITE) await pause(this.collectMs);
     }
     this.#isWriting = false;
   }

@@ -99,8 +99,7 @@ export class StateRecorder {
         const changes: Change[] = [];
         for (const observation of observations) changes.push(...(await advance(rows, open, observation)));
         if (changes.length > 0) await insertChanges(rows, changes);
-        const ids = [...open.values()].map(({ id }) => id);
-        await rows.stateSpan.updateMany({ where: { id: { in: ids } }, data: { until: new Date(now) } });
+        await extendSpans(rows, [...open.values()], now);
       });
       if (watch === this.#watch) this.#open = open;
     } catch (error) {
@@ -135,6 +134,11 @@ async function advance(
   }
   return changes;
 }
+
+/** In SQL, because Prisma is slow with a list of hundreds of ids. */
+const extendSpans = (rows: Prisma.TransactionClient, spans: OpenSpan[], until: number) => rows.$executeRaw`
+  UPDATE "StateSpan" SET "until" = ${new Date(until).toISOString()}::text::timestamptz
+  WHERE "id" = ANY(${`{${spans.map(({ id }) => id).join()}}`}::text::int[])`;
 
 /** Also adds their sizes to their spans. */
 const insertChanges = (rows: Prisma.TransactionClient, changes: Change[]) => rows.$executeRaw`

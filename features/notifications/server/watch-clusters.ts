@@ -16,10 +16,8 @@ import type { FeatureParts } from "@/server/feature-parts";
 const LOOK_EVERY = 1000;
 const DAY = 24 * 3600_000;
 const KEPT = 30 * DAY;
-/** Also without new events: whether an incident is over depends on the time. */
+/** Also without new events, in case a reading missed what was stored late. */
 const READ_EVERY = 10_000;
-/** Limits these readings where there are many clusters. */
-const ROUTINE_READS_PER_LOOK = 5;
 /** Nodes record the last of a drill after its end. */
 const AFTER_DRILL = 15_000;
 
@@ -44,7 +42,8 @@ export class ClusterWatch {
   readonly #startedAt = Date.now();
   readonly #watched = new Map<string, Watched>();
   readonly #ofConsole = new SeenItems(this.#startedAt);
-  #alerts: Alert[] | null = null;
+  /** By cluster id. */
+  #alerts: Map<string, Alert[]> | null = null;
   #busy: Promise<void> | null = null;
 
   constructor(
@@ -79,23 +78,20 @@ export class ClusterWatch {
     const alerts = this.#alerts;
     const failures: unknown[] = [];
     const { clusters } = this.parts.live.current;
-    const due = [...this.#watched]
-      .filter(([id, { readAt }]) => id in clusters && Date.now() - readAt >= READ_EVERY)
-      .sort(([, a], [, b]) => a.readAt - b.readAt)
-      .slice(0, ROUTINE_READS_PER_LOOK)
-      .map(([id]) => id);
+    for (const id of this.#watched.keys()) if (!(id in clusters)) this.#watched.delete(id);
+    // One such reading per look, however many clusters there are.
+    const [due] = [...this.#watched].find(([, { readAt }]) => Date.now() - readAt >= READ_EVERY) ?? [];
     for (const cluster of Object.values(clusters))
       if (!cluster.creation)
-        await this.#look(cluster, alerts, due.includes(cluster.id)).catch((error) => failures.push(error));
+        await this.#look(cluster, alerts, cluster.id === due).catch((error) => failures.push(error));
     await this.#lookAtConsole(alerts).catch((error) => failures.push(error));
     if (failures.length > 0) throw new AggregateError(failures, "some clusters could not be looked at");
   }
 
-  async #look(cluster: ClusterState, alerts: Alert[], isDue: boolean): Promise<void> {
+  async #look(cluster: ClusterState, alerts: Map<string, Alert[]>, isDue: boolean): Promise<void> {
     const now = Date.now();
     const watched = await this.#read(cluster.id, now, isDue);
-    const known = alerts.filter(({ clusterId }) => clusterId === cluster.id);
-    const before = new Set(known);
+    const known = [...(alerts.get(cluster.id) ?? [])];
     const up = Object.values(cluster.nodes).filter(({ state }) => state === "up");
     const { changed, tellings } = concludeAlerts(known, {
       ...{ clusterId: cluster.id, now, newId: randomUUID },
@@ -117,14 +113,13 @@ export class ClusterWatch {
     }
     if (changed.size === 0) return;
     await this.#keep([...changed], tellings, cluster.name);
-    alerts.push(...known.filter((alert) => !before.has(alert)));
+    alerts.set(cluster.id, known);
   }
 
   /** Problems of the console itself, such as a failed backup. */
-  async #lookAtConsole(alerts: Alert[]): Promise<void> {
+  async #lookAtConsole(alerts: Map<string, Alert[]>): Promise<void> {
     const now = Date.now();
-    const known = alerts.filter(({ clusterId }) => clusterId === CONSOLE);
-    const before = new Set(known);
+    const known = [...(alerts.get(CONSOLE) ?? [])];
     const { attention } = this.parts.live.current;
     const { changed, tellings } = concludeAlerts(known, {
       ...{ clusterId: CONSOLE, now, newId: randomUUID },
@@ -133,7 +128,7 @@ export class ClusterWatch {
     });
     if (changed.size === 0) return;
     await this.#keep([...changed], tellings, "Understudy");
-    alerts.push(...known.filter((alert) => !before.has(alert)));
+    alerts.set(CONSOLE, known);
   }
 
   async #read(clusterId: string, now: number, isDue: boolean): Promise<Watched> {
@@ -156,27 +151,35 @@ export class ClusterWatch {
       ),
       drills: (await this.planned(clusterId)).filter(({ startedAt }) => startedAt > since),
     };
+    // The cluster that was read longest ago comes first.
+    this.#watched.delete(clusterId);
     this.#watched.set(clusterId, watched);
     return watched;
   }
 
-  async #readAlerts(): Promise<Alert[]> {
+  async #readAlerts(): Promise<Map<string, Alert[]>> {
     const { notificationAlert } = this.parts.database.prisma;
     await notificationAlert.deleteMany({ where: { begin: { lt: new Date(Date.now() - KEPT) } } });
     const rows = await notificationAlert.findMany({
       where: { OR: [{ endedAt: null }, { begin: { gt: new Date(Date.now() - 2 * DAY) } }] },
     });
-    return rows.flatMap(({ alert }) => alertSchema.safeParse(alert).data ?? []);
+    const alerts = new Map<string, Alert[]>();
+    for (const alert of rows.flatMap((row) => alertSchema.safeParse(row.alert).data ?? []))
+      alerts.set(alert.clusterId, [...(alerts.get(alert.clusterId) ?? []), alert]);
+    return alerts;
   }
 
   /** Stores alerts and their messages in one transaction, so that no message is lost or queued twice. */
   async #keep(alerts: Alert[], tellings: Telling[], cluster: string): Promise<void> {
     const { prisma } = this.parts.database;
     const channels = tellings.length > 0 ? await this.channels.enabled() : [];
-    const told = await prisma.notificationDelivery.findMany({
-      where: { alertId: { in: tellings.map(({ alert }) => alert.id) } },
-      select: { alertId: true, channelId: true },
-    });
+    const told =
+      channels.length === 0
+        ? []
+        : await prisma.notificationDelivery.findMany({
+            where: { alertId: { in: tellings.map(({ alert }) => alert.id) } },
+            select: { alertId: true, channelId: true },
+          });
     const gotBegin = (alertId: string, channelId: string) =>
       told.some((each) => each.alertId === alertId && each.channelId === channelId);
     const deliveries = tellings.flatMap((telling) =>

@@ -9,6 +9,9 @@ import type { Handlers } from "@/server/http/api-routes";
 import { requireNode } from "@/server/operations/executors/node-operations";
 import type { Ending } from "@/server/shut-down";
 
+/** Nobody waits for a sample, so each write may collect those of many nodes. */
+const SAMPLES_COLLECTED_MS = 500;
+
 export const performanceHandlers = ({
   clusters,
   database,
@@ -29,8 +32,12 @@ export const performanceHandlers = ({
 /** Stores the load that nodes report. */
 export function startPerformance({ hub, clusters, database, log }: FeatureParts): Ending[] {
   const recorder = new LoadRecorder();
-  const commits = new GroupCommit((data: Prisma.LoadSampleCreateManyInput[]) =>
-    database.prisma.loadSample.createMany({ data, skipDuplicates: true }),
+  // In SQL, because Prisma compiles `createMany` again for each number of rows.
+  const commits = new GroupCommit(
+    (rows: Prisma.LoadSampleCreateManyInput[]) => database.prisma.$executeRaw`
+      INSERT INTO "LoadSample" SELECT * FROM json_populate_recordset(NULL::"LoadSample", ${JSON.stringify(rows)}::text::json)
+      ON CONFLICT DO NOTHING`,
+    SAMPLES_COLLECTED_MS,
   );
   let saving: Promise<unknown> = Promise.resolve();
   clusters.addTroubles(diskFilling(recorder));
