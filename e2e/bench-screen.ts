@@ -76,11 +76,9 @@ async function sample(
   await requireInRow(page, happening.after(on));
   await pause(SPREAD_MS * (0.5 + Math.random()));
   const seen = seenInRow(page, happening.wanted(on), MISSED_MS);
-  const begun = Date.now();
-  await happening.act(on);
-  const returned = Date.now();
+  const happened = await happening.act(on);
   const painted = await seen;
   await happening.undo(on);
   await requireInRow(page, happening.after(on), 60_000);
-  return painted && Math.round(painted - (happening.instant === "begun" ? begun : returned));
+  return painted && Math.round(painted - happened);
 }

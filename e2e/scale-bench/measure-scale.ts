@@ -1,3 +1,4 @@
+import { monitorEventLoopDelay } from "node:perf_hooks";
 import { setTimeout as pause } from "node:timers/promises";
 import { quantile } from "@/e2e/failover-bench/quantile";
 import { usedBy } from "@/e2e/scale-bench/console-use";
@@ -44,15 +45,21 @@ export async function measureLoad(scale: Scale, seconds: number, rates: Rates | 
   });
   const before = await counters();
   const delays = new Delays(browsers, scale.probed);
+  const ownDelay = monitorEventLoopDelay();
+  ownDelay.enable();
   traffic.load(rates);
   const slowestVisitMs = await visitDuring(server, pause(seconds * 1000));
   delays.stop();
+  ownDelay.disable();
   const after = await counters();
   traffic.load(null);
   await settled(scale);
   // The last patch may still be on its way.
   await pause(1000);
   const stored = await storedSince(server, before.at);
+  const minutes = Array.from({ length: Math.ceil(seconds / 60) }, (_, minute) =>
+    stored.filter(({ at }) => Math.floor((at - before.at) / 60_000) === minute),
+  );
   const perSecond = (name: keyof typeof after) =>
     ((after[name] - before[name]) * 1000) / (after.at - before.at);
   return {
@@ -64,6 +71,9 @@ export async function measureLoad(scale: Scale, seconds: number, rates: Rates | 
     peakMB: after.peakMB,
     reportP95Ms: quantile(delays.ofReports(), 0.95),
     eventP95Ms: quantile(delays.ofEvents(stored), 0.95),
+    eventP95MsByMinute: rates && minutes.map((events) => quantile(delays.ofEvents(events), 0.95)),
+    // The simulation's own stalls count in the delays above.
+    longestSimulationStallMs: Math.round(ownDelay.max / 1e6),
     slowestVisitMs,
     eventsLost: traffic.count("events") - before.events - stored.length,
   };

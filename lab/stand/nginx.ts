@@ -10,6 +10,12 @@ export const nginxRuns = async (host: LabHost): Promise<boolean> =>
 export const endNginx = (host: LabHost, signal: "KILL" | "TERM" = "KILL"): Promise<string> =>
   host.run(["pkill", `-${signal}`, "--full", OWN]);
 
+/** Kills nginx and answers the instant just before, without the time that entering the host and finding it take. */
+export async function killNginxAt(host: LabHost): Promise<number> {
+  const script = 'pids=$(pgrep --full "$1") && echo "$EPOCHREALTIME" && kill -KILL $pids';
+  return Number(await host.run(["env", "LC_ALL=C", "bash", "-c", script, "bash", OWN])) * 1000;
+}
+
 /** The number of nginx's first process, the same as long as it was not started anew; "": none runs. */
 export const nginxPid = async (host: LabHost): Promise<string> =>
   (await host.exec(["pgrep", "--oldest", "--full", OWN])).stdout.trim();
