@@ -5,6 +5,7 @@ import { aged, consoleStore, type LiveMessage, received } from "@/components/con
 const PRESENT_EVERY_MS = 60_000;
 
 const REPLACED_WITHIN_MS = 1000;
+const RETRY_MS = 2000;
 
 /** Keeps the store fed from the console's websocket until the returned function is called. `refused`: no session any more. */
 export function openLiveConnection(refused: () => void): () => void {
@@ -39,7 +40,12 @@ export function openLiveConnection(refused: () => void): () => void {
     await new Promise((resolve) => setTimeout(resolve, REPLACED_WITHIN_MS));
     if (await isStranger()) refused();
   };
-  socket.on("connect_error", ask);
+  let retry: ReturnType<typeof setTimeout> | undefined;
+  socket.on("connect_error", () => {
+    void ask();
+    // socket.io gives up if the console refuses after the handshake, as it does while its database is slow.
+    if (!socket.active) retry = setTimeout(() => socket.connect(), RETRY_MS);
+  });
   socket.on("disconnect", (reason) => {
     if (reason === "io server disconnect") {
       void ask();
@@ -58,6 +64,7 @@ export function openLiveConnection(refused: () => void): () => void {
   addEventListener("understudy:resync", refresh);
   return () => {
     clearInterval(timer);
+    clearTimeout(retry);
     removeEventListener("understudy:resync", refresh);
     for (const event of ["pointerdown", "keydown"]) removeEventListener(event, use);
     socket.close();
