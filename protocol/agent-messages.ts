@@ -9,7 +9,7 @@ import { stepSchema } from "@/protocol/step";
 
 /**
  * The wire between agent and console: socket.io over mutual TLS, opened by the agent, namespace "/agent".
- * Console → agent there is one message: `task` ({@link taskEnvelopeSchema} in protocol/agent-task.ts), answered with
+ * Console → agent there are {@link paceSchema} and `task` ({@link taskEnvelopeSchema} in protocol/agent-task.ts), answered with
  * {@link taskAckSchema}. Who the agent is comes from its client certificate (CN = server id), never from a message. Which version
  * of all this it speaks, and whether that is understood, is said first (protocol/agent-protocol.ts).
  */
@@ -51,9 +51,15 @@ export const taskAckSchema = z.union([
   z.strictObject({ accepted: z.literal(false), problem: problemSchema }),
 ]);
 
+/** Console → agent, `pace`, after `welcome`: a console with many servers asks for fewer pulses. Older agents ignore it. */
+export const paceSchema = z.object({ pulseEveryMs: z.number().int().min(1000).max(10_000) });
+
 /** An agent not heard for this long is silent: its facts turn unknown. */
 export const SILENT_AFTER_MS = 2500;
 export const PULSE_EVERY_MS = 1000;
+/** With another pace, a pulse may be just as late. */
+export const silentAfterMs = (pulseEveryMs: number): number =>
+  SILENT_AFTER_MS + pulseEveryMs - PULSE_EVERY_MS;
 /** Only every so many pulses ask for the console's time: the answers are a large part of a busy console's work. */
 export const PULSES_PER_ANSWER = 10;
 /** How long an agent waits for a console that has many other agents to accept, as after its restart. */

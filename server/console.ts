@@ -276,7 +276,7 @@ export async function startConsole(
   const sockets = createLiveSocket(
     web,
     {
-      ...{ state: live, guard, audit, heardAt: hub.heardAt, behindProxy: config.tls.mode === "proxy" },
+      ...{ state: live, guard, audit, hub, behindProxy: config.tls.mode === "proxy" },
       standing: async (ids) => (database.state === "up" ? sessions.find(ids) : null),
       used: (signedIn) => sessions.used(signedIn),
     },

@@ -92,6 +92,15 @@ it.each([
   expect([to.understood, notUnderstood.mock.calls.length]).toEqual([true, 0]);
 });
 
+it("takes the pace that a console asks for, until it connects again", async () => {
+  const { link: to, connected } = await opened(null);
+  standIn.agents.at(-1)?.emit("pace", { pulseEveryMs: 3000 });
+  await vi.waitFor(() => expect(to.pulseEveryMs).toBe(3000));
+  standIn.agents.at(-1)?.disconnect(true);
+  await vi.waitFor(() => expect(connected).toHaveBeenCalledTimes(2), { timeout: 5000 });
+  expect(to.pulseEveryMs).toBe(1000);
+});
+
 it("keeps its place in the queue of a console that accepts it late", async () => {
   const queue = createServer({ pauseOnConnect: true }, (socket) => {
     const accept = () => socket.pipe(connect(identity.console)).pipe(socket);

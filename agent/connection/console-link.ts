@@ -6,6 +6,8 @@ import {
   ACCEPTED_WITHIN_MS,
   type agentToConsole,
   eventsAckSchema,
+  PULSE_EVERY_MS,
+  paceSchema,
   timeAckSchema,
 } from "@/protocol/agent-messages";
 import {
@@ -27,6 +29,7 @@ const ACK_WITHIN_MS = 10_000;
 export class ConsoleLink {
   readonly #socket: Socket;
   #understood = true;
+  #pulseEveryMs = PULSE_EVERY_MS;
 
   constructor(
     { console, key, certificate, ca }: Identity,
@@ -60,6 +63,11 @@ export class ConsoleLink {
     return this.connected && this.#understood;
   }
 
+  /** As the console asked on this connection. */
+  get pulseEveryMs(): number {
+    return this.#pulseEveryMs;
+  }
+
   open(handlers: {
     connected: () => void;
     /** The console understands other versions alone; told once a connection. */
@@ -72,6 +80,7 @@ export class ConsoleLink {
     socket.on("connect", () => {
       // Consoles from before versions were told say nothing.
       this.#understood = true;
+      this.#pulseEveryMs = PULSE_EVERY_MS;
       handlers.connected();
     });
     socket.on("welcome", (message: unknown) => {
@@ -79,6 +88,9 @@ export class ConsoleLink {
       if (!welcome.success) return;
       this.#understood = standingOf(welcome.data, this.greeting.protocol) === "understood";
       if (!this.#understood) handlers.notUnderstood(welcome.data);
+    });
+    socket.on("pace", (message: unknown) => {
+      this.#pulseEveryMs = paceSchema.safeParse(message).data?.pulseEveryMs ?? PULSE_EVERY_MS;
     });
     socket.on("disconnect", (reason) => {
       handlers.lost(reason);

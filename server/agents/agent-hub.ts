@@ -27,7 +27,9 @@ export interface AgentReport {
 
 /** All agents as the rest of the console sees them: who is there, what they report, and tasks for them. */
 export interface AgentHub {
-  /** Heard within SILENT_AFTER_MS, on a connection that stands, and understood. */
+  /** What agents are asked for. It follows from the number of servers when the console starts. */
+  readonly pulseEveryMs: number;
+  /** Heard within `silentAfterMs`, on a connection that stands, and understood. */
   isConnected(serverId: string): boolean;
   /** Heard on a connection that stands, understood or not: it can be updated. */
   isReachable(serverId: string): boolean;

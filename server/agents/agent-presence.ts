@@ -1,4 +1,3 @@
-import { SILENT_AFTER_MS } from "@/protocol/agent-messages";
 import type { Phrase } from "@/protocol/problem";
 
 const CHECK_EVERY_MS = 200;
@@ -12,7 +11,7 @@ export class AgentPresence {
   readonly #listeners: ((serverId: string, connected: boolean, at: number) => void)[] = [];
   readonly #timer: NodeJS.Timeout;
 
-  constructor(private readonly now: () => number = Date.now) {
+  constructor(private readonly silentAfterMs: number) {
     // After a stall, timers run before the sockets are read: waiting pulses must count first.
     this.#timer = setInterval(() => setImmediate(() => this.check()), CHECK_EVERY_MS);
   }
@@ -22,7 +21,7 @@ export class AgentPresence {
   }
 
   heard(serverId: string): void {
-    this.#heardAt.set(serverId, this.now());
+    this.#heardAt.set(serverId, Date.now());
     if (this.#present.has(serverId)) return;
     this.#present.add(serverId);
     this.#tell(serverId);
@@ -71,11 +70,11 @@ export class AgentPresence {
   }
 
   #isSilent(serverId: string): boolean {
-    return this.now() - (this.#heardAt.get(serverId) ?? 0) > SILENT_AFTER_MS;
+    return Date.now() - (this.#heardAt.get(serverId) ?? 0) > this.silentAfterMs;
   }
 
   #tell(serverId: string): void {
     const connected = this.#present.has(serverId) && !this.#refusals.has(serverId);
-    for (const listener of this.#listeners) listener(serverId, connected, this.now());
+    for (const listener of this.#listeners) listener(serverId, connected, Date.now());
   }
 }

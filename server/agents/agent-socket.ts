@@ -2,7 +2,7 @@ import type { Server as TlsServer } from "node:https";
 import type { TLSSocket } from "node:tls";
 import { type Namespace, Server, type Socket } from "socket.io";
 import type { z } from "zod";
-import { agentToConsole, taskAckSchema } from "@/protocol/agent-messages";
+import { agentToConsole, PULSE_EVERY_MS, silentAfterMs, taskAckSchema } from "@/protocol/agent-messages";
 import {
   CANCELS_SINCE,
   type Greeting,
@@ -20,6 +20,7 @@ import { RunningTasks, type SendTask } from "@/server/agents/running-tasks";
 import type { ServerRegistry } from "@/server/agents/server-registry";
 import { Understanding } from "@/server/agents/understanding";
 import { fingerprintOf } from "@/server/identity/certificates";
+import { pulseEveryMsFor } from "@/server/load/limits";
 import type { Log } from "@/server/log";
 
 const MESSAGE_MAX = 8 * 1024 * 1024;
@@ -65,7 +66,8 @@ export function createAgentSocket(server: TlsServer, servers: ServerRegistry, lo
   // Nobody has business in the namespace everybody would get.
   io.of("/").use((_socket, proceed) => proceed(new Error("use the namespace /agent")));
   const namespace: Namespace = io.of("/agent");
-  const presence = new AgentPresence();
+  const pulseEveryMs = pulseEveryMsFor(servers.all().length);
+  const presence = new AgentPresence(silentAfterMs(pulseEveryMs));
   const tasks = new RunningTasks();
   const malformed = new LogRateLimit(MALFORMED_TOLD_EVERY_MS);
   const sockets = new Map<string, Socket>();
@@ -146,6 +148,7 @@ export function createAgentSocket(server: TlsServer, servers: ServerRegistry, lo
     tasks.interrupted(serverId);
     for (const listener of connectionListeners) listener(serverId);
     socket.emit("welcome", understood);
+    if (pulseEveryMs !== PULSE_EVERY_MS) socket.emit("pace", { pulseEveryMs });
     presence.refuse(serverId, understanding.refusal);
     presence.heard(serverId);
     for (const name of Object.keys(agentToConsole) as (keyof Payloads)[]) {
@@ -203,6 +206,7 @@ export function createAgentSocket(server: TlsServer, servers: ServerRegistry, lo
       .catch(() => tasks.leave(id, serverId));
   };
   const hub: AgentHub = {
+    pulseEveryMs,
     isConnected: (serverId) => hub.isReachable(serverId) && !presence.refusalOf(serverId),
     isReachable: (serverId) => sockets.has(serverId) && presence.isPresent(serverId),
     refusalOf: (serverId) => (sockets.has(serverId) ? presence.refusalOf(serverId) : null),

@@ -1,3 +1,4 @@
+import { silentAfterMs } from "@/protocol/agent-messages";
 import type { ClusterState, ConsoleState } from "@/protocol/console-state";
 import type { Definition } from "@/protocol/definition";
 import type { Incident } from "@/protocol/history";
@@ -73,6 +74,7 @@ export async function createClusters(parts: ClustersParts): Promise<Clusters> {
   const report = (serverId: string): NodeReport => ({
     ...reports.of(serverId),
     heardAt: hub.heardAt(serverId),
+    silentAfterMs: silentAfterMs(hub.pulseEveryMs),
     connected: hub.isConnected(serverId),
     refusal: hub.refusalOf(serverId),
   });

@@ -10,6 +10,8 @@ export interface NodeReport {
   host: HostReport | null;
   view: ClusterView | null;
   heardAt: number | null;
+  /** Missing: the usual time. */
+  silentAfterMs?: number;
   connected: boolean;
   /** Why its agent is not understood, though it is heard; else nothing. */
   refusal?: Phrase | null;
@@ -55,7 +57,7 @@ export function collectEvidence(
     const live =
       report?.connected === true &&
       heardAt !== null &&
-      now - heardAt <= SILENT_AFTER_MS &&
+      now - heardAt <= (report?.silentAfterMs ?? SILENT_AFTER_MS) &&
       heardAt > fencedAt(node.name, reports, now);
     return {
       definition: node,

@@ -48,6 +48,15 @@ describe("mergeCluster", () => {
     expect(state.groups.Web?.state).not.toBe("online");
   });
 
+  it("believes an agent for as long as the pace of its pulses allows", () => {
+    const agentAfter = (ms: number) => {
+      const reports = well();
+      Object.assign(reports[BETA] ?? {}, { heardAt: NOW - ms, silentAfterMs: 3500 });
+      return merge(reports).nodes.beta?.agent;
+    };
+    expect([3500, 3501].map(agentAfter)).toEqual(["connected", "silent"]);
+  });
+
   it("shows a group as pending once its stop is ordered, without calling a waiting resource stuck", () => {
     const reports = well();
     for (const seen of viewOf(reports, ALPHA).pacemaker.resources)

@@ -1,5 +1,4 @@
 import { constants, gzipSync } from "node:zlib";
-import { PULSE_EVERY_MS } from "@/protocol/agent-messages";
 import { largeRecord } from "@/protocol/large-record";
 
 /** Shorter messages cost less as one text frame than as socket.io's two frames for binary data. */
@@ -15,8 +14,9 @@ export function pack(message: object): Buffer | null {
 export function compactHeard(
   heard: readonly [serverId: string, at: number][],
   now: number,
+  pulseEveryMs: number,
 ): { heard: Record<string, number>; othersHeardAt: number } {
-  const isLate = (at: number) => now - at > 1.5 * PULSE_EVERY_MS;
+  const isLate = (at: number) => now - at > pulseEveryMs + 500;
   return {
     heard: largeRecord(heard.filter(([, at]) => isLate(at))),
     othersHeardAt: heard.reduce((oldest, [, at]) => (isLate(at) ? oldest : Math.min(oldest, at)), now),

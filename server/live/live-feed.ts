@@ -7,6 +7,7 @@ import type { Rights } from "@/protocol/role-order";
 import { patchBetween } from "@/protocol/state-patch";
 import { viewKey, visibleState, WHOLE_VIEW } from "@/server/access/visible-state";
 import { youOf } from "@/server/access/you";
+import type { AgentHub } from "@/server/agents/agent-hub";
 import type { SignedIn } from "@/server/identity/standing-sessions";
 import { compactHeard, pack } from "@/server/live/compact-messages";
 import type { LiveState, VersionedPatch } from "@/server/live/live-state";
@@ -23,6 +24,8 @@ type Sent = {
 };
 export type BrowserServer = Server<Received, Sent, Record<string, never>, { signedIn: SignedIn }>;
 type Browser = Socket<Received, Sent, Record<string, never>, { signedIn: SignedIn }>;
+
+export type HeardAgents = Pick<AgentHub, "heardAt" | "pulseEveryMs">;
 
 /** Browsers that get the same messages. */
 interface Audience {
@@ -48,7 +51,7 @@ export class LiveFeed {
   constructor(
     private readonly io: BrowserServer,
     private readonly state: LiveState,
-    private readonly heardAt: (serverId: string) => number | null,
+    private readonly hub: HeardAgents,
   ) {
     state.onPatch((patch) => this.#sendPatch(patch));
   }
@@ -96,10 +99,14 @@ export class LiveFeed {
   #pulse({ seen, isCompact }: Audience): z.infer<typeof consoleToBrowser.pulse> {
     const now = Date.now();
     const heard = Object.keys(seen.servers)
-      .map((id) => [id, this.heardAt(id)])
+      .map((id) => [id, this.hub.heardAt(id)])
       .filter((entry): entry is [string, number] => entry[1] !== null);
     const { version } = this.state;
-    return { version, now, ...(isCompact ? compactHeard(heard, now) : { heard: largeRecord(heard) }) };
+    return {
+      version,
+      now,
+      ...(isCompact ? compactHeard(heard, now, this.hub.pulseEveryMs) : { heard: largeRecord(heard) }),
+    };
   }
 
   #audiences(browsers: Iterable<Browser> = this.io.sockets.sockets.values()): Audience[] {

@@ -7,7 +7,7 @@ import { peerOf } from "@/server/http/peer";
 import { isSameOrigin } from "@/server/http/same-origin";
 import type { SessionGuard } from "@/server/identity/session-guard";
 import type { SignedIn } from "@/server/identity/standing-sessions";
-import { type BrowserServer, LiveFeed } from "@/server/live/live-feed";
+import { type BrowserServer, type HeardAgents, LiveFeed } from "@/server/live/live-feed";
 import type { LiveState } from "@/server/live/live-state";
 import type { Log } from "@/server/log";
 
@@ -31,7 +31,7 @@ export function createLiveSocket(
     guard: SessionGuard;
     audit: Pick<RequestAudit, "strangerRefused">;
     behindProxy: boolean;
-    heardAt: (serverId: string) => number | null;
+    hub: HeardAgents;
     /** Of these session ids, those that stand; null while that cannot be known. */
     standing: (ids: string[]) => Promise<Map<string, SignedIn> | null>;
     /** Somebody is at the screen. */
@@ -60,7 +60,7 @@ export function createLiveSocket(
       );
     },
   });
-  const feed = new LiveFeed(io, state, parts.heardAt);
+  const feed = new LiveFeed(io, state, parts.hub);
 
   io.use((socket, proceed) => {
     guard.require(socket.handshake.headers.cookie).then(

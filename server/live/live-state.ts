@@ -3,7 +3,7 @@ import { patchBetween, type StatePatch } from "@/protocol/state-patch";
 import { Throttle } from "@/server/live/throttle";
 import { collectMs } from "@/server/load/limits";
 
-const LONGEST_COLLECT_MS = 200;
+const LONGEST_COLLECT_MS = 120;
 /** While many browsers make a patch expensive. */
 const STRETCH = { share: 0.2, longestMs: 200 };
 

@@ -1,8 +1,12 @@
 import { randomUUID } from "node:crypto";
+import { once } from "node:events";
 import { gunzipSync } from "node:zlib";
 import { io } from "socket.io-client";
-import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
+import { PROTOCOL_VERSION } from "@/protocol/agent-protocol";
 import { consoleToBrowser } from "@/protocol/browser-messages";
+import { createAgentServer } from "@/server/agents/agent-server";
+import { createAgentSocket } from "@/server/agents/agent-socket";
 import { type JoinParts, joinServer } from "@/server/agents/join-server";
 import { ServerRegistry } from "@/server/agents/server-registry";
 import { createJoinTokens } from "@/server/identity/join-tokens";
@@ -11,7 +15,8 @@ import { LiveState } from "@/server/live/live-state";
 import { MANY_SERVERS, MAX_SERVERS } from "@/server/load/limits";
 import { LoadWatch } from "@/server/load/load-watch";
 import { createLog } from "@/server/log";
-import { joinAs, makeRequest } from "@/server/testing/agent-under-test";
+import { closed, portOf } from "@/server/ports";
+import { connect, joinAs, makeRequest } from "@/server/testing/agent-under-test";
 import { ConsoleUnderTest, eventually } from "@/server/testing/console-under-test";
 import { joinedCluster } from "@/server/testing/joined-cluster";
 
@@ -30,6 +35,18 @@ beforeAll(async () => {
   tested.parts.live.flush();
 }, 180_000);
 afterAll(() => tested?.stop());
+
+/** Adds servers to the database alone. */
+async function fillUpTo(count: number): Promise<void> {
+  const { server } = tested.parts.database.prisma;
+  const ids = Array.from({ length: count - (await server.count()) }, () => randomUUID());
+  await server.createMany({
+    data: ids.map((id) => ({
+      ...{ id, hostname: `more-${id}`, joinedAt: new Date() },
+      ...{ certificateFingerprint: id, certificateExpiresAt: new Date() },
+    })),
+  });
+}
 
 /** Name and content of the first message. */
 function firstMessage(as: string, auth: object) {
@@ -66,8 +83,39 @@ it("only clients that ask for it get a packed snapshot, and nobody gets more tha
 
 it("a compact pulse never makes an agent look heard later than it was", () => {
   const heard = Object.entries({ silent: 2000, older: 9100, newer: 9900 });
-  expect(compactHeard(heard, 10_000)).toEqual({ heard: { silent: 2000 }, othersHeardAt: 9100 });
+  expect(compactHeard(heard, 10_000, 1000)).toEqual({ heard: { silent: 2000 }, othersHeardAt: 9100 });
 });
+
+it("a console that starts with over a thousand servers asks for fewer pulses, and waits longer for them", async () => {
+  const { database, authority } = tested.parts;
+  const ca = authority.certificatePem;
+  const identity = await joinAs(tested.agentPort, ca, (await tested.joinSecret(cookie)).secret, "paced");
+  await fillUpTo(1001);
+  const { server } = createAgentServer(authority);
+  const agents = createAgentSocket(
+    server,
+    await ServerRegistry.open(database, authority),
+    createLog("silent"),
+  );
+  onTestFinished(() => {
+    agents.close();
+    return closed(server);
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  const paces: unknown[] = [];
+  const socket = await connect(portOf(server), ca, identity, { protocol: PROTOCOL_VERSION }, (made) =>
+    made.on("pace", (pace) => paces.push(pace)),
+  );
+  onTestFinished(() => void socket.close());
+  expect(await eventually("the pace", () => paces[0])).toEqual({ pulseEveryMs: 2000 });
+  const isConnectedAfter = (ms: number) => {
+    vi.setSystemTime((agents.hub.heardAt(identity.serverId) ?? 0) + ms);
+    const isConnected = agents.hub.isConnected(identity.serverId);
+    vi.useRealTimers();
+    return isConnected;
+  };
+  expect([3500, 3501].map(isConnectedAfter)).toEqual([true, false]);
+}, 60_000);
 
 it("a busy console slows its background work at once, warns after 30 seconds, and recovers", () => {
   const live = new LiveState({ ...tested.parts.live.current, attention: [] });
@@ -85,12 +133,7 @@ it("a busy console slows its background work at once, warns after 30 seconds, an
 
 it("at the limit a new server is refused without using up the join line, and a known one may join again", async () => {
   const { database, authority } = tested.parts;
-  await database.prisma.server.createMany({
-    data: Array.from({ length: MAX_SERVERS - (await database.prisma.server.count()) }, (_, index) => ({
-      ...{ id: randomUUID(), hostname: `more${index}`, joinedAt: new Date() },
-      ...{ certificateFingerprint: `${index}`, certificateExpiresAt: new Date() },
-    })),
-  });
+  await fillUpTo(MAX_SERVERS);
   const parts: JoinParts = {
     ...{ authority, audit: { join: async () => {} }, isHeard: () => false, replaced: () => {} },
     servers: await ServerRegistry.open(database, authority),
