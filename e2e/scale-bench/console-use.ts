@@ -10,6 +10,12 @@ async function processorMs(pid: number | string | null): Promise<number> {
   return ticks.reduce((sum, each) => sum + Number(each) * 10, 0);
 }
 
+/** Time in which the host of this virtual machine withheld its processors, all of them together. */
+export async function stolenMs(): Promise<number> {
+  const [all = ""] = (await readFile("/proc/stat", "utf8")).split("\n");
+  return Number(all.split(/ +/)[8]) * 10;
+}
+
 /** Processor time that the console and its embedded database have used, and the console's peak memory. */
 export async function usedBy(
   server: ConsoleProcess,

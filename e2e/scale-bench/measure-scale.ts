@@ -1,8 +1,9 @@
 import { monitorEventLoopDelay } from "node:perf_hooks";
 import { setTimeout as pause } from "node:timers/promises";
 import { quantile } from "@/e2e/failover-bench/quantile";
-import { usedBy } from "@/e2e/scale-bench/console-use";
+import { stolenMs, usedBy } from "@/e2e/scale-bench/console-use";
 import { Delays } from "@/e2e/scale-bench/delays";
+import { produced } from "@/e2e/scale-bench/simulated-agent";
 import type { SimulatedBrowsers } from "@/e2e/scale-bench/simulated-browsers";
 import type { SimulatedCluster } from "@/e2e/scale-bench/simulated-cluster";
 import type { Rates, Traffic } from "@/e2e/scale-bench/traffic";
@@ -27,8 +28,9 @@ export const settled = ({ fleet, browsers }: Scale): Promise<true> =>
     const shown = Object.values(browsers.state?.clusters ?? {});
     const other = shown.find(({ state }) => state !== "up");
     if (other) throw new Error(`${other.name} is ${other.state}: ${other.reason?.fallback}`);
-    const isStored = fleet.every(({ agents }) => agents.every(({ waiting }) => waiting.length === 0));
-    return (browsers.connected && shown.length === fleet.length && isStored) || null;
+    if (!browsers.connected) throw new Error("not all browsers are connected");
+    if (shown.length !== fleet.length) throw new Error(`browsers show ${shown.length} clusters`);
+    return fleet.every(({ agents }) => agents.every(({ waiting }) => waiting.length === 0)) || null;
   });
 
 /** Costs and delays during a time of load; without `rates`, of idle clusters. */
@@ -38,9 +40,11 @@ export async function measureLoad(scale: Scale, seconds: number, rates: Rates | 
     ...(await usedBy(server)),
     ...{
       at: Date.now(),
-      events: traffic.count("events"),
-      reports: traffic.count("reports"),
+      events: produced.events,
+      reports: produced.reports,
       bytes: browsers.bytes,
+      simulationMs: (process.cpuUsage().user + process.cpuUsage().system) / 1000,
+      stolenMs: await stolenMs(),
     },
   });
   const before = await counters();
@@ -67,22 +71,25 @@ export async function measureLoad(scale: Scale, seconds: number, rates: Rates | 
     reportsPerSecond: Math.round(perSecond("reports")),
     consolePercent: Math.round(perSecond("consoleMs") / 10),
     databasePercent: Math.round(perSecond("databaseMs") / 10),
+    simulationPercent: Math.round(perSecond("simulationMs") / 10),
+    stolenPercent: Math.round(perSecond("stolenMs") / 10),
     browserKBPerSecond: Math.round(perSecond("bytes") / 1000),
     peakMB: after.peakMB,
     reportP95Ms: quantile(delays.ofReports(), 0.95),
+    eventP50Ms: quantile(delays.ofEvents(stored), 0.5),
     eventP95Ms: quantile(delays.ofEvents(stored), 0.95),
     eventP95MsByMinute: rates && minutes.map((events) => quantile(delays.ofEvents(events), 0.95)),
     // The simulation's own stalls count in the delays above.
     longestSimulationStallMs: Math.round(ownDelay.max / 1e6),
     slowestVisitMs,
-    eventsLost: traffic.count("events") - before.events - stored.length,
+    eventsLost: produced.events - before.events - stored.length,
   };
 }
 
 /** Kills the console while events arrive. All agents and browsers come back at once. */
 export async function measureRestart(scale: Scale, events: number) {
   const { server, traffic } = scale;
-  const before = { at: Date.now(), events: traffic.count("events") };
+  const before = { at: Date.now(), events: produced.events };
   traffic.load({ events, failovers: 0 });
   await pause(1000);
   await server.stop("SIGKILL");
@@ -93,7 +100,7 @@ export async function measureRestart(scale: Scale, events: number) {
   const allUp = settled(scale).then(() => Date.now() - killed);
   const slowestVisitMs = await visitDuring(server, allUp);
   const { consoleMs, peakMB } = await usedBy(server);
-  const eventsLost = traffic.count("events") - before.events - (await storedSince(server, before.at)).length;
+  const eventsLost = produced.events - before.events - (await storedSince(server, before.at)).length;
   return { answersAfterMs, allUpAfterMs: await allUp, consoleMs, peakMB, slowestVisitMs, eventsLost };
 }
 

@@ -3,7 +3,7 @@ import { Agent } from "node:https";
 import { createSecureContext } from "node:tls";
 import { io, type Socket } from "socket.io-client";
 import type { Step } from "@/e2e/scale-bench/recording";
-import { ACCEPTED_WITHIN_MS, PULSE_EVERY_MS, PULSES_PER_ANSWER } from "@/protocol/agent-messages";
+import { ACCEPTED_WITHIN_MS, PULSE_EVERY_MS, PULSES_PER_ANSWER, paceSchema } from "@/protocol/agent-messages";
 import { PROTOCOL_VERSION } from "@/protocol/agent-protocol";
 import type { AgentEvent } from "@/protocol/event";
 import { isWorthReporting } from "@/protocol/host-changes";
@@ -16,15 +16,18 @@ export interface AgentIdentity {
 }
 type Report = Pick<Step, "host" | "view">;
 
+/** By all agents of this process. */
+export const produced = { events: 0, reports: 0 };
+
 /** Speaks the agent's protocol over mutual TLS, with the real agent's timeouts, and keeps events until they are acknowledged. */
 export class SimulatedAgent {
   latest: Report = {};
-  reports = 0;
-  events = 0;
   readonly waiting: AgentEvent[] = [];
   readonly #boot = randomUUID();
   readonly #socket: Socket;
   #pulse: NodeJS.Timeout;
+  #reports = 0;
+  #events = 0;
   #isSending = false;
   #isRunning = false;
 
@@ -49,6 +52,8 @@ export class SimulatedAgent {
       },
     });
     this.#socket = socket;
+    let pulseEveryMs = PULSE_EVERY_MS;
+    socket.on("pace", (message) => ({ pulseEveryMs } = paceSchema.parse(message)));
     socket.on("connect", () => {
       socket.emit(
         "hello",
@@ -66,10 +71,10 @@ export class SimulatedAgent {
     });
     let pulses = Math.floor(Math.random() * PULSES_PER_ANSWER);
     const pulse = () => {
-      this.#pulse = setTimeout(pulse, PULSE_EVERY_MS);
+      this.#pulse = setTimeout(pulse, pulseEveryMs);
       if (this.#isRunning && !socket.active) socket.connect();
       const ack = pulses++ % PULSES_PER_ANSWER === 0 ? [() => {}] : [];
-      if (socket.connected) socket.emit("pulse", { at: Date.now(), reportSequence: this.reports }, ...ack);
+      if (socket.connected) socket.emit("pulse", { at: Date.now(), reportSequence: this.#reports }, ...ack);
       void this.#sendEvents();
     };
     this.#pulse = setTimeout(pulse, Math.random() * PULSE_EVERY_MS);
@@ -89,7 +94,8 @@ export class SimulatedAgent {
   }
 
   record(event: AgentEvent): void {
-    this.waiting.push({ ...event, boot: this.#boot, sequence: ++this.events, at: Date.now() });
+    this.waiting.push({ ...event, boot: this.#boot, sequence: ++this.#events, at: Date.now() });
+    produced.events += 1;
     void this.#sendEvents();
   }
 
@@ -105,7 +111,9 @@ export class SimulatedAgent {
   }
 
   #send({ host = null, view = null }: Report): void {
-    if (this.connected) this.#socket.emit("report", { sequence: ++this.reports, host, view });
+    if (!this.connected) return;
+    this.#socket.emit("report", { sequence: ++this.#reports, host, view });
+    produced.reports += 1;
   }
 
   async #sendEvents(): Promise<void> {

@@ -4,6 +4,8 @@ import type { ConsoleClient } from "@/lab/stand/console-client";
 import type { ConsoleState } from "@/protocol/console-state";
 import { patched, type StatePatch } from "@/protocol/state-patch";
 
+const RETRY_EVERY_MS = 2000;
+
 /** Live connections as browsers open them. One follows the state; the others receive everything and parse nothing. */
 export class SimulatedBrowsers {
   /** null while disconnected. */
@@ -12,6 +14,7 @@ export class SimulatedBrowsers {
   bytes = 0;
   onState: (state: ConsoleState) => void = () => {};
   readonly #sockets: Socket[];
+  readonly #retries: NodeJS.Timeout;
 
   constructor({ url, cookie }: ConsoleClient, count: number) {
     const open = () =>
@@ -28,6 +31,10 @@ export class SimulatedBrowsers {
     reader.on("packed", ({ gzip }) => this.#take(JSON.parse(gunzipSync(gzip).toString())));
     reader.on("disconnect", () => (this.state = null));
     this.#sockets = [...others, reader];
+    // socket.io does not retry after the console has refused or cut a connection. The pages do.
+    this.#retries = setInterval(() => {
+      for (const socket of this.#sockets) if (!socket.active) socket.connect();
+    }, RETRY_EVERY_MS);
   }
 
   get connected(): boolean {
@@ -35,6 +42,7 @@ export class SimulatedBrowsers {
   }
 
   close(): void {
+    clearInterval(this.#retries);
     for (const socket of this.#sockets) socket.close();
   }
 

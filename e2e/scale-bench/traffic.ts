@@ -1,4 +1,5 @@
 import type { Recording } from "@/e2e/scale-bench/recording";
+import { produced } from "@/e2e/scale-bench/simulated-agent";
 import type { SimulatedCluster } from "@/e2e/scale-bench/simulated-cluster";
 
 const TICK_MS = 20;
@@ -20,16 +21,9 @@ export class Traffic {
     private readonly recording: Recording,
   ) {}
 
-  /** How many all agents have produced so far. */
-  count(what: "events" | "reports"): number {
-    let sum = 0;
-    for (const { agents } of this.fleet) for (const agent of agents) sum += agent[what];
-    return sum;
-  }
-
   /** null: all clusters become healthy and idle. */
   load(rates: Rates | null): void {
-    this.#load = rates && { rates, since: Date.now(), eventsBefore: this.count("events"), failovers: 0 };
+    this.#load = rates && { rates, since: Date.now(), eventsBefore: produced.events, failovers: 0 };
     if (!rates) for (const cluster of this.fleet) if (!cluster.isIdle) cluster.rest();
   }
 
@@ -48,7 +42,7 @@ export class Traffic {
     const fillers = this.recording.failover.steps.flatMap(({ event }) =>
       event?.kind.startsWith("link-") ? event : [],
     );
-    for (let sent = this.count("events") - load.eventsBefore; sent < seconds * load.rates.events; sent++) {
+    for (let sent = produced.events - load.eventsBefore; sent < seconds * load.rates.events; sent++) {
       const event = anyOf(fillers);
       if (event) anyOf(anyOf(idle)?.agents ?? [])?.record(event);
     }
