@@ -50,14 +50,21 @@ export interface DebianCache {
   packages: string;
 }
 
+export type CachePart = "all" | "cluster";
+
 /** Where everything is kept that is made or fetched once. */
 export const cacheFolder = () => process.env.UNDERSTUDY_LAB_CACHE ?? "/var/cache/understudy-lab";
 
 /**
  * The hosts' Debian roots, made once with mmdebstrap from the machine's own package sources and kept under a
  * name that changes with release and recipe. Two processes that need them at once do not make them twice.
+ * @param part "cluster": makes only that root. The packages may be added later, also while hosts run.
  */
-export async function debianCache(suite: Suite, say: (line: string) => void): Promise<DebianCache> {
+export async function debianCache(
+  suite: Suite,
+  say: (line: string) => void,
+  part: CachePart = "all",
+): Promise<DebianCache> {
   const recipe = JSON.stringify([
     basePackages,
     clusterPackages,
@@ -73,51 +80,54 @@ export async function debianCache(suite: Suite, say: (line: string) => void): Pr
     cluster: join(folder, "cluster"),
     packages: join(folder, "packages"),
   };
+  const isComplete = async () => existsSync(cache.base) && (await hasExtraPackages(cache.packages));
+  if (existsSync(cache.cluster) && (part === "cluster" || (await isComplete()))) return cache;
   await mkdir(cacheFolder(), { recursive: true });
-  if (existsSync(folder) && (await hasExtraPackages(cache.packages))) return cache;
   const release = await lockCache(join(cacheFolder(), "making"), say);
   try {
-    if (!existsSync(folder)) {
-      const making = await mkdtemp(join(cacheFolder(), "making-"));
-      await makeRoots(making, suite, say);
-      await rename(making, folder);
+    // The roots hold programs that run as root, and get no updates.
+    await mkdir(folder, { recursive: true, mode: 0o700 });
+    await mkdir(cache.packages, { recursive: true });
+    const wanted = part === "cluster" ? [part] : (["base", "cluster"] as const);
+    const missing = wanted.filter((root) => !existsSync(cache[root]));
+    if (missing.length > 0) {
+      say(`lab: making the servers' Debian roots (${suite}; once, about a minute)`);
+      await makeRoots(missing, cache, suite);
       await removeOlder(suite, name);
     }
-    await fetchExtraPackages(cache.base, suite, cache.packages);
+    if (part === "all") await fetchExtraPackages(cache.base, suite, cache.packages);
     return cache;
   } finally {
     await release();
   }
 }
 
-async function makeRoots(folder: string, suite: Suite, say: (line: string) => void): Promise<void> {
+/** Each root appears in the cache only when it is whole; the base root also stands for the packages. */
+async function makeRoots(roots: ("base" | "cluster")[], cache: DebianCache, suite: Suite): Promise<void> {
+  const folder = await mkdtemp(join(cacheFolder(), "making-"));
   const sources = await writeSourcesOf(suite, join(folder, "sources"));
-  const packages = join(folder, "packages");
-  await mkdir(packages);
-  say(`lab: making the servers' Debian roots (${suite}; once, about a minute)`);
-  const install = [
-    "apt-get",
-    "install",
-    "--yes",
-    "--download-only",
-    ...clusterPackages,
-    ...laterPackages,
-  ].join(" ");
-  const base = debootstrap(suite, basePackages, join(folder, "base"), sources, [
-    `--customize-hook=chroot "$1" ${install}`,
-    `--customize-hook=cp "$1"/var/cache/apt/archives/*.deb ${packages}/`,
-  ]);
-  const cluster = debootstrap(
-    suite,
-    [...basePackages, ...clusterPackages],
-    join(folder, "cluster"),
-    sources,
-    [`--customize-hook=chroot "$1" systemctl disable ${sleepingServices.join(" ")}`],
-  );
+  const download = ["apt-get install --yes --download-only", ...clusterPackages, ...laterPackages].join(" ");
+  const make = {
+    async base(target: string) {
+      await debootstrap(suite, basePackages, target, sources, [
+        `--customize-hook=chroot "$1" ${download}`,
+        `--customize-hook=cp "$1"/var/cache/apt/archives/*.deb ${cache.packages}/`,
+      ]);
+      await indexPackages(cache.packages);
+    },
+    cluster: (target: string) =>
+      debootstrap(suite, [...basePackages, ...clusterPackages], target, sources, [
+        `--customize-hook=chroot "$1" systemctl disable ${sleepingServices.join(" ")}`,
+      ]),
+  };
+  const made = roots.map(async (root) => {
+    await make[root](join(folder, root));
+    await rename(join(folder, root), cache[root]);
+  });
   // Both must have ended before a failure releases the cache's lock.
-  await Promise.allSettled([base, cluster]);
-  await Promise.all([base, cluster]);
-  await indexPackages(packages);
+  await Promise.allSettled(made);
+  await Promise.all(made);
+  await rm(folder, { recursive: true });
 }
 
 async function debootstrap(

@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { mkdir, rm } from "node:fs/promises";
-import { type DebianCache, debianCache } from "@/lab/debian-root";
+import { type CachePart, type DebianCache, debianCache } from "@/lab/debian-root";
 import { Lab } from "@/lab/lab";
 import {
   claimIndex,
@@ -10,7 +10,7 @@ import {
   readRecord,
   writeRecord,
 } from "@/lab/lab-record";
-import { firstNetworks, hostNames, type Kernel } from "@/lab/layout";
+import { firstNetworks, gatewayOf, hostNames, type Kernel } from "@/lab/layout";
 import { makeNetwork } from "@/lab/network";
 import { isAlive, processIdentity } from "@/lab/process-identity";
 import { makeSharedDisks } from "@/lab/shared-disks";
@@ -30,6 +30,8 @@ export interface LabOptions {
   kernel?: Kernel;
   /** Which hosts have the cluster's packages: all (true, the default), none, or the named ones. */
   clusterPackages?: boolean | string[];
+  /** "cluster": does not wait for the packages that hosts can install; see {@link debianCache}. */
+  cachePart?: CachePart;
   sharedDisks?: number;
   sharedDiskMiB?: number;
   /** Delay between power on and the start of a host, like a server's firmware; default 0 ms. */
@@ -37,6 +39,8 @@ export interface LabOptions {
   /** false: the lab remains when this process ends (`lab up`). */
   owned?: boolean;
   onProgress?: (line: string) => void;
+  /** Called with this machine's address in the lab, before the hosts start. */
+  onGateway?: (address: string) => void;
 }
 
 /** Creates a lab and waits until its hosts are up. Builds the Debian root first if it is missing. */
@@ -53,9 +57,10 @@ export async function openLab(options: LabOptions = {}): Promise<Lab> {
     throw new Error("hosts with a kernel of their own all have the cluster's packages");
   await clearRemains(name, say);
   const suite = options.suite ?? (await defaultSuite());
-  const cache = await debianCache(suite, say);
+  const cache = await debianCache(suite, say, options.cachePart);
   const uml = options.kernel === "uml" ? await umlCache(suite, cache, say) : undefined;
   const index = await claimIndex(name);
+  options.onGateway?.(gatewayOf(index));
   try {
     const lab = await build(name, index, servers, { cache, uml }, options);
     say(`lab: ${servers} servers are up on ${lab.gateway.replace(/\.1$/, ".0/24")}`);

@@ -5,4 +5,5 @@ import { installSystemPackages } from "@/lab/system-packages";
 
 // set-up.mjs runs this while npm still installs, so it must not import any npm package.
 await installSystemPackages("lab", console.log);
-if ((await missingForLab()).length === 0) await debianCache(await defaultSuite(), console.log);
+const part = process.argv[2] === "cluster" ? "cluster" : "all";
+if ((await missingForLab()).length === 0) await debianCache(await defaultSuite(), console.log, part);

@@ -73,7 +73,9 @@ function prepareLab() {
     "--",
     "tsx",
   ];
-  spawn("npm", [...tsx, "lab/prepare-lab.ts"], { cwd: project, stdio: ["ignore", "inherit", "ignore"] })
+  // The demo makes the rest when it is ready.
+  const part = program === "lab/demo/demo.ts" ? "cluster" : "all";
+  spawn("npm", [...tsx, "lab/prepare-lab.ts", part], { cwd: project, stdio: ["ignore", "inherit", "ignore"] })
     .on("error", () => {})
     .unref();
   process.on("exit", () => rmSync(prefix, { recursive: true, force: true }));

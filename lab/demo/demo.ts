@@ -4,13 +4,12 @@ import { parseArgs } from "node:util";
 import { debianCache } from "@/lab/debian-root";
 import { takeDemoLock } from "@/lab/demo/demo-lock";
 import { diskDemoHints, makeDiskDemo } from "@/lab/demo/disk-demo";
+import { makeWebDemo, webDemoHints } from "@/lab/demo/web-demo";
 import { missingForLab } from "@/lab/fitness";
 import type { Lab } from "@/lab/lab";
-import { openLab } from "@/lab/open-lab";
+import { type LabOptions, openLab } from "@/lab/open-lab";
 import { build } from "@/lab/stand/build";
 import { ConsoleProcess } from "@/lab/stand/console-process";
-import { joinServers } from "@/lab/stand/join-servers";
-import { makeWebCluster } from "@/lab/stand/stand";
 import { defaultSuite, suiteNamed } from "@/lab/suite";
 import { installSystemPackages } from "@/lab/system-packages";
 
@@ -51,30 +50,43 @@ async function demo(): Promise<void> {
 
   await installSystemPackages("lab", say);
   const missing = await missingForLab();
-  // Each keeps about one processor busy.
-  await Promise.all([build(say), missing.length === 0 && debianCache(suite, say)]);
   await rm(dataDir, { recursive: true, force: true });
   await mkdir(dataDir, { recursive: true, mode: 0o755 });
   remains.push({ what: "its data", remove: () => rm(dataDir, { recursive: true, force: true }) });
+  if (missing.length > 0) return build(say).then(() => consoleAlone(missing));
 
-  if (missing.length > 0) return consoleAlone(missing);
-
-  const hosts = disks ? ({ servers: 2, kernel: "uml" } as const) : { servers: 3 };
-  const lab = await openLab({ name: "demo", ...hosts, suite, onProgress: say });
-  remains.push({ what: "the lab", remove: () => lab.down() });
-  say(`lab: ${lab.hosts.map((host) => host.name).join(", ")} run`);
-  const server = await startConsole(lab.gateway, { UNDERSTUDY_CHECK_NETWORKS: `${lab.gateway}/24` });
+  const hosts = disks
+    ? ({ servers: 2, kernel: "uml" } as const)
+    : ({ servers: 3, cachePart: "cluster" } as const);
+  const { lab, server } = await startLabAndConsole({ name: "demo", ...hosts, suite, onProgress: say });
   say(
     "servers: joining with the line from the screen; alpha and bravo become a cluster as the wizard makes it",
   );
-  const client = await server.signIn();
+  const stand = { lab, client: await server.signIn() };
   const onStep = (sentence: string) => say(`cluster: ${sentence}`);
-  if (disks) return tellReady(server, diskDemoHints(await makeDiskDemo({ lab, client }, onStep)));
-  const [cluster] = await Promise.all([
-    makeWebCluster({ lab, client }, { name: "webpair", hosts: ["alpha", "bravo"], onStep }),
-    joinServers(client, [lab.host("charlie")]),
-  ]);
-  tellReady(server, hints(cluster.address, lab));
+  if (disks) return tellReady(server, diskDemoHints(await makeDiskDemo(stand, onStep)));
+  tellReady(server, webDemoHints(await makeWebDemo(stand, onStep), lab));
+  // The first steps install nothing, so the packages for a witness and the like come last.
+  await debianCache(suite, () => {}).catch((thrown) => {
+    if (!ending) say(`lab: the packages that servers can install were not fetched: ${String(thrown)}`);
+  });
+}
+
+/** Builds the console and starts it while the hosts are made and boot: each keeps about one processor busy. */
+async function startLabAndConsole(options: LabOptions): Promise<{ lab: Lab; server: ConsoleProcess }> {
+  let onGateway: (address: string) => void = () => {};
+  const known = new Promise<string>((resolve) => (onGateway = resolve));
+  const lab = openLab({ ...options, onGateway }).then((opened) => {
+    remains.push({ what: "the lab", remove: () => opened.down() });
+    return opened;
+  });
+  const gateway = Promise.race([known, lab.then((opened) => opened.gateway)]);
+  const server = Promise.all([gateway, build(say)]).then(([address]) =>
+    startConsole(address, { UNDERSTUDY_CHECK_NETWORKS: `${address}/24` }),
+  );
+  // If one fails, the other must be among the remains before they are taken down.
+  await Promise.allSettled([lab, server]);
+  return { lab: await lab, server: await server };
 }
 
 async function startConsole(address: string, settings: Record<string, string> = {}): Promise<ConsoleProcess> {
@@ -83,12 +95,6 @@ async function startConsole(address: string, settings: Record<string, string> = 
   remains.push({ what: "the console", remove: () => server.stop() });
   return server;
 }
-
-const hints = (address: string, lab: Lab): string => `\
-  1. The group Web answers at http://${address}/ from this machine. Select it, press Move Group, and fetch it again.
-  2. In a second terminal: npm run lab -- --name demo crash alpha   (a power failure; watch the dashboard, then "start alpha")
-  3. Add the free server charlie to webpair: select webpair, then File > Add Node…
-     The fence device of this lab is fence_lab at ${lab.powerSwitch.address}, password ${lab.powerSwitch.password}`;
 
 function tellReady(server: ConsoleProcess, toTry: string): void {
   console.log(`

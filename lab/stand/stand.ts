@@ -81,6 +81,7 @@ interface ClusterOptions {
   name: string;
   hosts: string[];
   timing?: LabCluster["timing"];
+  groups?: LabCluster["groups"];
   onStep?: (sentence: string) => void;
 }
 
@@ -92,7 +93,7 @@ export async function makeCluster(
   const hosts = plan.hosts.map((name) => lab.host(name));
   const serverIds = await joinServers(client, hosts);
   await writeStartPages(hosts);
-  const planned = labClusterPlan(lab, { name: plan.name, hosts, serverIds, timing: plan.timing });
+  const planned = labClusterPlan(lab, { ...plan, hosts, serverIds });
   const { onStep } = plan;
   const started = performance.now();
   await client.operate(

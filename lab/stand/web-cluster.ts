@@ -10,6 +10,7 @@ export interface LabCluster {
   serverIds: Map<string, string>;
   /** As the wizard asks for it; missing: its defaults. */
   timing?: ClusterPlanInput["timing"];
+  groups?: ClusterPlanInput["groups"];
 }
 
 /** The plan a person would make in the wizard for these lab hosts: two networks, the power switch. */
@@ -49,6 +50,7 @@ export function labClusterPlan(lab: Lab, plan: LabCluster): ClusterPlanInput {
       },
     ],
     ...(plan.timing && { timing: plan.timing }),
+    ...(plan.groups && { groups: plan.groups }),
     fencing: {
       enabled: true,
       devices: [

@@ -1,0 +1,31 @@
+import type { Lab } from "@/lab/lab";
+import { joinServers } from "@/lab/stand/join-servers";
+import { makeCluster, type Stand } from "@/lab/stand/stand";
+import { groupAddress, webGroup } from "@/lab/stand/web-cluster";
+
+/** `npm run demo`: alpha and bravo run the group Web, and charlie is a free server. Returns the group's address. */
+export async function makeWebDemo(
+  stand: Pick<Stand, "lab" | "client">,
+  onStep: (sentence: string) => void,
+): Promise<string> {
+  const { lab, client } = stand;
+  const address = groupAddress(lab);
+  await joinServers(client, [lab.host("alpha"), lab.host("bravo")]);
+  const [{ id }] = await Promise.all([
+    makeCluster(stand, { name: "webpair", hosts: ["alpha", "bravo"], groups: [webGroup(address)], onStep }),
+    // A processor is free while the cluster forms.
+    joinServers(client, [lab.host("charlie")]),
+  ]);
+  await client.waitForState(
+    "group Web online",
+    60,
+    ({ clusters }) => clusters[id]?.groups.Web?.state === "online",
+  );
+  return address;
+}
+
+export const webDemoHints = (address: string, lab: Lab): string => `\
+  1. The group Web answers at http://${address}/ from this machine. Select it, press Move Group, and fetch it again.
+  2. In a second terminal: npm run lab -- --name demo crash alpha   (a power failure; watch the dashboard, then "start alpha")
+  3. Add the free server charlie to webpair: select webpair, then File > Add Node…
+     The fence device of this lab is fence_lab at ${lab.powerSwitch.address}, password ${lab.powerSwitch.password}`;
