@@ -63,12 +63,13 @@ import { createLiveSocket } from "@/server/live/live-socket";
 import { LiveState } from "@/server/live/live-state";
 import { setHeapGrowth } from "@/server/load/heap-growth";
 import { LoadWatch } from "@/server/load/load-watch";
+import { openPorts } from "@/server/load/open-ports";
 import type { Log } from "@/server/log";
 import { executorParts } from "@/server/operations/engine/executor-parts";
 import { operationKinds } from "@/server/operations/engine/operation-kinds";
 import { createOperations } from "@/server/operations/engine/operations";
 import { requestFor } from "@/server/operations/request-for";
-import { addressOf, closed, listen, portOf } from "@/server/ports";
+import { addressOf, closed, portOf } from "@/server/ports";
 import type { Ending } from "@/server/shut-down";
 
 export interface RunningConsole {
@@ -135,7 +136,7 @@ export async function startConsole(
   const apiTokens = createApiTokens(database);
   const tokens = createJoinTokens(database, authority, () => ({
     host: config.addresses[0] ?? "localhost",
-    port: portOf(agentPort.server),
+    port: portOf(agentPort.server) || config.agentPort,
   }));
   const { hub } = agents;
   const agentPackages = new AgentPackages(config.agentFolder ?? join(options.root, "dist/agent"));
@@ -287,9 +288,7 @@ export async function startConsole(
     if (!request.url?.startsWith("/live/")) screens.upgrade(request, socket, head);
   });
 
-  const ports = portsOf(config);
-  await listen(agentPort.server, ports.agents);
-  await listen(web, ports.browsers);
+  await openPorts({ agents: agentPort.server, browsers: web }, portsOf(config), servers.all().length);
   const seconds = (Date.now() - started) / 1000;
   log.info({ web: addressOf(web), agents: addressOf(agentPort.server), seconds }, "console ready");
   return {
