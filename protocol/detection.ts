@@ -23,6 +23,7 @@ export const processWatchSchema = z.strictObject({
     .enum([
       "pid-file-unknown", // nothing says where this type of resource writes its process's number
       "no-process", // the file is not there, or the process it names is not
+      "ended", // the watched process has just ended, and Pacemaker may not know it yet
       "no-check", // Pacemaker has no good check of it yet: there is nothing a failure could be told by
       "not-managed", // in maintenance nothing acts
       "unable", // this server cannot tell when a process ends

@@ -1,7 +1,9 @@
 import { expect, it } from "vitest";
 import { Reporter } from "@/agent/connection/reporter";
+import type { ClusterView } from "@/protocol/cluster-view";
+import type { ProcessWatch } from "@/protocol/detection";
 import type { HostReport } from "@/protocol/host-report";
-import { sampleHost } from "@/server/clusters/sample-reports";
+import { sampleHost, sampleView } from "@/server/clusters/sample-reports";
 
 const space = (available: number, free: number) => ({
   memory: { total: 1000, available },
@@ -28,4 +30,18 @@ it.each<[string, Partial<HostReport>]>([
   ["a clock that was set", { clock: { offsetMs: 60_000, roundTripMs: 1 } }],
 ])("reports %s at once", (_, change) => {
   expect(reportsFor(change)).toBe(1);
+});
+
+it("reports a changed watch at once, with the rest of the last view", () => {
+  const views: (ClusterView | null)[] = [];
+  const reporter = new Reporter(({ view }) => views.push(view));
+  const watching = (resource: string) => ({ resource, pid: 7, since: 1, reason: null, pidFile: null });
+  const ended = { ...watching("One"), pid: null, since: null, reason: "ended" as const };
+  const viewWith = (...watches: ProcessWatch[]): ClusterView => {
+    const view = sampleView(1);
+    return { ...view, pacemaker: view.pacemaker && { ...view.pacemaker, watches } };
+  };
+  reporter.takeView(viewWith(watching("One"), watching("Two")));
+  reporter.takeWatch(ended);
+  expect(views.slice(1)).toEqual([viewWith(ended, watching("Two"))]);
 });

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import type { ClusterView } from "@/protocol/cluster-view";
+import type { ProcessWatch } from "@/protocol/detection";
 import { isWorthReporting } from "@/protocol/host-changes";
 import type { HostReport } from "@/protocol/host-report";
 
@@ -39,6 +40,14 @@ export class Reporter {
     if (this.#view && isDeepStrictEqual({ ...view, at: 0 }, { ...this.#view, at: 0 })) return;
     this.#view = view;
     this.#tell(null, view);
+  }
+
+  /** Reports one watch of the last view anew, without waiting for the next reading. */
+  takeWatch(watch: ProcessWatch): void {
+    const view = this.#view;
+    if (!view?.pacemaker?.watches) return;
+    const watches = view.pacemaker.watches.map((each) => (each.resource === watch.resource ? watch : each));
+    this.takeView({ ...view, pacemaker: { ...view.pacemaker, watches } });
   }
 
   /** After each connection, because the console may have been restarted. */

@@ -13,6 +13,9 @@ import { fastResources, type WatchedResource } from "@/agent/process-watch/watch
 import type { ViewResource } from "@/protocol/cluster-view";
 import type { ProcessWatch as Watch } from "@/protocol/detection";
 
+/** After this time Pacemaker has either acted on an end, or its own checks find the resource well. */
+const ENDED_FOR_MS = 2000;
+
 interface Watched extends FoundProcess {
   resource: WatchedResource;
   source: ProcessSource;
@@ -28,6 +31,8 @@ export interface SeenEnd {
 
 interface Seams {
   program: string;
+  /** A process ended, by a failure or by a stop. Replaces the watch of its resource in the last view. */
+  ended: (watch: Watch) => void;
   /** A process ended, and Pacemaker was told. */
   told: (end: SeenEnd) => void;
   failed: (error: unknown) => void;
@@ -43,6 +48,8 @@ export class ProcessWatch {
   readonly #ends: ProcessEnds;
   readonly #watched = new Map<string, Watched>();
   readonly #sources = new Map<string, { key: string; source: ProcessSource | null }>();
+  /** Resource → when its process ended, by `performance.now()`. */
+  readonly #endedAt = new Map<string, number>();
 
   constructor(private readonly seams: Seams) {
     this.#ends = new ProcessEnds(seams.program, (pid) => {
@@ -53,6 +60,8 @@ export class ProcessWatch {
 
   /** After each look at the cluster: what is to be watched on this node now, and what is. */
   async follow(cib: XmlElement, node: string, resources: readonly ViewResource[]): Promise<Watch[]> {
+    for (const [name, at] of this.#endedAt)
+      if (performance.now() - at > ENDED_FOR_MS) this.#endedAt.delete(name);
     const here = fastResources(cib).filter(({ name }) => resources.some(runs(name, node)));
     const watches = await Promise.all(here.map((resource) => this.#look(resource, cib, node, resources)));
     const names = new Set(here.map(({ name }) => name));
@@ -73,7 +82,7 @@ export class ProcessWatch {
   ): Promise<Watch> {
     const { name } = resource;
     const source = await this.#sourceOf(resource);
-    const pidFile = source && "pidFile" in source ? source.pidFile : null;
+    const pidFile = pidFileOf(source);
     const not = (reason: Watch["reason"]): Watch => {
       this.#forget(name);
       return { resource: name, pid: null, since: null, reason, pidFile };
@@ -85,7 +94,7 @@ export class ProcessWatch {
     const before = this.#watched.get(name);
     const found = await findProcess(source, this.#ends.able ? before : undefined);
     // One that ended this moment is told of by itself, if it is not forgotten.
-    if (!found && !before) return not("no-process");
+    if (!found && !before) return not(this.#endedAt.has(name) ? "ended" : "no-process");
     if (!found) return { resource: name, pid: null, since: null, reason: "no-process", pidFile };
     const { pid } = found;
     const since = before?.pid === pid ? before.since : Date.now();
@@ -117,13 +126,25 @@ export class ProcessWatch {
     this.#watched.delete(resource.name);
     // It put another in its place, as some do when they are given a new configuration or program.
     if ((await readPid(source)) !== null) return;
+    // Pacemaker comes first: the failover waits for it.
+    const telling = tellFailure(record, ended(pid), at);
+    this.#endedAt.set(resource.name, performance.now());
+    this.seams.ended({
+      resource: resource.name,
+      pid: null,
+      since: null,
+      reason: "ended",
+      pidFile: pidFileOf(source),
+    });
     const told =
-      (await tellFailure(record, ended(pid), at)) ||
+      (await telling) ||
       // The records may be newer than the last look: the history was cleaned, or it was started and ended again.
       (await reportExitAgain(record, source, pid, at));
     if (told) this.seams.told({ resource: resource.name, pid, at });
   }
 }
+
+const pidFileOf = (source: ProcessSource | null) => (source && "pidFile" in source ? source.pidFile : null);
 
 const runs =
   (name: string, node: string) =>

@@ -36,6 +36,7 @@ interface Parts {
 export function startViewSources({ events, reporter, changed }: Parts): ViewSources {
   const processes = new ProcessWatch({
     program: paths.processEnds,
+    ended: (watch) => reporter.takeWatch(watch),
     told: ({ resource, pid, at }) => {
       log.warn({ resource, pid }, "a resource's process ended; reported to Pacemaker");
       events.record({

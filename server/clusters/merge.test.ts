@@ -57,6 +57,22 @@ describe("mergeCluster", () => {
     expect([3500, 3501].map(agentAfter)).toEqual(["connected", "silent"]);
   });
 
+  it("does not call a resource online whose process has ended, although Pacemaker still does", () => {
+    const addressWith = (server: string, reason: "ended" | "no-process") => {
+      const reports = well();
+      viewOf(reports, server).pacemaker.watches = [
+        { resource: "Address", pid: null, since: null, reason, pidFile: null },
+      ];
+      return merge(reports).resources.Address;
+    };
+    expect(addressWith(BETA, "ended")).toMatchObject({
+      state: "offline-pending",
+      reason: { code: "reason.process-ended" },
+    });
+    expect(addressWith(BETA, "no-process")?.state).toBe("online");
+    expect(addressWith(ALPHA, "ended")?.state).toBe("online");
+  });
+
   it("shows a group as pending once its stop is ordered, without calling a waiting resource stuck", () => {
     const reports = well();
     for (const seen of viewOf(reports, ALPHA).pacemaker.resources)

@@ -158,6 +158,9 @@ function instanceState(
     if (chosen.pacemaker.maintenance || ownerSeen?.maintenance)
       return { state: "unmanaged", reason: phrase("reason.in-maintenance") };
     if (!seen.managed) return { state: "unmanaged", reason: phrase("reason.unmanaged") };
+    // Whether it failed or was stopped, Pacemaker will say in a moment.
+    if (watchesOf(name, evidence).some(({ node, reason }) => node === owner && reason === "ended"))
+      return { state: "offline-pending", reason: phrase("reason.process-ended", { node: owner }) };
     // Not yet offline-pending: it may wait long for other stops, and must not count as stuck.
     return { state: "online", reason: seen.targetRole === "stopped" ? phrase(TO_BE_STOPPED) : null };
   }

@@ -73,6 +73,7 @@ export const properties = {
       "pid-file-unknown":
         "{node} does not know the PID file of this resource type. Enter the file, otherwise only the checks detect a failure.",
       "no-process": "{node} finds no running process with {file}: only the checks detect a failure.",
+      ended: "The process on {node} has ended.",
       "no-check": "{node} is waiting for the first successful check.",
       "not-managed": "{node} does not monitor the process, because the resource is in maintenance there.",
       unable:

@@ -70,6 +70,7 @@ export const properties: typeof en = {
     reason: {
       "pid-file-unknown": "{node} 无法确定该资源类型的 PID 文件。请指定该文件，否则只有检查能发现故障。",
       "no-process": "{node} 通过 {file} 找不到正在运行的进程：只有检查能发现故障。",
+      ended: "{node} 上的进程已结束。",
       "no-check": "{node} 正在等待第一次成功的检查。",
       "not-managed": "资源在 {node} 上处于维护中，因此该节点不监视其进程。",
       unable: "{node} 无法发现进程结束（需要 Linux 5.3 和 Perl）：只有检查能发现故障。",

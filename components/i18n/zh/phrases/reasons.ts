@@ -40,6 +40,7 @@ export const reasons: Record<keyof typeof english, string> = {
     "它同时在 {nodes} 上运行，可能损坏数据。除非另有设置，群集会在所有节点上将其停止，再在其中一个节点上启动。",
   "reason.unmanaged": "未受管理：群集不会启动、停止或移动它。",
   "reason.in-maintenance": "维护中：群集不会监视、重启或移动它。",
+  "reason.process-ended": "它在 {node} 上的进程已结束。",
   "reason.to-be-stopped": "它仍在运行，但群集已收到使其脱机的指令。",
   "reason.not-promoted": "它正在运行，但没有节点担任主角色。",
   "reason.not-everywhere": "它没有在 {node} 上运行。",
