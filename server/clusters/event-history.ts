@@ -4,6 +4,8 @@ import type { Database } from "@/server/database/database";
 import { GroupCommit } from "@/server/database/group-commit";
 
 const RECENT = 2000;
+/** Postgres stores later instants, but they cannot be read back. */
+const LATEST = Date.UTC(10_000, 0) - 1;
 
 /** The nodes' own records in the database, each stored once by (server, boot, sequence). */
 export class EventHistory {
@@ -25,12 +27,13 @@ export class EventHistory {
     return this.#commits.add(
       events.map((event) => {
         const occurredAt = Math.max(0, Math.round(event.at - (event.clockOffsetMs ?? offsetMs)));
+        if (Math.max(event.at, occurredAt) > LATEST) throw new Error("an event is dated after the year 9999");
         return { event, from, occurredAt, storedAt };
       }),
     );
   }
 
-  /** In SQL, because Prisma takes longer to prepare a row than Postgres to store it. */
+  /** In SQL, because Prisma takes longer to prepare a row than Postgres to store it. Instants are in milliseconds. */
   async #insert(rows: object[]): Promise<number> {
     this.database.require();
     this.database.requireUnfrozen();
