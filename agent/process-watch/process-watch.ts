@@ -13,7 +13,7 @@ import { fastResources, type WatchedResource } from "@/agent/process-watch/watch
 import type { ViewResource } from "@/protocol/cluster-view";
 import type { ProcessWatch as Watch } from "@/protocol/detection";
 
-/** After this time Pacemaker has either acted on an end, or its own checks find the resource well. */
+/** An end is reported for this long. Afterwards only Pacemaker's status counts. */
 const ENDED_FOR_MS = 2000;
 
 interface Watched extends FoundProcess {

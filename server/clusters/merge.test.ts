@@ -78,11 +78,9 @@ describe("mergeCluster", () => {
     for (const seen of viewOf(reports, ALPHA).pacemaker.resources)
       if (seen.name === "Address") seen.targetRole = "stopped";
     const state = merge(reports);
-    expect(state.groups.Web).toMatchObject({ state: "pending", owner: "beta" });
-    expect(state.resources.Address).toMatchObject({
-      state: "online",
-      reason: { code: "reason.to-be-stopped" },
-    });
+    const reason = { code: "reason.to-be-stopped", params: { resource: "Address" } };
+    expect(state.groups.Web).toMatchObject({ state: "pending", owner: "beta", reason });
+    expect(state.resources.Address).toMatchObject({ state: "online", reason });
   });
 
   it("calls what runs on two nodes at once failed, unless it is migrating", () => {

@@ -162,7 +162,8 @@ function instanceState(
     if (watchesOf(name, evidence).some(({ node, reason }) => node === owner && reason === "ended"))
       return { state: "offline-pending", reason: phrase("reason.process-ended", { node: owner }) };
     // Not yet offline-pending: it may wait long for other stops, and must not count as stuck.
-    return { state: "online", reason: seen.targetRole === "stopped" ? phrase(TO_BE_STOPPED) : null };
+    const reason = seen.targetRole === "stopped" ? phrase(TO_BE_STOPPED, { resource: name }) : null;
+    return { state: "online", reason };
   }
   if (!quorate) return { state: "unknown", reason: phrase("reason.no-quorum") };
   if (!wanted.online || seen.targetRole === "stopped") {
@@ -206,7 +207,7 @@ export function groupState(
     return { state: othersServe ? "partially-online" : "failed", reason: because(broken), ...where };
   }
   const ending = members.find(({ reason }) => reason?.code === TO_BE_STOPPED);
-  if (ending) return { state: "pending", reason: because(ending), ...where };
+  if (ending) return { state: "pending", reason: ending.reason, ...where };
   const partial = members.find(
     ({ reason }) => reason?.code === NOT_EVERYWHERE || reason?.code === NOT_PROMOTED,
   );

@@ -41,7 +41,7 @@ export const reasons: Record<keyof typeof english, string> = {
   "reason.unmanaged": "未受管理：群集不会启动、停止或移动它。",
   "reason.in-maintenance": "维护中：群集不会监视、重启或移动它。",
   "reason.process-ended": "它在 {node} 上的进程已结束。",
-  "reason.to-be-stopped": "它仍在运行，但群集已收到使其脱机的指令。",
+  "reason.to-be-stopped": "{resource} 仍在运行，但群集已收到使其脱机的指令。",
   "reason.not-promoted": "它正在运行，但没有节点担任主角色。",
   "reason.not-everywhere": "它没有在 {node} 上运行。",
   "reason.not-started": "群集尚未启动它。",
