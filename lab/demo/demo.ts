@@ -76,8 +76,10 @@ async function demo(): Promise<void> {
 async function startLabAndConsole(options: LabOptions): Promise<{ lab: Lab; server: ConsoleProcess }> {
   let onGateway: (address: string) => void = () => {};
   const known = new Promise<string>((resolve) => (onGateway = resolve));
+  // The console must end first, or it waits for the connections of hosts that are gone.
+  const beforeConsole = remains.length;
   const lab = openLab({ ...options, onGateway }).then((opened) => {
-    remains.push({ what: "the lab", remove: () => opened.down() });
+    remains.splice(beforeConsole, 0, { what: "the lab", remove: () => opened.down() });
     return opened;
   });
   const gateway = Promise.race([known, lab.then((opened) => opened.gateway)]);
