@@ -42,7 +42,7 @@ export class Reporter {
     this.#tell(null, view);
   }
 
-  /** Reports one watch of the last view anew, without waiting for the next reading. */
+  /** Sends the last view again with this watch replaced, without waiting for the next reading. */
   takeWatch(watch: ProcessWatch): void {
     const view = this.#view;
     if (!view?.pacemaker?.watches) return;
