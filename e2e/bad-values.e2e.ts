@@ -1,3 +1,4 @@
+// Long test: it walks through dialogs whose rules unit tests cover.
 import type { Locator } from "@playwright/test";
 import { chooseCommand } from "@/e2e/menus";
 import { seen } from "@/e2e/seen";

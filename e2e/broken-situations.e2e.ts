@@ -1,3 +1,4 @@
+// Long test: it waits for the cluster in a rare failure.
 import type { Page } from "@playwright/test";
 import { seen } from "@/e2e/seen";
 import { expect } from "@/e2e/stand";

@@ -1,3 +1,4 @@
+// Long test: it walks through dialogs whose rules unit tests cover.
 import { openedCommand } from "@/e2e/menus";
 import { seen } from "@/e2e/seen";
 import { expect, locate, test } from "@/e2e/stand";

@@ -1,3 +1,4 @@
+// Long test: it walks through dialogs whose rules unit tests cover.
 import type { Locator, Page } from "@playwright/test";
 import { triedDialogs } from "@/e2e/dialogs";
 import { expect, test } from "@/e2e/stand";

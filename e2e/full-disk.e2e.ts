@@ -1,3 +1,4 @@
+// Long test: it sets up a console of its own for a rare situation.
 import { chmod, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,3 +1,4 @@
+// Long test: it sets up a console of its own for a rare situation.
 import type { Browser, Page } from "@playwright/test";
 import { seen } from "@/e2e/seen";
 import { expect, test } from "@/e2e/stand";

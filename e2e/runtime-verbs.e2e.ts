@@ -1,3 +1,4 @@
+// Long test: it walks through dialogs whose rules unit tests cover.
 import { chooseCommand, commandIn, openedCommand } from "@/e2e/menus";
 import { operationSucceeds } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";

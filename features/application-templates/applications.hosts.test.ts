@@ -1,3 +1,4 @@
+// Long test: it installs and runs real applications on its hosts.
 import { describe } from "vitest";
 import { triedApplications } from "@/features/application-templates/testing/tried-applications";
 import { tryApplications } from "@/features/application-templates/testing/try-applications";

@@ -1,3 +1,4 @@
+// Long test: it installs and runs real applications on its hosts.
 import { describe, expect, it, onTestFinished } from "vitest";
 import { providerIdSchema } from "@/features/cloud/protocol";
 import { agentCases } from "@/features/cloud/testing/agent-cases";

@@ -1,3 +1,4 @@
+// Long test: it installs and runs real applications on its hosts.
 import { randomUUID } from "node:crypto";
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
 import { openStorageScreen, type StorageScreen } from "@/e2e/storage-screen";

@@ -1,3 +1,4 @@
+// Long test: it installs and runs real applications on its hosts.
 import { expect, it, onTestFinished } from "vitest";
 import { DatabaseClient } from "@/features/database-replication/testing/database-client";
 import { extraPackages, installPackages } from "@/lab/bench-packages";

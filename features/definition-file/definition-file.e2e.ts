@@ -1,3 +1,4 @@
+// Long test: it walks through dialogs whose rules unit tests cover.
 import { readFile } from "node:fs/promises";
 import { chooseCommand } from "@/e2e/menus";
 import { operationSucceeds } from "@/e2e/operation-succeeds";

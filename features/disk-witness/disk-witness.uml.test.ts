@@ -1,3 +1,4 @@
+// Long test: its hosts boot a kernel of their own.
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { nginxPid } from "@/lab/stand/nginx";
 import { makeWebCluster, openStand, type Stand, type WebCluster } from "@/lab/stand/stand";

@@ -1,3 +1,4 @@
+// Long test: its hosts boot a kernel of their own.
 import { randomUUID } from "node:crypto";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { Pictures } from "@/e2e/pictures";

@@ -1,3 +1,4 @@
+// Long test: it waits for the cluster in a rare failure.
 import { seen } from "@/e2e/seen";
 import { expect, locate, test, waitHealthy } from "@/e2e/stand";
 import { verdictOf } from "@/features/drills/protocol";

@@ -1,3 +1,4 @@
+// Long test: it waits for the cluster in a rare failure.
 import { readFileSync } from "node:fs";
 import { expect, it, onTestFinished } from "vitest";
 import { PrometheusUnderTest } from "@/features/metrics/testing/prometheus-under-test";

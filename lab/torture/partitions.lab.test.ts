@@ -1,3 +1,4 @@
+// Long test: it plays many faults in a row.
 import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
 import type { SwitchBehaviour } from "@/lab/power-outlets";
 import { until } from "@/lab/stand/until";

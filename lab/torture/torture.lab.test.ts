@@ -1,3 +1,4 @@
+// Long test: it plays many faults in a row.
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type Bench, openBench } from "@/lab/torture/bench";
 import type { FaultId } from "@/lab/torture/faults/fault-table";

@@ -1,3 +1,4 @@
+// Long test: it builds and installs the package.
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";

@@ -1,3 +1,4 @@
+// Long test: it builds and installs the package.
 import { chmod, mkdtemp, readdir, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

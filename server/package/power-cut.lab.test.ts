@@ -1,3 +1,4 @@
+// Long test: it builds and installs the package.
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { Lab, LabHost } from "@/lab/lab";
