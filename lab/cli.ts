@@ -1,6 +1,7 @@
 import { Command, InvalidArgumentError } from "commander";
 import { attachLab, listLabs } from "@/lab/existing-labs";
 import { missingForLab } from "@/lab/fitness";
+import { installOffered, readPackageLists } from "@/lab/install-offered";
 import type { Lab, LabHost } from "@/lab/lab";
 import { type Kernel, kernels, type NetworkName, networkNames } from "@/lab/layout";
 import { openLab } from "@/lab/open-lab";
@@ -78,6 +79,7 @@ program
       if (missing.length > 0) throw new Error(missing.join("\n"));
       const name = program.opts<{ name?: string }>().name ?? "lab";
       const lab = await openLab({ ...options, name, owned: false, onProgress: say });
+      await Promise.all(lab.hosts.map(readPackageLists));
       for (const host of lab.hosts)
         say(`  ${host.name}  public ${host.addresses.public}  private ${host.addresses.private}`);
       say(`  power switch ${lab.powerSwitch.url}  password ${lab.powerSwitch.password}`);
@@ -121,6 +123,19 @@ program
     process.stdout.write(result.stdout);
     process.stderr.write(result.stderr);
     process.exitCode = result.code;
+  });
+
+program
+  .command("install")
+  .argument("<hosts>", "alpha,bravo")
+  .argument("<packages...>")
+  .description("install packages that a wizard asks for: install alpha,bravo postgresql")
+  .action(async (names: string, packages: string[]) => {
+    const lab = await chosenLab();
+    for (const host of names.split(",").map((name) => lab.host(name))) {
+      await installOffered(host, packages);
+      say(`${host.name}: installed ${packages.join(", ")}`);
+    }
   });
 
 function hostVerb(verb: string, description: string, act: (host: LabHost) => Promise<void>): void {

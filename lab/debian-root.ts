@@ -3,8 +3,8 @@ import { existsSync } from "node:fs";
 import { mkdir, mkdtemp, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
-import { fetchExtraPackages, hasExtraPackages, indexPackages } from "@/lab/extra-packages";
 import { labsFolder } from "@/lab/layout";
+import { fetchPackages, indexPackages, missingIn, offeredPackages } from "@/lab/offered-packages";
 import { writeSourcesOf } from "@/lab/package-sources";
 import { command } from "@/lab/run-command";
 import type { Suite } from "@/lab/suite";
@@ -46,7 +46,7 @@ export interface DebianCache {
   base: string;
   /** With them installed. */
   cluster: string;
-  /** A flat apt repository of the cluster's packages and all they need. */
+  /** A flat apt repository of the cluster's packages, those of offered-packages.ts, and all they need. */
   packages: string;
 }
 
@@ -80,7 +80,9 @@ export async function debianCache(
     cluster: join(folder, "cluster"),
     packages: join(folder, "packages"),
   };
-  const isComplete = async () => existsSync(cache.base) && (await hasExtraPackages(cache.packages));
+  const offered = offeredPackages(suite);
+  const isComplete = async () =>
+    existsSync(cache.base) && (await missingIn(cache.packages, offered)).length === 0;
   if (existsSync(cache.cluster) && (part === "cluster" || (await isComplete()))) return cache;
   await mkdir(cacheFolder(), { recursive: true });
   const release = await lockCache(join(cacheFolder(), "making"), say);
@@ -95,7 +97,7 @@ export async function debianCache(
       await makeRoots(missing, cache, suite);
       await removeOlder(suite, name);
     }
-    if (part === "all") await fetchExtraPackages(cache.base, suite, cache.packages);
+    if (part === "all") await fetchPackages(offered, cache.base, suite, cache.packages);
     return cache;
   } finally {
     await release();

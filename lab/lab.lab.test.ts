@@ -1,11 +1,15 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { readPackageLists } from "@/lab/install-offered";
 import type { Lab } from "@/lab/lab";
 import { bridgeOf, cableOf, firstNetworks } from "@/lab/layout";
 import { requireNoMetadataRoute } from "@/lab/metadata-routes";
+import { offeredPackages } from "@/lab/offered-packages";
 import { openLab } from "@/lab/open-lab";
 import { remainsOf } from "@/lab/remains";
 import { command } from "@/lab/run-command";
 import { until } from "@/lab/stand/until";
+import { defaultSuite } from "@/lab/suite";
+import { installablePackageSchema } from "@/protocol/host-report";
 
 const reaches = async (lab: Lab, from: string, to: string) =>
   (await lab.host(from).exec(["ping", "-c1", "-W1", to])).code === 0;
@@ -156,6 +160,14 @@ describe("a lab", () => {
   it("has a shared disk that every host can read and write", async () => {
     await lab.host("alpha").run(["dd", "of=/dev/shared0", "conv=fsync"], { input: "written by alpha" });
     expect(await lab.host("bravo").run(["head", "-c16", "/dev/shared0"])).toBe("written by alpha");
+  });
+
+  it("offers every package that a wizard needs, with its dependencies, with and without the cluster's", async () => {
+    const names = new Set([...installablePackageSchema.options, ...offeredPackages(await defaultSuite())]);
+    for (const host of [lab.host("alpha"), lab.host("charlie")]) {
+      await readPackageLists(host);
+      await host.run(["apt-get", "install", "--simulate", "--no-install-recommends", ...names]);
+    }
   });
 
   it("installs the cluster's packages without a network, as on any server", async () => {

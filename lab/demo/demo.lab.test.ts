@@ -2,7 +2,7 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { afterEach, beforeAll, describe, expect, it } from "vitest";
-import { tryCommand } from "@/lab/run-command";
+import { command, tryCommand } from "@/lab/run-command";
 import { run } from "@/lab/stand/build";
 import { until } from "@/lab/stand/until";
 import { fetchPage } from "@/lab/stand/web-page";
@@ -77,6 +77,13 @@ describe("npm run demo", () => {
     const address = /answers at http:\/\/([\d.]+)\//.exec(demo.output)?.[1] ?? "";
     expect(await fetchPage(address)).toMatch(/^served by (alpha|bravo)$/);
     expect((await fetch("http://localhost:3000/healthz")).ok).toBe(true);
+
+    await demo.says("servers can now install", 180);
+    const lab = [process.execPath, "--import", "tsx", "lab/cli.ts", "--name", "demo"];
+    const simulated = ["exec", "alpha", "--", "apt-get", "install", "--simulate", "postgresql"];
+    expect(await command([...lab, ...simulated])).toContain("Inst postgresql ");
+    await command([...lab, "install", "charlie", "unison"], { timeoutMs: 60_000 });
+    expect(await command([...lab, "exec", "charlie", "--", "unison", "-version"])).toContain("version");
 
     const second = new Demo();
     await second.ended;

@@ -6,11 +6,12 @@ import { takeDemoLock } from "@/lab/demo/demo-lock";
 import { diskDemoHints, makeDiskDemo } from "@/lab/demo/disk-demo";
 import { makeWebDemo, webDemoHints } from "@/lab/demo/web-demo";
 import { missingForLab } from "@/lab/fitness";
+import { readPackageLists } from "@/lab/install-offered";
 import type { Lab } from "@/lab/lab";
 import { type LabOptions, openLab } from "@/lab/open-lab";
 import { build } from "@/lab/stand/build";
 import { ConsoleProcess } from "@/lab/stand/console-process";
-import { defaultSuite, suiteNamed } from "@/lab/suite";
+import { defaultSuite, type Suite, suiteNamed } from "@/lab/suite";
 import { installSystemPackages } from "@/lab/system-packages";
 
 /** `npm run demo`: a console and three real servers on this machine, until Ctrl-C. */
@@ -55,21 +56,34 @@ async function demo(): Promise<void> {
   remains.push({ what: "its data", remove: () => rm(dataDir, { recursive: true, force: true }) });
   if (missing.length > 0) return build(say).then(() => consoleAlone(missing));
 
-  const hosts = disks
-    ? ({ servers: 2, kernel: "uml" } as const)
-    : ({ servers: 3, cachePart: "cluster" } as const);
-  const { lab, server } = await startLabAndConsole({ name: "demo", ...hosts, suite, onProgress: say });
+  const hosts: LabOptions = disks ? { servers: 2, kernel: "uml" } : { servers: 3 };
+  const { lab, server } = await startLabAndConsole({
+    name: "demo",
+    ...hosts,
+    suite,
+    cachePart: "cluster",
+    onProgress: say,
+  });
   say(
     "servers: joining with the line from the screen; alpha and bravo become a cluster as the wizard makes it",
   );
   const stand = { lab, client: await server.signIn() };
   const onStep = (sentence: string) => say(`cluster: ${sentence}`);
-  if (disks) return tellReady(server, diskDemoHints(await makeDiskDemo(stand, onStep)));
-  tellReady(server, webDemoHints(await makeWebDemo(stand, onStep), lab));
-  // The first steps install nothing, so the packages for a witness and the like come last.
-  await debianCache(suite, () => {}).catch((thrown) => {
+  if (disks) tellReady(server, diskDemoHints(await makeDiskDemo(stand, onStep)));
+  else tellReady(server, webDemoHints(await makeWebDemo(stand, onStep), lab));
+  // The first steps install nothing, so the packages come last.
+  await offerPackages(lab, suite).catch((thrown) => {
     if (!ending) say(`lab: the packages that servers can install were not fetched: ${String(thrown)}`);
   });
+}
+
+async function offerPackages(lab: Lab, suite: Suite): Promise<void> {
+  await debianCache(suite, () => {});
+  // The user may have crashed a host already. Agents and `lab install` read the lists by themselves.
+  await Promise.allSettled(lab.hosts.map(readPackageLists));
+  if (ending) return;
+  say("lab: servers can now install what the wizards ask for, for example:");
+  say("     npm run lab -- --name demo install alpha,bravo postgresql openssh-server");
 }
 
 /** Builds the console and starts it while the hosts are made and boot: each keeps about one processor busy. */

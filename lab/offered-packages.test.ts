@@ -1,0 +1,23 @@
+import { expect, it } from "vitest";
+import { templateIds, templateOf } from "@/features/application-templates/templates/all";
+import { AGENT_PACKAGE } from "@/features/application-templates/templates/template";
+import { featurePackages } from "@/features/protocol";
+import { offeredPackages } from "@/lab/offered-packages";
+import { type Suite, suites } from "@/lab/suite";
+
+const notInDebian = [AGENT_PACKAGE, "understudy", "mysql-server"];
+const notIn: Record<Suite, string[]> = { bookworm: [...notInDebian, "valkey-server"], trixie: notInDebian };
+
+const ofTemplates = templateIds
+  .map(templateOf)
+  .flatMap(({ started, running, programs }) => [started, running, programs])
+  .flatMap((packages) => Object.values(packages ?? {}));
+
+it.each(suites)(
+  "hosts of %s are offered every package that an agent installs or a template needs",
+  (suite) => {
+    const needed = [...featurePackages, ...ofTemplates].filter((name) => !notIn[suite].includes(name));
+    expect(needed).toEqual(expect.arrayContaining(["unison", "postgresql", "openssh-server"]));
+    expect(needed.filter((name) => !offeredPackages(suite).includes(name))).toEqual([]);
+  },
+);
