@@ -1,9 +1,11 @@
 import { readFileSync, statfsSync } from "node:fs";
 import { availableParallelism } from "node:os";
+import { basename } from "node:path";
 import { fileURLToPath } from "node:url";
 import { defineConfig } from "vitest/config";
+import { hostTestTimeouts, testFolders } from "./e2e/test-files.ts";
 
-const folders = "{protocol,compiler,agent,server,cli,components,features,lab,e2e,released}";
+const folders = `{${testFolders.join(",")}}`;
 const tests = `${folders}/**/*.test.{ts,tsx}`;
 const replacing = `${folders}/**/*.mocks.test.ts`;
 
@@ -16,31 +18,54 @@ function temporaryFolder(): { TMPDIR?: string } {
   return bavail * bsize > 4 * 1024 ** 3 ? { TMPDIR: "/dev/shm" } : {};
 }
 
-/** Unit and property tests: everything that needs neither hosts nor a browser. */
+const withoutHosts = {
+  env: { ...temporaryFolder(), FUZZ_SEED: process.env.FUZZ_SEED ?? "1" },
+  setupFiles: ["e2e/seed-properties.ts"],
+  // One more than cores, because many tests wait for Postgres or a timer.
+  maxWorkers: availableParallelism() + 1,
+  // What counts is whether something comes, not how soon on a machine that does other work beside.
+  testTimeout: 30_000,
+};
+
+/** A file on real hosts needs root, a build and minutes. So it runs only if the command line has its whole name. */
+const onHosts = Object.entries(hostTestTimeouts).flatMap(([kind, testTimeout]) => {
+  const named = process.argv.filter((word) => word.endsWith(`.${kind}.test.ts`));
+  if (named.length === 0) return [];
+  const test = {
+    name: kind,
+    include: named.map((path) => `${folders}/**/${basename(path)}`),
+    // Each file has its own lab. The kinds share these two workers, after the unit tests.
+    maxWorkers: 2,
+    sequence: { groupOrder: 1 },
+    testTimeout,
+    hookTimeout: 900_000, // the first run makes the hosts' Debian root
+  };
+  return { extends: true as const, test };
+});
+
 export default defineConfig({
   resolve: { alias: { "@": fileURLToPath(new URL(".", import.meta.url)) } },
   test: {
     environment: "node",
-    env: { ...temporaryFolder(), FUZZ_SEED: process.env.FUZZ_SEED ?? "1" },
-    setupFiles: ["e2e/seed-properties.ts"],
-    // One more than cores, because many tests wait for Postgres or a timer.
-    maxWorkers: availableParallelism() + 1,
-    // What counts is whether something comes, not how soon on a machine that does other work beside.
-    testTimeout: 30_000,
     projects: [
       {
         extends: true,
         test: {
+          ...withoutHosts,
           name: "unit",
           include: [tests],
-          // Those that need real hosts run by configurations of their own.
-          exclude: ["**/node_modules/**", "**/*.{lab,uml,hosts,found}.test.ts", replacing],
+          exclude: [
+            "**/node_modules/**",
+            `**/*.{${Object.keys(hostTestTimeouts).join(",")}}.test.ts`,
+            replacing,
+          ],
           // Files share what they import: loading it for each took as long as half of the tests.
           isolate: false,
         },
       },
       // Files with `vi.mock` replace what the others share, so they are named so and load everything by themselves.
-      { extends: true, test: { name: "mocks", include: [replacing] } },
+      { extends: true, test: { ...withoutHosts, name: "mocks", include: [replacing] } },
+      ...onHosts,
     ],
   },
 });

@@ -1,42 +1,62 @@
-import { longTests } from "@/e2e/long-tests";
+import { partNames, type TestFile } from "@/e2e/test-files";
 
-export const partNames = ["checks", "unit", "scheduler", "hosts", "browser"] as const;
-export type PartName = (typeof partNames)[number];
-
-/** Which parts run, each with the files it is limited to; empty: all of its files. */
-export type Chosen = Partial<Record<PartName, string[]>>;
-
-const partOf = (file: string): PartName | null => {
-  if (file.endsWith(".e2e.ts")) return "browser";
-  if (file === "lab/cib-law/law.lab.test.ts") return "scheduler";
-  if (file.endsWith(".lab.test.ts")) return "hosts";
-  return /\.test\.tsx?$/.test(file) && !file.endsWith(".uml.test.ts") ? "unit" : null;
-};
+export interface Chosen {
+  /** Whether `npm run check` runs. */
+  checks: boolean;
+  files: TestFile[];
+}
 
 /**
- * What `npm test -- NAME…` runs: `all`, names of parts, or words from the names of test files. Without any, everything but the
- * long tests.
- * @throws Error for a name that is neither
+ * What `npm test -- WORD…` runs: `all`, `changed REV`, names of parts, or words from the paths of test files. Without any,
+ * everything but the long tests.
+ * @throws Error for words that mean nothing
  */
-export function chosenTests(names: readonly string[], files: readonly string[]): Chosen {
-  if (names.includes("all")) return Object.fromEntries(partNames.map((part) => [part, []]));
-  if (names.length === 0) {
-    const short = (part: PartName) =>
-      files.filter((file) => partOf(file) === part && !longTests.includes(file)).sort();
-    return { checks: [], unit: [], scheduler: [], hosts: short("hosts"), browser: short("browser") };
+export function chosenTests(
+  words: readonly string[],
+  files: readonly TestFile[],
+  changedSince: (revision: string) => string[],
+): Chosen {
+  if (words.length === 0) return { checks: true, files: files.filter(({ isLong }) => !isLong) };
+  if (words[0] === "changed") {
+    const [, revision, ...rest] = words;
+    if (!revision || rest.length > 0) throw new Error("Name one Git revision: npm test -- changed main");
+    const folders = new Set(changedSince(revision).map(folderOf));
+    return { checks: true, files: files.filter(({ path }) => folders.has(folderOf(path))) };
   }
-  const chosen: Chosen = {};
-  const whole = partNames.filter((part) => names.includes(part));
-  for (const name of names) {
-    if (whole.some((part) => part === name)) continue;
-    const found = files.filter((file) => file.includes(name) && partOf(file));
-    if (found.length === 0)
-      throw new Error(`No test file is called ${name}, and the parts are ${partNames.join(", ")}.`);
-    for (const file of found) {
-      const part = partOf(file);
-      if (part) chosen[part] = [...new Set([...(chosen[part] ?? []), file])];
-    }
-  }
-  for (const part of whole) chosen[part] = [];
-  return chosen;
+  const unknown = words.find((word) => word !== "checks" && !files.some((file) => names(word, file)));
+  if (unknown !== undefined)
+    throw new Error(`No test file is called ${unknown}, and the parts are ${partNames.join(", ")}.`);
+  return {
+    checks: words.includes("checks") || words.includes("all"),
+    files: files.filter((file) => words.some((word) => names(word, file))),
+  };
+}
+
+function names(word: string, { part, path }: TestFile): boolean {
+  if (word === "all") return true;
+  return partNames.some((name) => name === word) ? part === word : path.includes(word);
+}
+
+/** At most two levels, because a feature's tests lie above its `agent/`, `server/` and `ui/`. */
+const folderOf = (path: string): string => path.split("/").slice(0, -1).slice(0, 2).join("/");
+
+/**
+ * Share `K/N` of the tests. Files are dealt in turn, kind by kind, so that the shards take about equally long. The first has
+ * the checks.
+ * @throws Error unless 1 ≤ K ≤ N
+ */
+export function shardOf({ checks, files }: Chosen, shard: string): Chosen {
+  const [index = 0, count = 0] = /^(\d+)\/(\d+)$/.exec(shard)?.slice(1).map(Number) ?? [];
+  if (index < 1 || index > count) throw new Error(`--shard needs K/N with K from 1 to N, not ${shard}.`);
+  const dealt = partNames.flatMap((part) =>
+    [true, false].flatMap((isLong) => files.filter((file) => file.part === part && file.isLong === isLong)),
+  );
+  return { checks: checks && index === 1, files: dealt.filter((_, at) => at % count === index - 1) };
+}
+
+/** The files of a part as runs of its test program, one after the other: those that share the machine, then each other. */
+export function runsOf(files: readonly TestFile[]): string[][] {
+  const together = files.filter(({ runsAlone }) => !runsAlone).map(({ path }) => path);
+  const alone = files.filter(({ runsAlone }) => runsAlone).map(({ path }) => [path]);
+  return [together, ...alone].filter((paths) => paths.length > 0);
 }

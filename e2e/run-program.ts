@@ -2,7 +2,7 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { writeFile } from "node:fs/promises";
 
 /** Answers whether the program succeeded. */
-export type Run = (program: string, args: string[]) => Promise<boolean>;
+export type Run = (title: string, program: string, args: string[]) => Promise<boolean>;
 
 const succeeds = (child: ChildProcess): Promise<boolean> =>
   new Promise((resolve) => {
@@ -10,13 +10,13 @@ const succeeds = (child: ChildProcess): Promise<boolean> =>
     child.once("exit", (code) => resolve(code === 0));
   });
 
-export const run: Run = (program, args) => {
-  console.log(`\n── ${program} ${args.join(" ")}`);
+export const run: Run = (title, program, args) => {
+  console.log(`\n── ${title}`);
   return succeeds(spawn(program, args, { stdio: ["ignore", "inherit", "inherit"] }));
 };
 
 /** Runs with the processor time that others leave, and prints its output in one piece at the end. */
-export const runWhenIdle: Run = async (program, args) => {
+export const runWhenIdle: Run = async (title, program, args) => {
   // Linux may share time between sessions first (sched(7), autogroup), so the program needs a low session of its own.
   const child = spawn("nice", ["-n", "19", program, ...args], {
     stdio: ["ignore", "pipe", "pipe"],
@@ -35,6 +35,6 @@ export const runWhenIdle: Run = async (program, args) => {
   await writeFile(`/proc/${child.pid}/autogroup`, "19").catch(() => undefined);
   await closed;
   process.off("SIGINT", passOn).off("SIGTERM", passOn);
-  console.log(`\n── ${program} ${args.join(" ")}\n${Buffer.concat(output)}`);
+  console.log(`\n── ${title}\n${Buffer.concat(output)}`);
   return result;
 };

@@ -1,15 +1,16 @@
-import { readdirSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { mkdir, readFile, rm } from "node:fs/promises";
-import { join } from "node:path";
-import { type Chosen, chosenTests, type PartName } from "@/e2e/chosen-tests";
+import { parseArgs } from "node:util";
+import { type Chosen, chosenTests, runsOf, shardOf } from "@/e2e/chosen-tests";
 import { failedBrowserTests, failedVitestTests } from "@/e2e/failed-tests";
 import { type Run, run, runWhenIdle } from "@/e2e/run-program";
+import { filesChangedSince, findTestFiles, type TestFile } from "@/e2e/test-files";
 import { missingForLab } from "@/lab/fitness";
 import { installSystemPackages } from "@/lab/system-packages";
 
 /**
- * `npm test`: the set-up of the demo, then every test, closing with a line that counts them. A part that
- * breaks before it can count (a check, the build) counts as one failed test. `npm test -- NAME…` runs less.
+ * `npm test`: the set-up of the demo, then the chosen tests, closing with a line that counts them. A part that
+ * breaks before it can count (a check, the build) counts as one failed test. docs/lab.md has the arguments.
  */
 interface Counts {
   passed: number;
@@ -64,66 +65,44 @@ async function browserCounts(): Promise<Counts> {
   return { passed: stats.expected, failed: stats.unexpected + stats.flaky, skipped: stats.skipped };
 }
 
-type RunPart = (only: string[], how: Run) => Promise<boolean>;
+function runFiles(name: string, paths: string[], isBrowser: boolean, how: Run): Promise<boolean> {
+  const title = `${name}: ${paths.length} ${paths.length === 1 ? "file" : "files"}`;
+  if (isBrowser) {
+    const playwright = ["playwright", "test", "--config", "e2e/playwright.config.ts"];
+    return part(name, () => how(title, "npx", [...playwright, ...paths]), browserCounts);
+  }
+  const file = `${results}/${name.replace(/\W+/g, "-")}.json`;
+  const reporters = ["--reporter=default", "--reporter=json", `--outputFile.json=${file}`];
+  // Not through npx, whose shell takes all paths as one argument of limited length.
+  const vitest = ["node_modules/vitest/vitest.mjs", "run", ...reporters];
+  return part(name, () => how(title, process.execPath, [...vitest, ...paths]), vitestCounts(file));
+}
 
-const vitestPart =
-  (name: PartName, options: string[]): RunPart =>
-  (only, how) => {
-    const file = `${results}/${name}.json`;
-    const reporters = ["--reporter=default", "--reporter=json", `--outputFile.json=${file}`];
-    return part(
-      name,
-      () => how("npx", ["vitest", "run", ...options, ...reporters, ...only]),
-      vitestCounts(file),
-    );
-  };
+/** Parts with labs must run one after the other: each opens two at a time. */
+async function runPart(name: TestFile["part"], how: Run): Promise<void> {
+  const runs = runsOf(chosen.files.filter((file) => file.part === name));
+  for (const [index, paths] of runs.entries())
+    await runFiles(index === 0 ? name : `${name}, ${paths[0]}`, paths, name === "browser", how);
+}
 
-/** `only`: files to which the part is limited. */
-const parts: Record<PartName, RunPart> = {
-  checks: (_, how) => part("checks", () => how("npm", ["run", "--silent", "check"]), oneTest),
-  unit: vitestPart("unit", []),
-  scheduler: vitestPart("scheduler", ["--config=vitest.lab.config.ts", "--project=scheduler"]),
-  hosts: vitestPart("hosts", ["--config=vitest.lab.config.ts", "--project=!scheduler"]),
-  browser: (only, how) =>
-    part(
-      "browser",
-      () => how("npx", ["playwright", "test", "--config", "e2e/playwright.config.ts", ...only]),
-      browserCounts,
-    ),
-};
-
-function chosen(): Chosen {
-  const folders = [
-    "agent",
-    "cli",
-    "compiler",
-    "components",
-    "e2e",
-    "features",
-    "lab",
-    "protocol",
-    "released",
-    "server",
-  ];
-  const files = folders.flatMap((folder) =>
-    readdirSync(folder, { recursive: true, encoding: "utf8" }).map((path) => join(folder, path)),
-  );
+/** Exits if the arguments are wrong, or only ask for the list. */
+function readArguments(): Chosen {
   try {
-    return chosenTests(process.argv.slice(2), files);
+    const { positionals, values } = parseArgs({
+      allowPositionals: true,
+      options: { shard: { type: "string", default: "1/1" }, list: { type: "boolean" } },
+    });
+    const found = shardOf(chosenTests(positionals, findTestFiles(), filesChangedSince), values.shard);
+    if (!values.list) return found;
+    writeFileSync(process.stdout.fd, found.files.map(({ path }) => `${path}\n`).join(""));
+    process.exit(0);
   } catch (error) {
     console.error(error instanceof Error ? error.message : error);
     process.exit(2);
   }
 }
 
-const toRun = chosen();
-
-async function runParts(names: PartName[], how: Run): Promise<void> {
-  for (const name of names) {
-    const only = toRun[name];
-    if (only) await parts[name](only, how);
-  }
-}
+const chosen = readArguments();
 
 await rm(results, { recursive: true, force: true });
 await mkdir(results, { recursive: true });
@@ -135,10 +114,22 @@ if (missing.length > 0) {
   );
 }
 
-await part("build", () => run("npm", ["run", "--silent", "build"]), oneTest);
-await runParts(["unit"], run);
+await part("build", () => run("build", "npm", ["run", "--silent", "build"]), oneTest);
+await runPart("unit", run);
+
+async function runLabs(): Promise<void> {
+  await runPart("hosts", run);
+  await runPart("browser", run);
+}
+
+async function runComputations(): Promise<void> {
+  if (chosen.checks)
+    await part("checks", () => runWhenIdle("checks", "npm", ["run", "--silent", "check"]), oneTest);
+  await runPart("scheduler", runWhenIdle);
+}
+
 // Tests on hosts often wait for the cluster. Work that only computes fills these gaps.
-await Promise.all([runParts(["hosts", "browser"], run), runParts(["checks", "scheduler"], runWhenIdle)]);
+await Promise.all([runLabs(), runComputations()]);
 
 for (const failure of failures) console.log(`failed: ${failure}`);
 console.log(`\n${summary.join("\n")}`);

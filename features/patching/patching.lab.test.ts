@@ -1,3 +1,4 @@
+// Runs alone: it limits an outage, so no other lab may slow its hosts.
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { installedVersion, offerUpdates } from "@/lab/stand/offer-updates";
 import { OutageProbe } from "@/lab/stand/outage-probe";

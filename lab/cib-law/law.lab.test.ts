@@ -2,11 +2,14 @@ import { mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import * as fc from "fast-check";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { lawOver } from "@/lab/cib-law/law";
 import { schedulerCases } from "@/lab/cib-law/scheduler-cases";
 import { openSimulator, type Simulator } from "@/lab/cib-law/simulator";
 import { arbitraryMutations, mutated } from "@/lab/cib-law/testing/mutate";
+
+// `npm test` gives this file idle time only.
+vi.setConfig({ testTimeout: 3_600_000 });
 
 let simulator: Simulator;
 beforeAll(async () => {

@@ -13,7 +13,7 @@ beforeAll(async () => {
 });
 afterAll(() => stand?.close());
 
-/** One tool here; `npm run test:found` tries them all. */
+/** One tool here; every-tool.found.test.ts tries them all. */
 it("a cluster made with pcs is adopted and changed, and the engine agrees after each step", async () => {
   await adoptAndChange(stand, clusterKinds["pcs with knet"]);
   const conf = await stand.lab.host("alpha").run(["cat", CONF]);
