@@ -1,4 +1,5 @@
 import { readUnfinishedDisks } from "@/agent/disks/unfinished-disks";
+import type { ClusterFollower } from "@/agent/tasks/cluster-follower";
 import { checkNode } from "@/features/application-templates/agent/check-node";
 import { checkSsh } from "@/features/application-templates/agent/check-ssh";
 import { readBindings } from "@/features/application-templates/agent/read-bindings";
@@ -9,6 +10,7 @@ import { timeExecutors } from "@/features/cluster-time/agent/time-tasks";
 import { consolePairExecutors } from "@/features/console-pair/agent/console-tasks";
 import { followConsole } from "@/features/console-pair/agent/follow-console";
 import { databaseExecutors } from "@/features/database-replication/agent/database-tasks";
+import { databaseFollower } from "@/features/database-replication/agent/follow-cluster";
 import { readDatabases } from "@/features/database-replication/agent/read-databases";
 import { diskWitnessExecutors } from "@/features/disk-witness/agent/disk-tasks";
 import { disableSbd, readSbd, sbdService, sbdUnit } from "@/features/disk-witness/agent/sbd-service";
@@ -24,15 +26,19 @@ import { readLogs } from "@/features/logs/agent/read-logs";
 import { measureUse } from "@/features/mutual-standby/agent/measure-use";
 import { patchingExecutors } from "@/features/patching/agent/update-tasks";
 import { readLoad } from "@/features/performance/agent/read-load";
+import type { ApplicationKind } from "@/features/protocol";
+import { siteFollower } from "@/features/remote-site/agent/follow-cluster";
 import { readReceivedCopies } from "@/features/remote-site/agent/received-copies";
 import { remoteSiteExecutors } from "@/features/remote-site/agent/remote-site-tasks";
 import { remoteSiteCommand } from "@/features/remote-site/agent/update-command";
 import { compareCommand } from "@/features/replicated-disks/agent/compare-command";
 import { replicatedDiskExecutors } from "@/features/replicated-disks/agent/data-tasks";
 import { newDiskExecutors } from "@/features/replicated-disks/agent/disk-tasks";
+import { replicatedDiskFollower } from "@/features/replicated-disks/agent/follow-cluster";
 import { guardCommand } from "@/features/replicated-disks/agent/guard-command";
 import { drbdService, readDrbd } from "@/features/replicated-disks/agent/read-drbd";
 import { upkeepExecutors } from "@/features/replicated-disks/agent/upkeep-tasks";
+import { sharedDiskFollower } from "@/features/shared-disks/agent/follow-cluster";
 import { iscsiExecutors } from "@/features/shared-disks/agent/iscsi-tasks";
 import { readIscsi } from "@/features/shared-disks/agent/read-iscsi";
 import { readTransports } from "@/features/shared-disks/agent/read-transports";
@@ -42,8 +48,9 @@ import { sendIfDue } from "@/features/snapshots/agent/send-snapshot";
 import { snapshotCommands } from "@/features/snapshots/agent/snapshot-commands";
 import { snapshotExecutors } from "@/features/snapshots/agent/snapshot-tasks";
 import { rescanDisks } from "@/features/storage/agent/rescan-disks";
-import { forgetFolders, sweepFolderKeys } from "@/features/synced-folders/agent/folder-keys";
+import { sweepFolderKeys } from "@/features/synced-folders/agent/folder-keys";
 import { folderExecutors } from "@/features/synced-folders/agent/folder-tasks";
+import { folderFollower } from "@/features/synced-folders/agent/follow-cluster";
 import { readSyncedFolders, readWatchedPaths } from "@/features/synced-folders/agent/read-folders";
 import { syncFolderCommand } from "@/features/synced-folders/agent/sync-command";
 
@@ -94,12 +101,19 @@ export const featureReaders = {
   farms: { units: [], read: readFarms },
 } as const;
 
-/** What is undone on a server that leaves its cluster. */
-export const leaveFeatures: readonly ((timeoutMs: number) => Promise<void>)[] = [
-  disableSbd,
-  keepOwnTime,
-  forgetFolders,
-];
+/** How each feature keeps its files, keys and accounts on this node in line with the cluster; or why it keeps none. */
+export const clusterFollowers: Record<ApplicationKind, ClusterFollower | { nothing: string }> = {
+  database: databaseFollower,
+  "replicated-disk": replicatedDiskFollower,
+  "shared-disk": sharedDiskFollower,
+  folder: folderFollower,
+  farm: { nothing: "Its resource agent removes what it made when it stops." },
+  "iscsi-target": { nothing: "Its resource agent removes what it made when it stops." },
+  "remote-site": siteFollower,
+};
+
+/** What else is undone on a server that leaves its cluster. */
+export const leaveFeatures: readonly ((timeoutMs: number) => Promise<void>)[] = [disableSbd, keepOwnTime];
 
 /** Runs when the agent starts: completes or undoes what the previous run left unfinished. Never throws. */
 export const recoverFeatures: readonly (() => Promise<void>)[] = [

@@ -1,13 +1,25 @@
+import type { FindClaims } from "@/compiler/applications/claim";
 import { type EditCheck, type FeatureEditors, withDecisions } from "@/compiler/editing/feature-decisions";
 import { checkCloudEdits } from "@/features/cloud/compiler/cloud-edits";
-import { requireNoDatabase } from "@/features/database-replication/compiler/fixed-nodes";
+import { databaseClaims } from "@/features/database-replication/compiler/database-claims";
+import { databasesOnNodes } from "@/features/database-replication/compiler/follow-nodes";
 import { checkOtherEdits, requireNoDiskWitness } from "@/features/disk-witness/compiler/disk-witness-checks";
 import { withDiskWitness } from "@/features/disk-witness/compiler/edit-disk-witness";
+import { targetClaims } from "@/features/iscsi-target/compiler/target-claims";
+import { farmClaims } from "@/features/load-balancing/compiler/farm-claims";
+import { farmsOnNodes } from "@/features/load-balancing/compiler/follow-nodes";
 import { pairConflicts, partnerFields, withPartner } from "@/features/mutual-standby/compiler/pairs";
 import { withCapacity, withPriority } from "@/features/priorities/compiler/edit-priorities";
 import { priorityFields } from "@/features/priorities/compiler/read-priorities";
 import { failuresWithRoom, priorityConflicts } from "@/features/priorities/compiler/room";
+import type { ApplicationKind } from "@/features/protocol";
+import { siteClaims } from "@/features/remote-site/compiler/site-claims";
+import { replicatedDiskClaims } from "@/features/replicated-disks/compiler/disk-claims";
+import { disksOnNodes } from "@/features/replicated-disks/compiler/follow-nodes";
 import { placementConflicts } from "@/features/rule-conflicts/compiler/placement-conflicts";
+import { sharedDiskClaims } from "@/features/shared-disks/compiler/shared-disk-claims";
+import { folderClaims } from "@/features/synced-folders/compiler/folder-claims";
+import { foldersOnNodes } from "@/features/synced-folders/compiler/follow-nodes";
 import type { Definition } from "@/protocol/definition";
 
 /** What features add to the compiler: pure functions. One line per feature in each list. */
@@ -27,8 +39,24 @@ export const editChecks: readonly EditCheck[] = [checkOtherEdits, checkCloudEdit
 /** Checks before a node is added or removed. Each throws if a feature in use does not allow it. */
 export const membershipChecks: readonly ((definition: Definition) => void)[] = [requireNoDiskWitness];
 
-/** More checks before a node is added. */
-export const newNodeChecks: readonly ((definition: Definition) => void)[] = [requireNoDatabase];
+/** The parts of applications that each feature claims. */
+export const claimFinders: Record<ApplicationKind, FindClaims> = {
+  database: databaseClaims,
+  "replicated-disk": replicatedDiskClaims,
+  "shared-disk": sharedDiskClaims,
+  folder: folderClaims,
+  farm: farmClaims,
+  "iscsi-target": targetClaims,
+  "remote-site": siteClaims,
+};
+
+/** Each adapts its applications in `after` to the nodes and addresses there. Runs in every change, so it must be idempotent. */
+export const nodeFollowers: readonly ((before: Definition, after: Definition) => Definition)[] = [
+  databasesOnNodes,
+  disksOnNodes,
+  foldersOnNodes,
+  farmsOnNodes,
+];
 
 /** Decisions with a fence device of their own: *Go Back* keeps them where it keeps fencing. */
 export const fencingDecisions = ({ diskWitness }: Definition) => ({ diskWitness });

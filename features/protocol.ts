@@ -438,6 +438,16 @@ export const featureStates = {
   ...cloudState,
 } as const;
 
+/** Kinds of applications that keep something on nodes. Each needs an entry in compiler.ts, server.ts and agent.ts. */
+export type ApplicationKind =
+  | "database"
+  | "replicated-disk"
+  | "shared-disk"
+  | "folder"
+  | "farm"
+  | "iscsi-target"
+  | "remote-site";
+
 /** Kinds of attention items, each with the platform's kind that it is listed after (protocol/attention.ts). */
 export const featureAttention = {
   ...timeAttention,

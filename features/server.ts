@@ -24,6 +24,7 @@ import {
   databaseLogLarge,
   databaseNotProtected,
 } from "@/features/database-replication/server/database-troubles";
+import { databaseLifecycle } from "@/features/database-replication/server/lifecycle";
 import { definitionFileHandlers } from "@/features/definition-file/server/definition-file-handlers";
 import { importOperations } from "@/features/definition-file/server/import-operation";
 import { groupRuleHandlers } from "@/features/dependency-map/server/group-rule-handlers";
@@ -37,10 +38,12 @@ import { deleteDrillSchedules, deleteOldDrills } from "@/features/drills/server/
 import { drillOperations, startDrills } from "@/features/drills/server/drills";
 import { commandHandlers } from "@/features/equivalent-commands/server/command-handlers";
 import { failoverCostHandlers, failoverCosts } from "@/features/failover-cost/server/failover-costs";
+import { targetLifecycle } from "@/features/iscsi-target/server/lifecycle";
 import { targetOperations } from "@/features/iscsi-target/server/target-operations";
 import { farmHandlers } from "@/features/load-balancing/server/farm-handlers";
 import { farmOperations } from "@/features/load-balancing/server/farm-operations";
 import { farmsPart, farmTroubles } from "@/features/load-balancing/server/farm-state";
+import { farmLifecycle } from "@/features/load-balancing/server/lifecycle";
 import { logHandlers } from "@/features/logs/server/log-handlers";
 import {
   deleteMaintenanceWindows,
@@ -66,6 +69,8 @@ import {
 } from "@/features/performance/server/performance";
 import { groupsWithoutRoom } from "@/features/priorities/compiler/room";
 import { capacitySettings, noCapacity, priorityHandlers } from "@/features/priorities/server/priorities";
+import type { ApplicationKind } from "@/features/protocol";
+import { siteLifecycle } from "@/features/remote-site/server/lifecycle";
 import { remoteSiteOperations } from "@/features/remote-site/server/remote-site-operations";
 import { remoteLinksPart } from "@/features/remote-site/server/remote-site-state";
 import { watchRemoteSites } from "@/features/remote-site/server/remote-site-troubles";
@@ -74,6 +79,7 @@ import { copyHandlers } from "@/features/replicated-disks/server/copy-handlers";
 import { replicatedDiskOperations } from "@/features/replicated-disks/server/data-operations";
 import { deleteDiskOperations } from "@/features/replicated-disks/server/delete-disk";
 import { diskNotProtected } from "@/features/replicated-disks/server/disk-not-protected";
+import { replicatedDiskLifecycle } from "@/features/replicated-disks/server/lifecycle";
 import { newDiskOperations } from "@/features/replicated-disks/server/new-disk";
 import { replicatedDisksPart } from "@/features/replicated-disks/server/replicated-disk-state";
 import { shortTimeouts } from "@/features/replicated-disks/server/short-timeouts";
@@ -87,6 +93,7 @@ import {
 } from "@/features/scheduled-moves/server/scheduled-moves";
 import { reservationOperations } from "@/features/shared-disks/server/fence-by-reservations";
 import { iscsiOperations } from "@/features/shared-disks/server/iscsi-operations";
+import { sharedDiskLifecycle } from "@/features/shared-disks/server/lifecycle";
 import { newSharedDiskOperations } from "@/features/shared-disks/server/new-shared-disk";
 import { diskUnreachable, sharedDisksPart } from "@/features/shared-disks/server/shared-disk-state";
 import { snapshotOperations } from "@/features/snapshots/server/snapshot-operations";
@@ -101,11 +108,13 @@ import {
   syncedFoldersPart,
   watchedPathsPart,
 } from "@/features/synced-folders/server/folder-state";
+import { folderLifecycle } from "@/features/synced-folders/server/lifecycle";
 import type { DeleteWithCluster } from "@/server/clusters/definition-store";
 import type { FeatureConclusions } from "@/server/clusters/state-parts";
 import type { FeatureOperationParts, FeatureParts } from "@/server/feature-parts";
 import type { ReadOutages } from "@/server/history/measured-outage";
 import type { DeleteOld } from "@/server/history/retention";
+import type { FeatureLifecycle } from "@/server/operations/engine/commander";
 import type { NodeSettings } from "@/server/operations/engine/node-settings";
 import type { FeatureOperationKinds } from "@/server/operations/engine/operation-kind";
 import type { Ending } from "@/server/shut-down";
@@ -226,6 +235,17 @@ export const featureNodeSettings: readonly NodeSettings[] = [
   // Last: it restarts the cluster service on every node.
   diskWitnessSettings,
 ];
+
+/** How the applications of each feature follow their cluster. */
+export const featureLifecycles: Record<ApplicationKind, FeatureLifecycle> = {
+  database: databaseLifecycle,
+  "replicated-disk": replicatedDiskLifecycle,
+  "shared-disk": sharedDiskLifecycle,
+  folder: folderLifecycle,
+  farm: farmLifecycle,
+  "iscsi-target": targetLifecycle,
+  "remote-site": siteLifecycle,
+};
 
 /** Outages that features measure as clients see them. One line per feature. */
 export const featureOutages: readonly ReadOutages[] = [readDrillOutages];

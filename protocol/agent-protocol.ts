@@ -7,7 +7,7 @@ import { digestSchema } from "@/protocol/agent-package";
  * schemas are strict (agent-protocol.test.ts fails until it is raised). An agent speaks one version, its own; whether that will
  * do is for the console to say.
  */
-export const PROTOCOL_VERSION = 10;
+export const PROTOCOL_VERSION = 11;
 /**
  * The oldest version of agents that this console still understands, and that understand the tasks it gives. To be raised when a
  * message of such an agent would not be taken any more. Agents from before versions were told say none: they speak 1.
@@ -22,6 +22,8 @@ export const OLDEST_AGENT_PROTOCOL = 1;
 export const tasksOfEveryVersion = ["agent.update", "agent.update-outcome"] as const;
 /** The first version whose agents can cancel a task. For older agents, the console only stops waiting for the task. */
 export const CANCELS_SINCE = 4;
+/** The first version whose agents keep applications in line with changes of the cluster. */
+export const FOLLOWS_SINCE = 11;
 /** Messages that are only taken of an agent that is understood: the others say nothing of its server or cluster. */
 export const messagesOfVersion = ["report", "events", "task-step"] as const;
 

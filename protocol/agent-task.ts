@@ -278,6 +278,19 @@ export const agentTasks = {
     input: z.strictObject({ clusterName: engineNameSchema, seconds: z.number().int().max(600) }),
     result: nothing,
   },
+  /** Brings what applications keep on this node in line with the cluster's definition. Safe to repeat. */
+  "cluster.follow": {
+    input: z.strictObject({
+      node: nodeNameSchema,
+      nodes: z
+        .array(
+          z.strictObject({ name: nodeNameSchema, addresses: z.record(objectNameSchema, ipAddressSchema) }),
+        )
+        .max(16),
+      configuration: z.string().max(4_000_000).describe("<configuration> XML, with masked secrets"),
+    }),
+    result: nothing,
+  },
   /**
    * Replaces sections of the live CIB (crm_config, resources, constraints, rsc_defaults, op_defaults,
    * fencing-topology, alerts; never `nodes` or `status`). Verified first (crm_verify), refused with

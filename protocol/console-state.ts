@@ -2,6 +2,7 @@ import { z } from "zod";
 import { featureStates } from "@/features/protocol";
 import { agentPackageSchema } from "@/protocol/agent-package";
 import { greetingSchema } from "@/protocol/agent-protocol";
+import { applicationSchema } from "@/protocol/application";
 import { attentionSchema } from "@/protocol/attention";
 import { nodeHealthSchema, viewFailureSchema, viewFencingSchema } from "@/protocol/cluster-view";
 import { configurationChangeSchema } from "@/protocol/configuration-change";
@@ -138,6 +139,7 @@ export const clusterSchema = z.strictObject({
   nodes: z.record(z.string(), nodeSchema),
   networks: z.record(z.string(), networkSchema),
   interfaces: z.record(z.string(), networkInterfaceSchema).describe("by `node/network`"),
+  applications: z.record(z.string(), applicationSchema).default({}),
   groups: z.record(z.string(), groupEntrySchema),
   resources: z.record(z.string(), resourceStateEntrySchema),
   failures: z.array(viewFailureSchema),

@@ -5,6 +5,7 @@ import { Hono } from "hono";
 import {
   featureConclusions,
   featureDeletions,
+  featureLifecycles,
   featureNodeSettings,
   featureOperations,
   featureOutages,
@@ -197,6 +198,7 @@ export async function startConsole(
     },
     executorParts: executorParts(...([clusters, servers] as const), {
       nodeSettings: featureNodeSettings,
+      lifecycles: featureLifecycles,
       agentPackage: () => agentPackages.describe(),
       agentOf: (serverId) =>
         (hub.refusalOf(serverId) ? hub.greetingOf(serverId) : clusters.report(serverId).host)?.agentDigest ??

@@ -6,6 +6,7 @@ import { leaveEndedEngine, restartEndedEngine } from "@/agent/host/engine-restar
 import { readExistingCluster } from "@/agent/host/existing-cluster";
 import { paths } from "@/agent/paths";
 import { runCommand } from "@/agent/run-command";
+import { leaveApplications } from "@/agent/tasks/follow-cluster";
 import { stopEngine } from "@/agent/tasks/run-engine";
 import type { Executor } from "@/agent/tasks/task-context";
 import { writeAtomically } from "@/agent/write-atomically";
@@ -80,6 +81,7 @@ export const removeCluster: Executor<"cluster.remove"> = async ({ clusterName, s
     rm(paths.authkey, { force: true }),
     removeWitnessKeys(),
     leaveEndedEngine(),
+    leaveApplications(context.remainingMs()),
     ...leaveFeatures.map((leave) => leave(context.remainingMs())),
     emptyDirectory(paths.cib),
     emptyDirectory(paths.policyEngine),

@@ -13,6 +13,7 @@ import { confirmOff } from "@/agent/tasks/confirm-off";
 import { failResource } from "@/agent/tasks/fail-resource";
 import { checkFenceDevice, describeFenceType, listFenceTypes } from "@/agent/tasks/fence-agents";
 import { fenceNode } from "@/agent/tasks/fence-node";
+import { followCluster } from "@/agent/tasks/follow-cluster";
 import { forgetFailovers } from "@/agent/tasks/forget-failovers";
 import { installPackages } from "@/agent/tasks/install-packages";
 import { readLinksTask, waitLinks } from "@/agent/tasks/links";
@@ -86,6 +87,7 @@ export const executors: { [T in TaskType]: Executor<T> } = {
   "cluster.wait-links": waitLinks,
   "cluster.reload-corosync": reloadCorosync,
   "cluster.forget-node": forgetNode,
+  "cluster.follow": followCluster,
   "cluster.remove": removeCluster,
   "cib.apply": applyConfiguration,
   "cib.read": readConfiguration,

@@ -11,7 +11,7 @@ import { isSameNodeName } from "@/compiler/editing/node-names";
 import { withConfiguration } from "@/compiler/editing/with-configuration";
 import { withoutFenceDevice } from "@/compiler/editing/without-fence-device";
 import { inPart } from "@/compiler/field-problems";
-import { membershipChecks, newNodeChecks } from "@/features/compiler";
+import { membershipChecks } from "@/features/compiler";
 import { isNative } from "@/protocol/cib-model/native-part";
 import type { Definition, FenceDeviceDefinition, NodeDefinition } from "@/protocol/definition";
 
@@ -44,7 +44,7 @@ export function withPause(
 
 /** @throws ProblemError of a feature that needs the nodes as they are */
 export function withNode(definition: Definition, added: AddedNode): Definition {
-  for (const check of [...membershipChecks, ...newNodeChecks]) check(definition);
+  for (const check of membershipChecks) check(definition);
   const { name } = added.node;
   const joined = withTimingFollowing(definition, {
     ...definition,

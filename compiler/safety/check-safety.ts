@@ -1,6 +1,7 @@
 import { isFencingEnabled } from "@/compiler/editing/cluster-objects";
 import { claimedTwice } from "@/compiler/safety/claimed-twice";
 import type { Danger } from "@/compiler/safety/danger";
+import { dataWithoutFencing } from "@/compiler/safety/data-without-fencing";
 import { groupsWithoutOwner } from "@/compiler/safety/groups-without-owner";
 import { unfenceableKey, unfenceableNodes } from "@/compiler/safety/unfenceable-nodes";
 import { unusableAddresses } from "@/compiler/safety/unusable-addresses";
@@ -13,6 +14,7 @@ const nothingKnown: Surroundings = { subnets: [], isComplete: false };
 /** Settings that harm services, now or at the next failover. */
 export const dangersOf = (definition: Definition, around = nothingKnown): Danger[] => [
   ...unfenceableNodes(definition),
+  ...dataWithoutFencing(definition),
   ...groupsWithoutOwner(definition),
   ...claimedTwice(definition),
   ...unusableAddresses(definition, around),

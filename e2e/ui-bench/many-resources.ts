@@ -50,6 +50,7 @@ export function manyResources(resources: number, groups: number): ConsoleState {
     syncedFolders: [],
     watchedPaths: [],
     dataGaps: [],
+    applications: {},
     dc: nodeName(0),
     fencing: { enabled: true, devices: {}, history: [] },
     survives: 7,

@@ -1,4 +1,5 @@
 import { featurePhrases } from "@/features/words.en";
+import { applications } from "@/protocol/phrases/applications";
 import { attention } from "@/protocol/phrases/attention";
 import { cancelled } from "@/protocol/phrases/cancelled";
 import { fields } from "@/protocol/phrases/fields";
@@ -12,6 +13,7 @@ import { why } from "@/protocol/phrases/why";
 
 /** English texts of everything that console and agents send: code → text with `{params}`. Browsers use this table too. */
 export const phrases = {
+  ...applications,
   ...attention,
   ...cancelled,
   ...featurePhrases,

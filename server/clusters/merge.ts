@@ -3,6 +3,7 @@ import type { Definition } from "@/protocol/definition";
 import type { ShownFenceTest } from "@/protocol/fencing";
 import type { Incident } from "@/protocol/history";
 import { addressOfResource } from "@/protocol/resource-claims";
+import { applicationStates } from "@/server/applications/application-state";
 import { concludeAttention } from "@/server/attention/conclude-attention";
 import { clusterStateName } from "@/server/clusters/cluster-state-name";
 import { decidedIn } from "@/server/clusters/decided";
@@ -121,7 +122,7 @@ export function mergeCluster(input: MergeInput): ClusterState {
     };
   });
 
-  const { states, degraded, nextFailureCosts, dataGaps, impaired } = concludeParts(
+  const { states, degraded, nextFailureCosts, dataGaps, dataSets, impaired } = concludeParts(
     { witness: witnessPart, ...input.features.states },
     definition,
     evidence,
@@ -221,6 +222,7 @@ export function mergeCluster(input: MergeInput): ClusterState {
     nodes,
     networks,
     interfaces,
+    applications: applicationStates(definition, dataSets, nodes),
     groups,
     resources,
     failures: chosen?.pacemaker.failures ?? [],

@@ -1,4 +1,5 @@
 import type { featureStates } from "@/features/protocol";
+import type { DataSet } from "@/protocol/application";
 import type { ClusterState } from "@/protocol/console-state";
 import type { DataGap } from "@/protocol/data-gap";
 import type { Definition } from "@/protocol/definition";
@@ -20,6 +21,8 @@ interface Concluded<State> {
   /** The next failure of a node would cost data or a service, even if Pacemaker can start it elsewhere. */
   nextFailureCosts?: boolean;
   dataGaps?: DataGap[];
+  /** How the copies stand, for each claim of the feature that has data. */
+  dataSets?: DataSet[];
   impaired?: ImpairedGroup[];
 }
 
@@ -55,6 +58,7 @@ export function concludeParts<Name extends keyof ClusterState>(
   degraded: Phrase | null;
   nextFailureCosts: boolean;
   dataGaps: DataGap[];
+  dataSets: DataSet[];
   impaired: ImpairedGroup[];
 } {
   const concluded = Object.entries<StatePart<unknown>>(parts).map(
@@ -67,6 +71,7 @@ export function concludeParts<Name extends keyof ClusterState>(
     >,
     degraded: concluded.map(([, { degraded }]) => degraded).find((reason) => reason !== null) ?? null,
     dataGaps: concluded.flatMap(([, part]) => part.dataGaps ?? []),
+    dataSets: concluded.flatMap(([, part]) => part.dataSets ?? []),
     impaired: concluded.flatMap(([, part]) => part.impaired ?? []),
     nextFailureCosts: concluded.some(([, part]) => part.nextFailureCosts),
   };

@@ -92,6 +92,7 @@ export const exampleState: ConsoleState = {
       syncedFolders: [],
       watchedPaths: [],
       dataGaps: [],
+      applications: {},
       dc: "alpha",
       fencing: { enabled: true, devices: {}, history: [] },
       survives: 1,

@@ -84,6 +84,8 @@ export async function createDatabase(
       clusterId,
       revisionReason("revised.database-created", { name }),
       (before) => withDatabase(before, request, subnet),
+      {},
+      { managed: ["database"] },
     );
   } catch (thrown) {
     throw await rollback.after(thrown);

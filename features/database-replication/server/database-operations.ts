@@ -69,6 +69,8 @@ async function deleteDatabase(run: OperationRun, target: Target, parts: Executor
     target.clusterId,
     revisionReason("revised.database-deleted", { name }),
     (before) => removed.reduce((rest, group) => withoutResource(rest, group.name), before),
+    {},
+    { managed: ["database"] },
   );
   await settleAll(
     nodes.map((on) =>

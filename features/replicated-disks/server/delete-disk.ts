@@ -39,6 +39,8 @@ async function deleteDisk(
     clusterId,
     revisionReason("revised.replicated-disk-deleted", { name }),
     (before) => withoutReplicatedDisk(before, name),
+    {},
+    { managed: ["replicated-disk"] },
   );
   await settleAll(
     nodes.map((node) =>

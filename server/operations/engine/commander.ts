@@ -1,7 +1,9 @@
-import type { NodeState } from "@/protocol/console-state";
+import type { ApplicationKind } from "@/features/protocol";
+import type { ClusterState, NodeState } from "@/protocol/console-state";
 import type { Definition } from "@/protocol/definition";
 import { problemError } from "@/protocol/phrase";
 import type { DefinitionBook, StoredDefinition } from "@/server/operations/engine/definition-book";
+import type { Lifecycle } from "@/server/operations/engine/lifecycle";
 import type { NodeSettings } from "@/server/operations/engine/node-settings";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
 
@@ -10,6 +12,8 @@ export interface ClusterParts {
   definitions: DefinitionBook;
   /** From features, in the order in which they are applied. */
   nodeSettings: readonly NodeSettings[];
+  lifecycles: Partial<Record<ApplicationKind, FeatureLifecycle>>;
+  stateOf(clusterId: string): ClusterState | null;
   /** @throws ProblemError `server.unknown` */
   participant(serverId: string): Participant;
   nodeState(clusterId: string, node: string): NodeState["state"] | null;
@@ -20,6 +24,8 @@ export interface ClusterParts {
    */
   commandNode(clusterId: string, run: OperationRun): Promise<string | null>;
 }
+
+export type FeatureLifecycle = Lifecycle<ClusterParts>;
 
 /** All nodes of a definition as participants. */
 export const participantsOf = (definition: Definition): Participant[] =>

@@ -1,4 +1,4 @@
-import type { ClusterState, NodeState } from "@/protocol/console-state";
+import type { NodeState } from "@/protocol/console-state";
 import type { Definition, Secrets } from "@/protocol/definition";
 import type { FeatureOperationType, OperationType, RequestOf } from "@/protocol/operation";
 import type { Surroundings } from "@/protocol/surroundings";
@@ -21,7 +21,6 @@ export type ExecutorParts = ClusterParts &
   ApprovalParts &
   ReplaceParts & {
     clusterMade(clusterId: string): void;
-    stateOf(clusterId: string): ClusterState | null;
     around(definition: Definition): Surroundings;
     /** What the console calls its clusters. */
     clusterNames(): string[];

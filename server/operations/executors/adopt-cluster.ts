@@ -4,6 +4,8 @@ import { findingsOf } from "@/compiler/adopt/findings";
 import type { RequestOf } from "@/protocol/operation";
 import { phrase } from "@/protocol/phrase";
 import { revisionReason } from "@/protocol/revision-summary";
+import { prepareApplications } from "@/server/applications/lifecycle-steps";
+import type { ClusterParts } from "@/server/operations/engine/commander";
 import type { DefinitionBook } from "@/server/operations/engine/definition-book";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
 import { settleAll } from "@/server/operations/engine/settle-all";
@@ -56,8 +58,10 @@ export async function adoptCluster(
 export async function releaseCluster(
   run: OperationRun,
   request: RequestOf<"cluster.release">,
-  parts: Pick<Parts, "definitions">,
+  parts: ClusterParts,
 ): Promise<void> {
-  const { clusterId } = await parts.definitions.load(request.clusterId);
+  const { clusterId, definition } = await parts.definitions.load(request.clusterId);
+  const afterwards = await prepareApplications(run, parts, "release", { clusterId, before: definition });
   await run.step(phrase("step.release"), {}, () => parts.definitions.remove(clusterId));
+  await afterwards();
 }

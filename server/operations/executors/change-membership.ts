@@ -1,4 +1,5 @@
-import { afterCompiling, compile } from "@/compiler/compile";
+import { withNodesFollowed } from "@/compiler/applications/follow-nodes";
+import { compile } from "@/compiler/compile";
 import { engineNameOf } from "@/compiler/corosync-conf/engine-name";
 import { requireAsDecided } from "@/compiler/corosync-conf/require-as-decided";
 import { checkAddedNode } from "@/compiler/editing/check-added-node";
@@ -7,6 +8,7 @@ import { type AddedNode, withNode, withoutNode } from "@/compiler/editing/edit-n
 import { withoutWitness } from "@/compiler/editing/edit-witness";
 import { addedNodeId } from "@/compiler/editing/next-node-id";
 import { problemsOf, requireNone } from "@/compiler/field-problems";
+import { requireDataSafe } from "@/compiler/safety/check-data";
 import { dangersOfChange, requireSafe } from "@/compiler/safety/check-safety";
 import { requireValid } from "@/compiler/validate-definition";
 import type { NodeState } from "@/protocol/console-state";
@@ -14,6 +16,7 @@ import type { Definition } from "@/protocol/definition";
 import type { RequestOf } from "@/protocol/operation";
 import { phrase, problemError } from "@/protocol/phrase";
 import { revisionReason, withUserReason } from "@/protocol/revision-summary";
+import { prepareForNode } from "@/server/applications/lifecycle-steps";
 import { requireNoDrift } from "@/server/operations/checks/require-no-drift";
 import { tellDangers } from "@/server/operations/checks/tell-dangers";
 import { type ClusterParts, commander, participantsOf } from "@/server/operations/engine/commander";
@@ -55,7 +58,7 @@ export async function addNode(
   };
   requireNone(problemsOf((report) => checkAddedNode(stored.definition, entry, report)));
   const joined = withNode(stored.definition, entry);
-  const definition = afterCompiling(joined);
+  const definition = withNodesFollowed(stored.definition, joined);
   requireValid(definition);
   for (const stage of [withoutWitness(definition), definition]) requireAsDecided(stage, stored.definition);
   requireSafe(stored.definition, definition);
@@ -76,6 +79,8 @@ export async function addNode(
     { ...stored.secrets, ...request.secrets },
     connected,
   );
+  const change = { clusterId: stored.clusterId, before: stored.definition, after: definition };
+  const follow = await prepareForNode(run, parts, "addNode", { ...change, node: added });
   const present = { clusterId: stored.clusterId, nodes: participantsOf(stored.definition), on };
   const aside = await detachWitness(run, stored.definition, present, parts);
   const settings = new Rollback();
@@ -105,6 +110,7 @@ export async function addNode(
     await attachWitness(run, stored.definition, { ...present, replaces }, parts).catch(() => {});
     throw thrown;
   }
+  await follow();
 }
 
 /** node.evict: its groups move away, it leaves the membership, and its server forgets the cluster. */
@@ -119,10 +125,11 @@ export async function evictNode(
   const rest = participantsOf(stored.definition).filter(({ name }) => name !== request.node);
   const [next] = rest;
   if (!evicted || !next) throw lastNode(request.node);
-  const definition = afterCompiling(withoutNode(stored.definition, request.node));
+  const definition = withNodesFollowed(stored.definition, withoutNode(stored.definition, request.node));
   requireValid(definition);
   for (const stage of [withoutWitness(definition), definition]) requireAsDecided(stage, stored.definition);
   requireSafe(stored.definition, definition);
+  requireDataSafe(stored.definition, definition, parts.stateOf(stored.clusterId));
   const commanding = await commander(run, parts, stored);
   if (!run.isConnected(evicted) && parts.nodeState(stored.clusterId, evicted.name) !== "down") {
     throw notKnownDown(evicted.name);
@@ -131,6 +138,8 @@ export async function evictNode(
     rest.find(({ name }) => name === commanding.name) ?? rest.find((node) => run.isConnected(node)) ?? next;
   await requireNoDrift(run, stored, on);
   if (stored.definition.witness) requireAgents(away(run, rest));
+  const change = { clusterId: stored.clusterId, before: stored.definition, after: definition };
+  const follow = await prepareForNode(run, parts, "evictNode", { ...change, node: evicted });
   const present = [evicted, ...rest].filter((node) => run.isConnected(node));
   const cluster = { clusterId: stored.clusterId, on, replaces: engineNameOf(definition) };
   await detachWitness(run, stored.definition, { ...cluster, nodes: present }, parts);
@@ -158,6 +167,7 @@ export async function evictNode(
       reason: withUserReason(revisionReason("revised.node-evicted", { node: evicted.name }), request.reason),
     }),
   );
+  await follow();
 }
 
 const away = (run: OperationRun, nodes: Participant[]) => nodes.filter((node) => !run.isConnected(node));

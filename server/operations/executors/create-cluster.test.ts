@@ -58,6 +58,8 @@ function scene(
   const parts = {
     commandNode: async () => "alpha",
     nodeSettings: featureNodeSettings,
+    lifecycles: {},
+    stateOf: () => null,
     participant: (serverId: string) => ({ name: serverId, serverId }),
     // Told one look later than the tasks know it.
     nodeState: () => (seen++ === 0 ? ("joining" as const) : ("up" as const)),

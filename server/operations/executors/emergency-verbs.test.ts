@@ -54,6 +54,7 @@ function scene(
   const parts = {
     commandNode: async () => "alpha",
     nodeSettings: featureNodeSettings,
+    lifecycles: {},
     participant: (serverId: string) => ({ name: serverId, serverId }),
     nodeState: () => "up" as const,
     stateOf: () => state,

@@ -4,6 +4,7 @@ import { withMaintenance } from "@/compiler/editing/maintenance";
 import type { RequestOf } from "@/protocol/operation";
 import { phrase, problemError } from "@/protocol/phrase";
 import { revisionReason } from "@/protocol/revision-summary";
+import { prepareApplications } from "@/server/applications/lifecycle-steps";
 import { type ClusterParts, commander } from "@/server/operations/engine/commander";
 import type { OperationRun } from "@/server/operations/engine/operation-run";
 import { requireNode } from "@/server/operations/executors/node-operations";
@@ -24,17 +25,29 @@ export async function setMaintenance(
     id === null
       ? revisionReason(on ? "revised.maintenance-began" : "revised.maintenance-ended")
       : revisionReason(on ? "revised.maintenance-of-began" : "revised.maintenance-of-ended", { name: id });
+  const { definition: before } = await parts.definitions.load(clusterId);
+  const groups = groupsOf(before)
+    .filter(({ name, resources }) => id === null || name === id || resources.some((each) => each.name === id))
+    .map(({ name }) => name);
+  const afterwards = await prepareApplications(run, parts, "maintenance", {
+    clusterId,
+    before,
+    on,
+    groups,
+    node: null,
+  });
   await changeAtOnce(run, parts, {
     ...{ clusterId, reason },
-    change(before) {
-      const known = groupsOf(before).some(
+    change(now) {
+      const known = groupsOf(now).some(
         ({ name, resources }) => name === id || resources.some((resource) => resource.name === id),
       );
       if (id !== null && !known) throw unknown(id);
-      if (id !== null && !findResource(before, id)) throw withoutMembers(id);
-      return withMaintenance(before, id, on);
+      if (id !== null && !findResource(now, id)) throw withoutMembers(id);
+      return withMaintenance(now, id, on);
     },
   });
+  await afterwards();
 }
 
 /** node.maintenance: an attribute of the node, which is Pacemaker's own to keep. */
@@ -48,9 +61,19 @@ export async function setNodeMaintenance(
   requireNode(stored.definition, node);
   const told = on ? phrase("step.maintenance-on", { node }) : phrase("step.maintenance-off", { node });
   const through = await commander(run, parts, stored);
+  const { clusterId, definition: before } = stored;
+  const groups = groupsOf(before).map(({ name }) => name);
+  const afterwards = await prepareApplications(run, parts, "maintenance", {
+    clusterId,
+    before,
+    on,
+    groups,
+    node,
+  });
   await run.step(told, { node: through.name }, () =>
     run.task(through, "node.maintenance", { node, on, seconds: 30 }, 50),
   );
+  await afterwards();
 }
 
 const unknown = (name: string) => problemError({ code: "object.unknown", params: { name } });

@@ -22,6 +22,8 @@ it("a destroyed cluster is cleaned up on its servers, which is not shown as a ro
       remove: async (id: string) => void removed.push(id),
     },
     nodeSettings: [],
+    lifecycles: {},
+    stateOf: () => null,
   } as unknown as ClusterParts;
   const request = { id: ALPHA, type: "cluster.destroy", clusterId: ALPHA, reason: "" } as const;
   await destroyCluster(run, { ...request, confirmName: sampleDefinition.name }, parts);

@@ -2,6 +2,7 @@ import { engineNameOf } from "@/compiler/corosync-conf/engine-name";
 import type { Definition } from "@/protocol/definition";
 import type { RequestOf } from "@/protocol/operation";
 import { phrase, problemError } from "@/protocol/phrase";
+import { prepareApplications } from "@/server/applications/lifecycle-steps";
 import { type ClusterParts, participantsOf } from "@/server/operations/engine/commander";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
 import { retire } from "@/server/operations/steps/detach-witness";
@@ -51,7 +52,7 @@ export async function destroyCluster(
   requireConfirmed(definition.name, request.confirmName);
   const nodes = participantsOf(definition);
   const there = nodes.filter((node) => run.isConnected(node));
-  const afterwards: (() => Promise<void>)[] = [];
+  const afterwards = [await prepareApplications(run, parts, "destroy", { clusterId, before: definition })];
   for (const { beforeDestroy } of parts.nodeSettings)
     if (beforeDestroy) afterwards.push(await beforeDestroy(run, definition, there));
   await removeFromServers(run, definition, there, "clean-up");

@@ -47,6 +47,8 @@ function scene(
   const parts = {
     commandNode: async () => sampleDefinition.nodes[0]?.name ?? null,
     nodeSettings: featureNodeSettings,
+    lifecycles: {},
+    stateOf: () => null,
     participant: (serverId: string) => ({ name: serverId, serverId }),
     nodeState: () => "up" as const,
     definitions: { load: async () => stored } as never,

@@ -1,8 +1,10 @@
 import { readMembers } from "@/compiler/adopt/corosync-members";
+import { withNodesFollowed } from "@/compiler/applications/follow-nodes";
 import { compile } from "@/compiler/compile";
 import { engineNameOf } from "@/compiler/corosync-conf/engine-name";
 import { fenceDevicesOf } from "@/compiler/editing/cluster-objects";
 import { isSameNodeName } from "@/compiler/editing/node-names";
+import { requireDataSafe } from "@/compiler/safety/check-data";
 import { requireValid } from "@/compiler/validate-definition";
 import type { Definition, NodeDefinition } from "@/protocol/definition";
 import { type HostReport, witnessPackageNames } from "@/protocol/host-report";
@@ -10,14 +12,17 @@ import type { RequestOf } from "@/protocol/operation";
 import { phrase, problemError } from "@/protocol/phrase";
 import { revisionReason, withUserReason } from "@/protocol/revision-summary";
 import { addressForm, isSameAddress } from "@/protocol/subnet";
+import { prepareForNode } from "@/server/applications/lifecycle-steps";
 import { requireDelayWrapper, usesDelayWrapper } from "@/server/operations/checks/require-delay-wrapper";
 import { requireNoDrift } from "@/server/operations/checks/require-no-drift";
 import { type ClusterParts, commander } from "@/server/operations/engine/commander";
+import type { Afterwards } from "@/server/operations/engine/lifecycle";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
 import { clusterExists, installMissing } from "@/server/operations/executors/create-cluster";
 import { removeFromServers, requireConfirmed } from "@/server/operations/executors/remove-cluster";
 import { connectToWitness } from "@/server/operations/steps/attach-witness";
 import { authkeyOf } from "@/server/operations/steps/authkey-of";
+import { changeDefinition } from "@/server/operations/steps/change-definition";
 import { checkFenceDevices } from "@/server/operations/steps/check-fence-devices";
 
 export type ReplaceParts = ClusterParts & { forgetServer(serverId: string): Promise<void> };
@@ -55,12 +60,25 @@ export async function replaceServer(
   requireValid(replaced);
   await checkFenceDevices(run, parts, fenceDevicesOf(replaced), stored.secrets, [joined]);
   if (usesDelayWrapper(replaced)) await requireDelayWrapper(run, [joined]);
-  if (!runsAlready) {
+  const { clusterId } = stored;
+  const prepare = () =>
+    prepareForNode(run, parts, "replaceServer", {
+      clusterId,
+      before: definition,
+      after: replaced,
+      node: joined,
+      isNewMachine: !runsAlready,
+    });
+  let follow: Afterwards;
+  if (runsAlready) follow = await prepare();
+  else {
     // Two servers must never run with the same node ID.
     if (parts.nodeState(stored.clusterId, node.name) !== "down") throw notKnownDown(node.name);
+    requireDataSafe(definition, replaced, parts.stateOf(clusterId));
     const on = await commander(run, parts, stored);
     await requireNoDrift(run, stored, on);
     await installMissing(run, joined);
+    follow = await prepare();
     try {
       await start(run, replaced, joined, on, parts);
     } catch (thrown) {
@@ -77,6 +95,17 @@ export async function replaceServer(
   );
   // The console refuses the certificate of the old server from now on.
   await parts.forgetServer(node.serverId);
+  await follow();
+  // The adapters of a new machine may have other names, which applications may have to follow.
+  const followed = (now: Definition) => withNodesFollowed(definition, now);
+  if (compile(followed(replaced), "masked").configuration !== compile(replaced, "masked").configuration)
+    await changeDefinition(
+      run,
+      parts,
+      clusterId,
+      revisionReason("revised.server-replaced", { node: node.name }),
+      followed,
+    );
 }
 
 async function start(

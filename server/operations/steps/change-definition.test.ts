@@ -94,6 +94,8 @@ function scene(options: Options = {}) {
   const parts = {
     commandNode: async () => (options.quorate === false ? null : "alpha"),
     nodeSettings: options.notesSettings ? [noting(done)] : featureNodeSettings,
+    lifecycles: {},
+    stateOf: () => null,
     participant: (serverId: string) => ({ name: serverId, serverId }),
     nodeState: () => "up" as const,
     definitions: {

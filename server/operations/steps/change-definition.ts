@@ -1,10 +1,14 @@
-import { afterCompiling, compile } from "@/compiler/compile";
+import type { Claim } from "@/compiler/applications/claim";
+import { withNodesFollowed } from "@/compiler/applications/follow-nodes";
+import { compile } from "@/compiler/compile";
 import { settleLinks } from "@/compiler/corosync-conf/links";
+import { requireDataSafe } from "@/compiler/safety/check-data";
 import { requireSafe } from "@/compiler/safety/check-safety";
 import { requireValid } from "@/compiler/validate-definition";
 import { type Definition, definitionSchema, type Secrets } from "@/protocol/definition";
 import { phrase } from "@/protocol/phrase";
 import { ProblemError } from "@/protocol/problem";
+import { prepareForChange } from "@/server/applications/lifecycle-steps";
 import { requireNoSecretInClear } from "@/server/operations/checks/no-secret-in-clear";
 import { requireDelayWrapper, usesDelayWrapper } from "@/server/operations/checks/require-delay-wrapper";
 import { guardOf, requireNoDrift } from "@/server/operations/checks/require-no-drift";
@@ -22,6 +26,14 @@ import { goneResources, stopFirst } from "@/server/operations/steps/stop-first";
 
 const ATTEMPTS = 3;
 
+/** What an application's own operation may do beyond an ordinary change. */
+export interface Intent {
+  /** Kinds of applications that it creates, reconfigures or deletes, with the work on the nodes that this takes. */
+  managed?: readonly Claim["kind"][];
+  /** The data of deleted applications is erased. */
+  eraseData?: boolean;
+}
+
 /**
  * A change of a cluster's definition, wholly or not at all: compiled, its networks changed under the running cluster,
  * applied to the live CIB with its epoch as guard, then recorded. When a part fails, the earlier ones are rolled back.
@@ -34,12 +46,14 @@ export async function changeDefinition(
   change: (definition: Definition) => Definition,
   /** New secrets, beside those that are kept. */
   given: Secrets = {},
+  { managed, eraseData = false }: Intent = {},
 ): Promise<{ stored: StoredDefinition; on: Participant }> {
   const before = await parts.definitions.load(clusterId);
   const changed = definitionSchema.parse(change(before.definition));
-  const definition = afterCompiling(settleLinks(before.definition, changed));
+  const definition = withNodesFollowed(before.definition, settleLinks(before.definition, changed));
   requireValid(definition);
   requireSafe(before.definition, definition);
+  requireDataSafe(before.definition, definition, parts.stateOf(clusterId), managed);
   requireNoSecretInClear(definition);
   const on = await commander(run, parts, before);
   for (const { requirePossible } of parts.nodeSettings) requirePossible?.(run, before.definition, definition);
@@ -55,6 +69,8 @@ export async function changeDefinition(
   if (usesDelayWrapper(definition) && !usesDelayWrapper(before.definition))
     await requireDelayWrapper(run, participantsOf(definition));
   const epoch = await requireNoDrift(run, before, on);
+  const changing = { clusterId, before: before.definition, after: definition };
+  const followChange = await prepareForChange(run, parts, changing, eraseData);
   const { configuration: old } = compile(before.definition, before.secrets);
   const { configuration } = compile(definition, secrets);
   const gone = goneResources(before.definition, definition);
@@ -93,6 +109,7 @@ export async function changeDefinition(
   }
   for (const { finish } of parts.nodeSettings)
     await finish?.(run, before.definition, definition, { on, secrets });
+  await followChange();
   return { stored, on };
 }
 

@@ -55,6 +55,8 @@ function scene(definition: Definition, found: string | null) {
   const parts = {
     commandNode: async () => "alpha",
     nodeSettings: [],
+    lifecycles: {},
+    stateOf: () => null,
     participant: (serverId: string) => ({ name: "witness", serverId }),
     hostnameOf: () => "charlie",
     nodeState: () => "up" as const,

@@ -1,3 +1,4 @@
+import { applications } from "@/components/i18n/zh/phrases/applications";
 import { attention } from "@/components/i18n/zh/phrases/attention";
 import { cancelled } from "@/components/i18n/zh/phrases/cancelled";
 import { fields } from "@/components/i18n/zh/phrases/fields";
@@ -12,6 +13,7 @@ import { featurePhrases } from "@/features/words.zh";
 import type { PhraseCode } from "@/protocol/phrase";
 
 export const phrases: Record<PhraseCode, string> = {
+  ...applications,
   ...attention,
   ...cancelled,
   ...featurePhrases,

@@ -1,0 +1,77 @@
+import { claimsOf } from "@/compiler/applications/applications";
+import { type Claim, isSameClaim } from "@/compiler/applications/claim";
+import { groupsOf } from "@/compiler/editing/cluster-objects";
+import { possibleOwnersOf } from "@/compiler/editing/possible-owners";
+import { applicationNameOf } from "@/compiler/safety/broken-applications";
+import { type DataCopy, type DataSet, dataCopy, isUpToDate } from "@/protocol/application";
+import type { Definition } from "@/protocol/definition";
+import { phrase } from "@/protocol/phrase";
+import type { Phrase } from "@/protocol/problem";
+
+/** Data sets whose last current copy a change removes or bars, as far as `dataSets` tell. Unknown is not current (L3). */
+export function lostCopies(before: Definition, after: Definition, dataSets: readonly DataSet[]): Phrase[] {
+  return claimsOf(before).flatMap((claim) => {
+    const now = claimsOf(after).find((each) => isSameClaim(each, claim));
+    if (!now || claim.data === undefined) return [];
+    const application = applicationNameOf(before, claim);
+    return copiesOf(before, claim, dataSets).flatMap(
+      (copies) =>
+        lastCopyLost({ before, after, claim, now }, copies, application) ??
+        renamedTooEarly(claim, now, copies, application) ??
+        [],
+    );
+  });
+}
+
+function copiesOf({ nodes }: Definition, { kind, data }: Claim, dataSets: readonly DataSet[]): DataCopy[][] {
+  const own = dataSets.filter((each) => each.kind === kind && each.resource === data);
+  if (own.length > 0) return own.filter(({ places }) => places === "nodes").map(({ copies }) => copies);
+  return [nodes.map(({ name }) => dataCopy({ place: name, standing: "unknown", isPresent: false }))];
+}
+
+function lastCopyLost(
+  { before, after, claim, now }: { before: Definition; after: Definition; claim: Claim; now: Claim },
+  copies: readonly DataCopy[],
+  application: string,
+): Phrase | null {
+  // A node with another server has an empty disk.
+  const leaves = (node: string) => {
+    const serverId = before.nodes.find(({ name }) => name === node)?.serverId;
+    return !after.nodes.some((each) => each.serverId === serverId);
+  };
+  const [could, can] = [ownersOf(before, claim), ownersOf(after, now)];
+  const isLost = ({ place }: DataCopy) => leaves(place) || (could.includes(place) && !can.includes(place));
+  const current = copies.filter(isUpToDate);
+  if (current.some((copy) => !isLost(copy))) return null;
+  const [last] = current;
+  if (last) {
+    const code = leaves(last.place) ? "safety.last-copy-leaves" : "safety.last-copy-barred";
+    return phrase(last.isPresent ? code : "safety.last-copy-away", { node: last.place, application });
+  }
+  const unknown = copies.find(({ place, standing }) => standing === "unknown" && leaves(place));
+  return unknown ? phrase("safety.copies-unknown", { node: unknown.place, application }) : null;
+}
+
+/** Nodes on which the main group and the group with the data may both run. */
+function ownersOf(definition: Definition, { groups: [main], data }: Claim): string[] {
+  const ids = groupsOf(definition)
+    .filter(({ name, resources }) => name === main || resources.some((each) => each.name === data))
+    .flatMap(({ name, resources }) => [name, ...resources.map((each) => each.name)]);
+  const possible = ids.map((id) => possibleOwnersOf(definition, id));
+  return definition.nodes
+    .map(({ name }) => name)
+    .filter((node) => possible.every((owners) => owners.includes(node)));
+}
+
+/** Promotion scores and DRBD's constraint are kept under the clone's names. A rename forgets which copy is the newest. */
+function renamedTooEarly(
+  claim: Claim,
+  now: Claim,
+  copies: readonly DataCopy[],
+  application: string,
+): Phrase | null {
+  const { clone } = claim.essentials;
+  if (!clone || (clone === now.essentials.clone && claim.data === now.data)) return null;
+  const other = copies.find((copy) => !isUpToDate(copy) && copy.standing !== "absent");
+  return other ? phrase("safety.rename-unprotected", { node: other.place, application }) : null;
+}

@@ -1,0 +1,12 @@
+import type { FeatureLifecycle } from "@/server/operations/engine/commander";
+
+export const farmLifecycle: FeatureLifecycle = {
+  addNode: { nothing: "UNWRITTEN" },
+  evictNode: { nothing: "UNWRITTEN" },
+  replaceServer: { nothing: "UNWRITTEN" },
+  changeAddresses: { nothing: "UNWRITTEN" },
+  maintenance: { nothing: "UNWRITTEN" },
+  destroy: { nothing: "UNWRITTEN" },
+  release: { nothing: "UNWRITTEN" },
+  deleteApplication: { nothing: "UNWRITTEN" },
+};

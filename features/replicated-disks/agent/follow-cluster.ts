@@ -1,0 +1,7 @@
+import type { ClusterFollower } from "@/agent/tasks/cluster-follower";
+
+// UNWRITTEN
+export const replicatedDiskFollower: ClusterFollower = {
+  async follow() {},
+  async leave() {},
+};

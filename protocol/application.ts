@@ -1,0 +1,85 @@
+import { z } from "zod";
+import { instantSchema } from "@/protocol/names";
+import { phraseSchema } from "@/protocol/problem";
+
+/**
+ * `newest`: the copy that serves, or that served last; no other has more. `current`: it can take over, and loses no more than
+ * its replication promises. `behind`: it lacks writes. `copying`: it is being filled. `absent`: this place has no copy.
+ */
+export const standingSchema = z.enum(["newest", "current", "behind", "copying", "absent", "unknown"]);
+export type Standing = z.infer<typeof standingSchema>;
+
+export const dataCopySchema = z.strictObject({
+  place: z.string().describe("a node, or the cluster of a site"),
+  standing: standingSchema,
+  isPresent: z.boolean().describe("false: its node or site does not answer"),
+  servedLast: z.boolean().nullable().describe("clients wrote to it last; null: unknown"),
+  writtenAt: instantSchema.nullable().describe("its last write; null: unknown, or it is in use"),
+  behindSince: instantSchema
+    .nullable()
+    .describe("it lacks the writes after this instant; null: none, or unknown"),
+  behindBytes: z.number().nullable().describe("null: none, or unknown"),
+  evidence: phraseSchema.nullable().describe("what the standing is concluded from"),
+});
+export type DataCopy = z.infer<typeof dataCopySchema>;
+
+export const dataSetSchema = z.strictObject({
+  kind: z
+    .string()
+    .describe("database, replicated-disk, shared-disk, folder, remote-site, promotable; more may follow"),
+  resource: z.string().describe("the resource that manages it"),
+  places: z.enum(["nodes", "sites"]),
+  copies: z.array(dataCopySchema),
+  needsChoice: z.boolean().describe("the cluster cannot decide by itself which copy to use"),
+  canErase: z.boolean().describe("deleting the application can also erase this data"),
+});
+export type DataSet = z.infer<typeof dataSetSchema>;
+
+export const endpointSchema = z.strictObject({
+  address: z.string(),
+  port: z.number().nullable().describe("null: unknown"),
+  isReadOnly: z.boolean(),
+  group: z.string().describe("the group that has the address"),
+});
+export type Endpoint = z.infer<typeof endpointSchema>;
+
+/** What an administrator owns: a service with its groups, addresses and data. Derived from the definition, never stored. */
+export const applicationSchema = z.strictObject({
+  name: z.string().describe("of its main group"),
+  kinds: z.array(z.string()).describe("of the features that claim parts of it; empty: an ordinary group"),
+  product: z.string().nullable().describe("PostgreSQL, for example; null: unknown"),
+  groups: z.array(z.string()).describe("the main group first"),
+  essentials: z
+    .array(z.string())
+    .describe("groups, resources and rules that can only be deleted with the application"),
+  rules: z.array(z.string()).describe("ids of the constraints that tie its groups together"),
+  endpoints: z.array(endpointSchema),
+  dataSets: z.array(dataSetSchema),
+});
+export type Application = z.infer<typeof applicationSchema>;
+
+/** A copy with the given facts. The others are unknown. */
+export const dataCopy = (
+  facts: Pick<DataCopy, "place" | "standing" | "isPresent"> & Partial<DataCopy>,
+): DataCopy => ({
+  servedLast: null,
+  writtenAt: null,
+  behindSince: null,
+  behindBytes: null,
+  evidence: null,
+  ...facts,
+});
+
+/** Whether a service can run on this copy without losing more than its replication promises. */
+export const isUpToDate = ({ standing }: DataCopy): boolean =>
+  standing === "newest" || standing === "current";
+
+export const newestCopyOf = ({ copies }: DataSet): DataCopy | null =>
+  copies.find(({ standing }) => standing === "newest") ?? null;
+
+/** The application that has this group as a part. */
+export const applicationWith = (
+  applications: Record<string, Application>,
+  group: string,
+): Application | null =>
+  applications[group] ?? Object.values(applications).find(({ groups }) => groups.includes(group)) ?? null;

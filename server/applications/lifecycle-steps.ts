@@ -1,0 +1,93 @@
+import { claimsOf } from "@/compiler/applications/applications";
+import { claimsMissingIn } from "@/compiler/applications/claim";
+import { FOLLOWS_SINCE } from "@/protocol/agent-protocol";
+import type { Definition } from "@/protocol/definition";
+import { phrase } from "@/protocol/phrase";
+import { FOLLOW_SECONDS, followInput, nodeAddressesOf } from "@/server/applications/follow-task";
+import {
+  type ClusterParts,
+  type FeatureLifecycle,
+  participantsOf,
+} from "@/server/operations/engine/commander";
+import type { Afterwards, LifecycleEvents } from "@/server/operations/engine/lifecycle";
+import type { OperationRun } from "@/server/operations/engine/operation-run";
+import { settleAll } from "@/server/operations/engine/settle-all";
+
+/** Runs the first half of every feature's hook, and returns their second halves as one. */
+export async function prepareApplications<Name extends keyof LifecycleEvents>(
+  run: OperationRun,
+  parts: ClusterParts,
+  name: Name,
+  event: LifecycleEvents[Name],
+  lifecycles: readonly FeatureLifecycle[] = Object.values(parts.lifecycles),
+): Promise<Afterwards> {
+  const halves: Afterwards[] = [];
+  for (const lifecycle of lifecycles) {
+    const hook: FeatureLifecycle[Name] = lifecycle[name];
+    const afterwards = typeof hook === "function" && (await hook(run, parts, event));
+    if (afterwards) halves.push(afterwards);
+  }
+  return inOrder(...halves);
+}
+
+/** For a change of membership. Afterwards the features finish it, and then the nodes follow. */
+export async function prepareForNode<Name extends "addNode" | "evictNode" | "replaceServer">(
+  run: OperationRun,
+  parts: ClusterParts,
+  name: Name,
+  event: LifecycleEvents[Name],
+): Promise<Afterwards> {
+  return inOrder(await prepareApplications(run, parts, name, event), () => followOnNodes(run, event));
+}
+
+/** The hooks that a change of the definition calls for: of deleted applications, and of changed addresses. */
+export async function prepareForChange(
+  run: OperationRun,
+  parts: ClusterParts,
+  change: LifecycleEvents["changeAddresses"],
+  eraseData: boolean,
+): Promise<Afterwards> {
+  const { before, after } = change;
+  const halves: Afterwards[] = [];
+  for (const claim of claimsMissingIn(claimsOf(after), claimsOf(before))) {
+    const lifecycle = claim.kind !== "promotable" && parts.lifecycles[claim.kind];
+    if (lifecycle)
+      halves.push(
+        await prepareApplications(run, parts, "deleteApplication", { ...change, claim, eraseData }, [
+          lifecycle,
+        ]),
+      );
+  }
+  const addressesOf = (definition: Definition) =>
+    JSON.stringify([definition.name, nodeAddressesOf(definition)]);
+  if (addressesOf(before) !== addressesOf(after))
+    halves.push(await prepareApplications(run, parts, "changeAddresses", change));
+  return halves.length === 0 ? inOrder() : inOrder(...halves, () => followOnNodes(run, change));
+}
+
+/** Nodes that are off follow when their agents connect (catch-up.ts). */
+async function followOnNodes(
+  run: OperationRun,
+  { before, after }: LifecycleEvents["changeAddresses"],
+): Promise<void> {
+  if (claimsOf(before).length + claimsOf(after).length === 0) return;
+  const able = participantsOf(after).filter(
+    (node) => run.isConnected(node) && !run.isOlderThan(node, FOLLOWS_SINCE),
+  );
+  await settleAll(
+    able.map((node) =>
+      run.step(phrase("step.follow-cluster", { node: node.name }), { node: node.name }, () =>
+        run.task(node, "cluster.follow", followInput(after, node.name), FOLLOW_SECONDS),
+      ),
+    ),
+  );
+}
+
+/** One failure must not leave the others' work undone. Throws the first failure at the end. */
+const inOrder =
+  (...steps: Afterwards[]): Afterwards =>
+  async () => {
+    const failures: unknown[] = [];
+    for (const step of steps) await step().catch((thrown) => failures.push(thrown));
+    if (failures.length > 0) throw failures[0];
+  };
