@@ -1,5 +1,6 @@
 import { adopt } from "@/components/i18n/en/adopt";
 import { api } from "@/components/i18n/en/api";
+import { applicationData } from "@/components/i18n/en/application-data";
 import { approval } from "@/components/i18n/en/approval";
 import { attention } from "@/components/i18n/en/attention";
 import { audit } from "@/components/i18n/en/audit";
@@ -40,6 +41,7 @@ import { phrases } from "@/protocol/phrases/all";
 export const en = {
   adopt,
   api,
+  applicationData,
   approval,
   attention,
   audit,

@@ -2,6 +2,7 @@ import type { Messages } from "@/components/i18n/en/messages";
 import { byPhraseKey } from "@/components/i18n/phrase-key";
 import { adopt } from "@/components/i18n/zh/adopt";
 import { api } from "@/components/i18n/zh/api";
+import { applicationData } from "@/components/i18n/zh/application-data";
 import { approval } from "@/components/i18n/zh/approval";
 import { attention } from "@/components/i18n/zh/attention";
 import { audit } from "@/components/i18n/zh/audit";
@@ -40,6 +41,7 @@ import { featureWords } from "@/features/words.zh";
 export const zh: Messages = {
   adopt,
   api,
+  applicationData,
   approval,
   attention,
   audit,
