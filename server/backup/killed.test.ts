@@ -1,11 +1,12 @@
 import { spawn } from "node:child_process";
 import { existsSync } from "node:fs";
-import { mkdir, mkdtemp, readdir, rm } from "node:fs/promises";
+import { mkdir, mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import pg from "pg";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { startSmallConsole, temporaryFolder } from "@/server/backup/testing/small-console";
 import { bundleCommandLine, bundleConsole } from "@/server/bundles";
+import { initdbFolder, initdbProcesses } from "@/server/database/orphaned-initdb";
 import { eventually } from "@/server/testing/console-under-test";
 
 describe("the commands backup and restore", { timeout: 120_000 }, () => {
@@ -104,6 +105,40 @@ describe("the commands backup and restore", { timeout: 120_000 }, () => {
     const { code, said } = await understudy("new", "restore", at("file")).ended;
     expect([code, said]).toEqual([0, expect.stringMatching(/^Restored to .*\/new: the console as of 2/)]);
     expect((await readdir(folder)).sort()).toEqual(["data", "file", "new"]);
+  });
+
+  it("end the initdb of a killed restore, which would destroy the next restore's database", async () => {
+    const home = at("again.restoring/postgres");
+    const isWriting = () => existsSync(join(initdbFolder(home), "PG_VERSION"));
+    const killed = understudy("again", "restore", at("file"));
+    await eventually("initdb writes", isWriting, 60);
+    const orphans = await initdbProcesses(home);
+    expect(orphans).not.toEqual([]);
+    const signalOrphans = async (signal: NodeJS.Signals) => {
+      for (const pid of await initdbProcesses(home))
+        try {
+          if (orphans.includes(pid)) process.kill(pid, signal);
+        } catch {
+          // initdb's first children live for milliseconds.
+        }
+    };
+    onTestFinished(() => signalOrphans("SIGKILL"));
+    // As on a busy machine, it is slower than the next restore.
+    await signalOrphans("SIGSTOP");
+    killed.kill("SIGKILL");
+    await killed.ended;
+
+    const marker = join(home, "of-the-killed-restore");
+    await writeFile(marker, "");
+    const next = understudy("again", "restore", at("file"));
+    await eventually(
+      "the next initdb writes",
+      () => !existsSync(marker) && (isWriting() || existsSync(at("again"))),
+      60,
+    );
+    await signalOrphans("SIGCONT");
+    expect(await next.ended).toEqual({ code: 0, said: expect.stringMatching(/^Restored to /) });
+    expect(await initdbProcesses(home)).toEqual([]);
   });
 
   it("say why they refuse, with status 3", async () => {

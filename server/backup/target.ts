@@ -3,6 +3,7 @@ import { lstat, readdir, rm, stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { Refusal } from "@/server/backup/refusal";
 import { processUsing } from "@/server/data-directory";
+import { endOrphanedInitdb } from "@/server/database/orphaned-initdb";
 import { endOrphanedPostgres } from "@/server/database/orphaned-postgres";
 import { databaseFolder } from "@/server/database/postgres-place";
 import type { Log } from "@/server/log";
@@ -53,7 +54,8 @@ export async function moveData(from: string, to: string): Promise<void> {
 export async function removeData(dataDir: string, log: Log): Promise<void> {
   const database = await databaseFolder(dataDir);
   await endOrphanedPostgres(join(database, "db"), log);
-  // The initdb of a killed process may still write; it fails once its folder is gone.
+  await endOrphanedInitdb(database, log);
+  // Children of an ended Postgres may still write for a moment.
   const retried = { recursive: true, force: true, maxRetries: 10 };
   await rm(database, retried);
   await rm(dataDir, retried);

@@ -5,6 +5,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import { promisify } from "node:util";
 import type { PoolConfig } from "pg";
 import { finishSwitch, majorOf } from "@/server/database/database-folders";
+import { endOrphanedInitdb, initdbFolder } from "@/server/database/orphaned-initdb";
 import { endOrphanedPostgres } from "@/server/database/orphaned-postgres";
 import { databaseFolder, type PostgresPlace, preparePostgresPlace } from "@/server/database/postgres-place";
 import { POSTGRES_MAJOR } from "@/server/database/postgres-programs";
@@ -74,8 +75,8 @@ export class EmbeddedPostgres {
 
   /** initdb into a folder beside it, then a rename: a crash in between leaves nothing half-made in its place. */
   async #initialise(): Promise<void> {
-    const temporary = join(this.place.home, "db.new");
-    // The initdb of a killed console may still write; it fails once its folder is gone.
+    const temporary = initdbFolder(this.place.home);
+    await endOrphanedInitdb(this.place.home, this.log);
     await rm(temporary, { recursive: true, force: true, maxRetries: 10 });
     await rm(this.dbDir, { recursive: true, force: true });
     await mkdir(temporary, { mode: 0o700 });
