@@ -40,7 +40,8 @@ export async function readAvailability(
     const { check, status } = watch.describe({ clusterId, group });
     // The time until the next result is no gap.
     const last = status === "up" || status === "down" ? watch.spans.last({ clusterId, group }) : null;
-    return { group, check, status, until: last?.to ?? at };
+    // A result may have come since `at`, where the maintenance above ends.
+    return { group, check, status, until: Math.min(last?.to ?? at, at) };
   });
   await watch.spans.save();
   const services: ServiceAvailability[] = [];
