@@ -57,7 +57,7 @@ test("health checks of two depths, possible owners and whether a failure affects
     await expect(dialog.getByRole("button", { name: "Apply" })).toBeDisabled();
     for (const [label, wrong] of [
       ["Interval, seconds", "0"],
-      ["timeout, seconds", "86401"],
+      ["Timeout, seconds", "86401"],
       ["Restarts before it moves", "1001"],
       ["Period, seconds", "x"],
       ["Start and stop timeout, seconds", "0"],
