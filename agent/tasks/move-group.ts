@@ -12,6 +12,7 @@ import type { XmlElement } from "@/agent/pacemaker/xml";
 import { runCommand } from "@/agent/run-command";
 import { failureOf, heldBack } from "@/agent/tasks/given-up";
 import { clearMove, requireNoCliConstraint } from "@/agent/tasks/move-constraint";
+import { waitUntilMovable } from "@/agent/tasks/move-readiness";
 import { type Executor, type TaskContext, waitUntil } from "@/agent/tasks/task-context";
 import type { TaskInput } from "@/protocol/agent-task";
 import { problemError } from "@/protocol/phrase";
@@ -28,12 +29,7 @@ export const moveGroup: Executor<"group.move"> = async (input, context) => {
   context.step("task.group.move.check", { group, node });
   const from = await guard(input);
   if (from === node) return { from, to: node, movedMs: 0 };
-  const before = await readParsedCib();
-  const moved = await simulateToEnd(withChange(before, { type: "group.move", group, node }));
-  if (!endsOn(moved.simulation.outcome, input)) {
-    throw problemError({ code: "group.cannot-move", params: { group, node } });
-  }
-  await requireStays(input, moved.after);
+  await waitUntilMovable(input, context, (cib) => refusalOf(input, cib));
   const started = performance.now();
   let movedMs: number;
   try {
@@ -42,7 +38,7 @@ export const moveGroup: Executor<"group.move"> = async (input, context) => {
     await waitUntilThere(input, context);
     movedMs = Math.round(performance.now() - started);
     context.step("task.group.move.stay", { group, node });
-    await requireStays(input, await readParsedCib());
+    if (!(await stays(input, await readParsedCib()))) throw wouldMoveBack(input);
   } catch (error) {
     throw await afterClearing(input, error);
   }
@@ -58,12 +54,20 @@ export const moveGroup: Executor<"group.move"> = async (input, context) => {
   return { from, to: node, movedMs };
 };
 
-/** @throws ProblemError `group.would-move-back` where the group leaves the node once the move's constraint is gone */
-async function requireStays(input: Input, cib: XmlElement): Promise<void> {
+async function refusalOf(input: Input, cib: XmlElement): Promise<ProblemError | null> {
   const { group, node } = input;
-  const { outcome } = await simulate(withoutCliConstraints(cib, group));
-  if (!endsOn(outcome, input)) throw problemError({ code: "group.would-move-back", params: { group, node } });
+  const moved = await simulateToEnd(withChange(cib, { type: "group.move", group, node }));
+  if (!endsOn(moved.simulation.outcome, input))
+    return problemError({ code: "group.cannot-move", params: { group, node } });
+  return (await stays(input, moved.after)) ? null : wouldMoveBack(input);
 }
+
+/** Whether the group stays on the node once the move's constraint is gone. */
+const stays = async (input: Input, cib: XmlElement): Promise<boolean> =>
+  endsOn((await simulate(withoutCliConstraints(cib, input.group))).outcome, input);
+
+const wouldMoveBack = ({ group, node }: Input) =>
+  problemError({ code: "group.would-move-back", params: { group, node } });
 
 /** Where the group is now, if it may be moved at all. */
 async function guard({ group, node, resources }: Input): Promise<string | null> {

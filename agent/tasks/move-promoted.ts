@@ -3,6 +3,7 @@ import { readCrmMon, readParsedCib } from "@/agent/pacemaker/live";
 import { simulate } from "@/agent/pacemaker/simulation";
 import { runCommand } from "@/agent/run-command";
 import { clearMove, requireNoCliConstraint } from "@/agent/tasks/move-constraint";
+import { waitUntilMovable } from "@/agent/tasks/move-readiness";
 import { type Executor, type TaskContext, waitUntil } from "@/agent/tasks/task-context";
 import type { TaskInput } from "@/protocol/agent-task";
 import { isInstanceOf } from "@/protocol/clone-instance";
@@ -17,8 +18,10 @@ export const movePromoted: Executor<"group.move-promoted"> = async (input, conte
   const from = await guard(input);
   if (from === node) return { from, to: node };
   const change = { type: "group.move-promoted", group, node } as const;
-  const simulated = await simulate(withChange(await readParsedCib(), change));
-  if (!endsOn(simulated.promoted, input)) throw refused(input, "promoted.cannot-move");
+  await waitUntilMovable(input, context, async (cib) => {
+    const { promoted } = await simulate(withChange(cib, change));
+    return endsOn(promoted, input) ? null : refused(input, "promoted.cannot-move");
+  });
   try {
     context.step("task.group.move-promoted.move", { group, node });
     const args = ["--move", "--promoted", "--resource", group, "--node", node];

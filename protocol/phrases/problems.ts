@@ -402,6 +402,8 @@ export const problems = {
     "Pacemaker would not start {group} on {node}. Possible reasons are constraints, failures on that node, or a missing resource agent. Nothing was changed.",
   "group.would-move-back":
     "{group} would not stay on {node}: the cluster would move it back at once. To keep it there, set its failback to “never automatically”, or change its preferred owners.",
+  "group.copy-not-ready":
+    "{group} cannot move to {node} yet: {clone} does not report the copy there as ready to take over. Nothing was changed. Retry when that copy is up to date.",
   "group.constraint-left":
     "{group} was moved to {node}, but the move's constraint could not be removed. Remove it there with `crm_resource --clear --resource {group}`.",
   "group.move-timeout":

@@ -1,6 +1,7 @@
 /** Steps of agents' tasks: `task.TYPE.STEP`. */
 export const tasks = {
   "task.group.move.check": "Checking that {group} can go to {node}",
+  "task.group.move.wait-for-copy": "Waiting until {clone} reports that {node} can take over",
   "task.group.move.move": "Moving {group} to {node}",
   "task.group.move.stay": "Checking that {group} stays on {node}",
   "task.group.move.clear": "Removing the move's constraint",

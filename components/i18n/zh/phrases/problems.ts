@@ -331,6 +331,8 @@ export const problems: Record<keyof typeof english, string> = {
     "Pacemaker 不会在 {node} 上启动 {group}。可能的原因：约束、该节点上的故障，或缺少资源代理。未做任何更改。",
   "group.would-move-back":
     "{group} 不会留在 {node} 上：群集会立即将其移回。如要留在该节点，请在该组的属性中选择“从不自动回复”，或更改首选所有者。",
+  "group.copy-not-ready":
+    "{group} 暂时不能移到 {node}：{clone} 尚未报告该节点上的副本可以接管。未做任何更改。请等该副本同步到最新后重试。",
   "group.constraint-left":
     "{group} 已移到 {node}，但未能移除移动所用的约束。请在该节点上用 `crm_resource --clear --resource {group}` 移除。",
   "group.move-timeout":

@@ -2,6 +2,7 @@ import type { tasks as english } from "@/protocol/phrases/tasks";
 
 export const tasks: Record<keyof typeof english, string> = {
   "task.group.move.check": "正在检查 {group} 能否移动到 {node}",
+  "task.group.move.wait-for-copy": "正在等待 {clone} 报告 {node} 可以接管",
   "task.group.move.move": "正在将 {group} 移动到 {node}",
   "task.group.move.stay": "正在检查 {group} 是否会留在 {node} 上",
   "task.group.move.clear": "正在移除移动所用的约束",
