@@ -110,6 +110,7 @@ export const clusterFollowers: Record<ApplicationKind, ClusterFollower | { nothi
   farm: { nothing: "Its resource agent removes what it made when it stops." },
   "iscsi-target": { nothing: "Its resource agent removes what it made when it stops." },
   "remote-site": siteFollower,
+  template: { nothing: "A template only adds resources." },
 };
 
 /** What else is undone on a server that leaves its cluster. */

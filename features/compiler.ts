@@ -1,5 +1,6 @@
 import type { FindClaims } from "@/compiler/applications/claim";
 import { type EditCheck, type FeatureEditors, withDecisions } from "@/compiler/editing/feature-decisions";
+import { templateClaims } from "@/features/application-templates/compiler/template-claims";
 import { checkCloudEdits } from "@/features/cloud/compiler/cloud-edits";
 import { databaseClaims } from "@/features/database-replication/compiler/database-claims";
 import { databasesOnNodes } from "@/features/database-replication/compiler/follow-nodes";
@@ -13,6 +14,7 @@ import { withCapacity, withPriority } from "@/features/priorities/compiler/edit-
 import { priorityFields } from "@/features/priorities/compiler/read-priorities";
 import { failuresWithRoom, priorityConflicts } from "@/features/priorities/compiler/room";
 import type { ApplicationKind } from "@/features/protocol";
+import { withSiteRolesOf } from "@/features/remote-site/compiler/keep-role";
 import { siteClaims } from "@/features/remote-site/compiler/site-claims";
 import { replicatedDiskClaims } from "@/features/replicated-disks/compiler/disk-claims";
 import { disksOnNodes } from "@/features/replicated-disks/compiler/follow-nodes";
@@ -48,6 +50,7 @@ export const claimFinders: Record<ApplicationKind, FindClaims> = {
   farm: farmClaims,
   "iscsi-target": targetClaims,
   "remote-site": siteClaims,
+  template: templateClaims,
 };
 
 /** Each adapts its applications in `after` to the nodes and addresses there. Runs in every change, so it must be idempotent. */
@@ -56,6 +59,11 @@ export const nodeFollowers: readonly ((before: Definition, after: Definition) =>
   disksOnNodes,
   foldersOnNodes,
   farmsOnNodes,
+];
+
+/** Each puts the current facts about data into an earlier or imported definition (L7). */
+export const factKeepers: readonly ((now: Definition, wanted: Definition) => Definition)[] = [
+  withSiteRolesOf,
 ];
 
 /** Decisions with a fence device of their own: *Go Back* keeps them where it keeps fencing. */

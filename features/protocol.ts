@@ -446,7 +446,8 @@ export type ApplicationKind =
   | "folder"
   | "farm"
   | "iscsi-target"
-  | "remote-site";
+  | "remote-site"
+  | "template";
 
 /** Kinds of attention items, each with the platform's kind that it is listed after (protocol/attention.ts). */
 export const featureAttention = {

@@ -1,6 +1,7 @@
 import { addingOperations } from "@/features/application-templates/server/add-application";
 import { applicationHandlers } from "@/features/application-templates/server/application-handlers";
 import { creatingOperations } from "@/features/application-templates/server/create-application";
+import { templateLifecycle } from "@/features/application-templates/server/lifecycle";
 import {
   availabilityHandlers,
   deleteAvailability,
@@ -245,6 +246,7 @@ export const featureLifecycles: Record<ApplicationKind, FeatureLifecycle> = {
   farm: farmLifecycle,
   "iscsi-target": targetLifecycle,
   "remote-site": siteLifecycle,
+  template: templateLifecycle,
 };
 
 /** Outages that features measure as clients see them. One line per feature. */

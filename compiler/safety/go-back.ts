@@ -7,7 +7,7 @@ import { PAUSE_PREFIX } from "@/compiler/editing/make-constraints";
 import { valuesOf, withValue } from "@/compiler/editing/name-values";
 import { withConfiguration } from "@/compiler/editing/with-configuration";
 import { withoutFenceDevice } from "@/compiler/editing/without-fence-device";
-import { fencingDecisions } from "@/features/compiler";
+import { factKeepers, fencingDecisions } from "@/features/compiler";
 import type { Constraint } from "@/protocol/cib-model/constraints";
 import { isNative } from "@/protocol/cib-model/native-part";
 import type { Resource } from "@/protocol/cib-model/resources";
@@ -16,7 +16,7 @@ import { phrase } from "@/protocol/phrase";
 import type { Phrase } from "@/protocol/problem";
 
 /**
- * An earlier revision's configuration with the current name, nodes and networks. The current fencing settings are kept if the
+ * An earlier revision's configuration with the current name, nodes, networks and facts about data. The current fencing settings are kept if the
  * cluster has other nodes now, or if the password of an earlier device was deleted.
  */
 export function goBack(now: Definition, earlier: Definition): Definition {
@@ -31,7 +31,8 @@ export function goBack(now: Definition, earlier: Definition): Definition {
     },
     notedName(now),
   );
-  const onMembers = withoutEvicted(withPausesOf(now, wanted), earlier);
+  const withFacts = factKeepers.reduce((definition, keep) => keep(now, definition), wanted);
+  const onMembers = withoutEvicted(withPausesOf(now, withFacts), earlier);
   return fencingStays(now, earlier) ? withFencingOf(now, onMembers) : onMembers;
 }
 

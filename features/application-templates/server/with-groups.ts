@@ -4,6 +4,7 @@ import { makeGroup } from "@/compiler/editing/make-group";
 import { requireFreeName } from "@/compiler/editing/rename";
 import { withConfiguration } from "@/compiler/editing/with-configuration";
 import { atField, inPart, problemsOf, requireNone } from "@/compiler/field-problems";
+import { MEMBERS_SUFFIX } from "@/features/application-templates/compiler/template-claims";
 import { withApplication } from "@/features/application-templates/server/add-application";
 import { constraintSchema } from "@/protocol/cib-model/constraints";
 import { resourceSchema } from "@/protocol/cib-model/resources";
@@ -71,7 +72,7 @@ function withServers(
       if (requireGroup(definition, group).resources.length === 0)
         throw problemError({ code: "dependency.empty-group", params: { group } });
     });
-  const member = makeGroup({ ...checked(definition, servers), name: `${name}.members` });
+  const member = makeGroup({ ...checked(definition, servers), name: `${name}${MEMBERS_SUFFIX}` });
   return withConfiguration(definition, ({ resources, constraints }) => ({
     resources: [...resources, resourceSchema.parse({ element: "clone", id: name, member })],
     constraints: [...constraints, ...[...new Set(startsAfter)].map((group) => looseOrder(group, name))],
