@@ -232,6 +232,7 @@ export const triedElsewhere: Record<string, string> = {
   "adopt-cluster": "e2e/adopt-cluster.e2e.ts › it is found, understood and taken over",
   "export-definition": "features/definition-file/definition-file.e2e.ts › an exported definition",
   "import-definition": "features/definition-file/definition-file.e2e.ts › wrong, unsafe and unchanged files",
+  "delete-application": "e2e/data-guard.e2e.ts › deleting a part leads to the application",
   "confirm-off": "e2e/fencing.e2e.ts › a person confirms that it is off",
   "replace-server": "e2e/add-node.e2e.ts › it joins as another server and takes its place back",
   "tell-events": "e2e/adopt-cluster.e2e.ts › a cluster made by hand is adopted",

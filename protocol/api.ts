@@ -106,6 +106,15 @@ export const api = {
     body: operationRequestSchema,
     answer: operationSchema,
   },
+  /** Why the console would refuse this operation now, as far as it knows without asking the nodes. Changes nothing. */
+  judgeOperation: {
+    method: "post",
+    path: "/api/v1/drafts/operation-verdicts",
+    params: none,
+    query: none,
+    body: operationRequestSchema,
+    answer: z.strictObject({ refusal: problemSchema.nullable() }),
+  },
   listOperations: {
     method: "get",
     path: "/api/v1/operations",

@@ -29,6 +29,7 @@ export const dataSetSchema = z.strictObject({
     .describe("database, replicated-disk, shared-disk, folder, remote-site, promotable; more may follow"),
   resource: z.string().describe("the resource that manages it"),
   places: z.enum(["nodes", "sites"]),
+  isShared: z.literal(true).optional().describe("the nodes reach one store: their copies are the same data"),
   copies: z.array(dataCopySchema),
   needsChoice: z.boolean().describe("the cluster cannot decide by itself which copy to use"),
   canErase: z.boolean().describe("deleting the application can also erase this data"),
@@ -77,9 +78,21 @@ export const isUpToDate = ({ standing }: DataCopy): boolean =>
 export const newestCopyOf = ({ copies }: DataSet): DataCopy | null =>
   copies.find(({ standing }) => standing === "newest") ?? null;
 
+/** Whether it is open which of several copies to keep. */
+export const needsNewestCopy = (dataSet: DataSet): boolean =>
+  dataSet.places === "nodes" &&
+  !dataSet.isShared &&
+  !dataSet.copies.some(isUpToDate) &&
+  dataSet.copies.filter(({ standing }) => standing !== "absent").length > 1;
+
+/** Whether a copy is, or may be, on this node's own disks. */
+export const hasOwnCopyOn = ({ places, isShared, copies }: DataSet, node: string): boolean =>
+  places === "nodes" &&
+  !isShared &&
+  copies.some(({ place, standing }) => place === node && standing !== "absent");
+
 /** The application that has this group as a part. */
 export const applicationWith = (
   applications: Record<string, Application>,
   group: string,
-): Application | null =>
-  applications[group] ?? Object.values(applications).find(({ groups }) => groups.includes(group)) ?? null;
+): Application | null => Object.values(applications).find(({ groups }) => groups.includes(group)) ?? null;

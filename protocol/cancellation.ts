@@ -26,6 +26,7 @@ export const cancellations: Readonly<Record<OperationType, Cancellation>> = {
   "configuration.change": "possible",
   "group.create": "possible",
   "group.delete": "possible",
+  "application.delete": "all-or-nothing",
   "group.move": "possible",
   "group.move-promoted": "possible",
   "group.bring-online": "possible",

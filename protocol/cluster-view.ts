@@ -56,6 +56,10 @@ export const viewResourceSchema = z.strictObject({
 });
 export type ViewResource = z.infer<typeof viewResourceSchema>;
 
+/** How much a resource agent wants its instance on a node promoted. Below 0: not at all. */
+const promotionScoreSchema = z.strictObject({ resource: z.string(), node: z.string(), score: z.number() });
+export type PromotionScore = z.infer<typeof promotionScoreSchema>;
+
 export const viewFailureSchema = z.strictObject({
   resource: z.string(),
   node: z.string(),
@@ -167,6 +171,8 @@ export const clusterViewSchema = z.strictObject({
       fencing: z.array(viewFencingSchema).describe("newest first"),
       /** Of the groups that have a limit; missing from an agent that knows of none. */
       failoverCounts: z.array(failoverCountSchema).optional(),
+      /** Missing from an agent that does not read them. */
+      promotionScores: z.array(promotionScoreSchema).optional(),
       /** Of the fast resources that run on this node; missing from an agent that watches none. */
       watches: z.array(processWatchSchema).optional(),
       /** Of the networks with targets; missing from an agent that pings none. */

@@ -135,6 +135,20 @@ export const operationRequestSchema = z.discriminatedUnion("type", [
     /** Resources that the user confirmed to delete with the group. If the group has others, nothing is deleted. */
     resources: z.array(cibIdSchema).max(1000).default([]),
   }),
+  /** Deletes an application with all its groups and rules, and removes what the console set up for it on the nodes. */
+  z.strictObject({
+    ...onCluster,
+    type: z.literal("application.delete"),
+    application: cibIdSchema,
+    /** Groups that the user confirmed to delete. If the application has others, nothing is deleted. */
+    groups: z.array(cibIdSchema).max(1000),
+    data: z.enum(["keep", "erase"]).default("keep"),
+    /** The data may be kept although it is unknown which copy is the newest. */
+    acceptUnknownCopies: z.boolean().default(false),
+    /** The application's name. Only erasing needs it. */
+    confirmName: typedNameSchema.nullable().default(null),
+    ...why,
+  }),
   z.strictObject({ ...onGroup, type: z.literal("group.move"), node: nodeNameSchema }),
   /** The promoted role of a promotable clone goes to another of its nodes. */
   z.strictObject({ ...onGroup, type: z.literal("group.move-promoted"), node: nodeNameSchema }),

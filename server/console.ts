@@ -18,6 +18,7 @@ import { createAgentServer } from "@/server/agents/agent-server";
 import { createAgentSocket } from "@/server/agents/agent-socket";
 import { createJoinRoutes } from "@/server/agents/join-routes";
 import { ServerRegistry } from "@/server/agents/server-registry";
+import { startCatchUp } from "@/server/applications/catch-up";
 import { createApprovals } from "@/server/approvals/approvals";
 import { keepExpiry } from "@/server/approvals/keep-expiry";
 import { AuditLog } from "@/server/audit/audit-log";
@@ -245,6 +246,7 @@ export async function startConsole(
     audit: auditLog,
   };
   const handlers = refuseWhileFrozen(createHandlers(parts), database);
+  toEnd(...startCatchUp(parts));
   for (const ending of await startFeatures(parts)) toEnd(...ending);
   const screens = options.screens ? await createScreens(config, options.root) : noScreens;
   toEnd("screens", () => screens.close());

@@ -33,7 +33,7 @@ export interface FeatureParts {
   apiTokens: ApiTokens;
   live: LiveState;
   /** `request` checks no rights: it is for what the console does by itself. */
-  operations: OperationReader & Pick<Operations, "cancel" | "changeOf" | "request">;
+  operations: OperationReader & Pick<Operations, "cancel" | "changeOf" | "judge" | "request">;
   /** Requests an operation for the person who scheduled it, with the rights that person has now. @throws ProblemError */
   requestFor(request: OperationRequest, user: string): Promise<void>;
   approvals: Approvals;

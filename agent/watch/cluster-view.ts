@@ -5,6 +5,7 @@ import { readServices } from "@/agent/host/services";
 import { ownName } from "@/agent/own-name";
 import { readCib } from "@/agent/pacemaker/cib";
 import { askCrmMon } from "@/agent/pacemaker/live";
+import { promotionScores } from "@/agent/pacemaker/promotion-scores";
 import { parseXml } from "@/agent/pacemaker/xml";
 import type { ViewSources } from "@/agent/watch/view-sources";
 import type { ClusterView } from "@/protocol/cluster-view";
@@ -70,6 +71,7 @@ async function readPacemaker({
   waker.follow(cib);
   return {
     ...{ ...status, epoch, failoverCounts: failoverCounts(cib, Date.now()) },
+    promotionScores: promotionScores(cib),
     paths: networks.follow(cib, ownName.now),
     watches: await processes.follow(cib, ownName.now, status.resources),
   };

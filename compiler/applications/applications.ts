@@ -65,6 +65,12 @@ export const applicationsOf = perDefinition((definition): DefinedApplication[] =
   });
 });
 
+/** The kinds of the application that consists of this group alone: deleting the group deletes the whole application. */
+export const kindsWithin = (definition: Definition, group: string): Claim["kind"][] =>
+  applicationsOf(definition)
+    .filter(({ groups }) => groups.length === 1 && groups[0] === group)
+    .flatMap(({ claims }) => claims.map(({ kind }) => kind));
+
 function endpointsOf(parts: readonly GroupObject[], claims: readonly Claim[]): Endpoint[] {
   const port =
     claims.find((claim) => claim.port)?.port ?? proposedPort(parts.flatMap(({ resources }) => resources));

@@ -22,7 +22,7 @@ export function brokenApplications(
   const changed = old.flatMap((claim) => {
     const now = wanted.find((each) => isSameClaim(each, claim));
     const application = applicationNameOf(before, claim);
-    return now ? damageOf(claim, now, after, application) : remainsOf(claim, after, application);
+    return now ? damageOf(claim, now, [before, after], application) : remainsOf(claim, after, application);
   });
   const created = claimsMissingIn(old, wanted)
     .filter(({ reserved }) => reserved?.includes("create"))
@@ -33,12 +33,29 @@ export function brokenApplications(
 export const applicationNameOf = (definition: Definition, claim: Claim): string =>
   applicationsOf(definition).find(({ claims }) => claims.includes(claim))?.name ?? claim.id;
 
-function damageOf(claim: Claim, now: Claim, after: Definition, application: string): Phrase[] {
+function damageOf(
+  claim: Claim,
+  now: Claim,
+  [before, after]: [Definition, Definition],
+  application: string,
+): Phrase[] {
   if (claim.facts !== now.facts) return [phrase("safety.facts-changed", { application })];
-  const [, part] =
-    Object.entries(claim.essentials).find(([purpose, id]) => id && !now.essentials[purpose]) ?? [];
-  if (!part) return [];
-  return [phrase(isIn(after, part) ? "safety.part-changed" : "safety.part-deleted", { part, application })];
+  const lost = Object.entries(claim.essentials).flatMap(([purpose, id]) =>
+    id && !now.essentials[purpose] ? id : [],
+  );
+  const changed = lost.at(-1);
+  if (!changed) return [];
+  // A group loses its rules with its last resource, so the resource is the cause.
+  const members = groupsOf(before)
+    .filter(({ name }) => lost.includes(name))
+    .flatMap(({ name, resources }) => [name, ...resources.map((each) => each.name)]);
+  const deleted = [...members, ...lost].find((id) => !isIn(after, id));
+  return [
+    phrase(deleted ? "safety.part-deleted" : "safety.part-changed", {
+      part: deleted ?? changed,
+      application,
+    }),
+  ];
 }
 
 /** The claim is gone. That is harmless only if all its essentials are gone too, and the nodes need no clean-up. */

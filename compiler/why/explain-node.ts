@@ -1,5 +1,6 @@
 import { valuesOf } from "@/compiler/editing/name-values";
 import { INFINITY, scoreNumber } from "@/compiler/score";
+import { dataFindings } from "@/compiler/why/data-findings";
 import { failureFindings } from "@/compiler/why/failure-findings";
 import { locationFindings } from "@/compiler/why/location-findings";
 import { metaOf, type Subject } from "@/compiler/why/subject";
@@ -27,6 +28,7 @@ export function explainNode(
   const forbidden = score !== null && score <= -INFINITY;
   const findings = [
     ...ofNode(node),
+    ...(runs ? [] : dataFindings(facts, subject, node.name)),
     ...locationFindings(configuration, subject, node.name, forbidden, removalOf(facts)),
     ...failures,
     ...(missing && !runs ? [onlyPartly(missing)] : []),

@@ -69,6 +69,7 @@ function told(options: {
     },
     quorum: { quorate: true, votes: 2, expected: 2, needed: 1 },
     nodes: { alpha: up("alpha"), bravo: up("bravo") },
+    applications: {},
     groups: { Web: group(["alpha"]) },
     resources: { Address: runs("Address", ["alpha"]), Server: runs("Server", ["alpha"]) },
     ...options.cluster,

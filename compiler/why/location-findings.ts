@@ -17,7 +17,7 @@ export function locationFindings(
   /** The scheduler forbids the node, whatever for. */
   forbidden: boolean,
   /** How a rule of that id is taken away. */
-  removal: (id: string) => Remedy,
+  removal: (id: string) => Remedy | null,
 ): Finding[] {
   const named = new Set([...subject.chain.map(({ id }) => id), ...subject.together]);
   return (configuration.constraints ?? []).flatMap((each) => {
@@ -49,7 +49,7 @@ function matches(pattern: string, named: ReadonlySet<string>): boolean {
 function byNode(
   { id, node: on, score: said }: Location,
   node: string,
-  removal: (id: string) => Remedy,
+  removal: (id: string) => Remedy | null,
 ): Finding[] {
   if (on === undefined) return [];
   const score = scoreNumber(said);
@@ -72,7 +72,7 @@ function byRules(
   configuration: CibConfiguration,
   node: string,
   forbidden: boolean,
-  removal: (id: string) => Remedy,
+  removal: (id: string) => Remedy | null,
 ): Finding[] {
   return rules.flatMap((rule): Finding[] => {
     if (isNative(rule) || scoreNumber(rule.score) !== -INFINITY) return [];

@@ -1,4 +1,5 @@
 import type { Subject } from "@/compiler/why/subject";
+import { temporaryConstraints } from "@/features/protocol";
 import type { CibConfiguration } from "@/protocol/cib-model/cib";
 import { isInstanceOf } from "@/protocol/clone-instance";
 import type { ClusterState } from "@/protocol/console-state";
@@ -28,8 +29,11 @@ export function scoreOn({ scores }: WhyFacts, subject: Subject, node: string): n
   return own.length > 0 ? Math.max(...own.map(({ score }) => score)) : null;
 }
 
-/** How a rule is taken away: by an edit of what was decided, or together with the drift it is. */
+/** How a rule is removed: by an edit, or together with the drift that it is. null: an application needs it. */
 export const removalOf =
-  ({ decided }: WhyFacts) =>
-  (id: string): Remedy =>
-    decided.has(id) ? { do: "remove-rule", id } : { do: "put-back" };
+  ({ decided, cluster }: WhyFacts) =>
+  (id: string): Remedy | null => {
+    const isEssential = Object.values(cluster.applications).some(({ essentials }) => essentials.includes(id));
+    if (isEssential || temporaryConstraints.some((prefix) => id.startsWith(prefix))) return null;
+    return decided.has(id) ? { do: "remove-rule", id } : { do: "put-back" };
+  };

@@ -28,6 +28,7 @@ export function ConfirmOperation({ draft }: { draft: RequestDraft }) {
       title={title}
       action={draft.type.endsWith(".maintenance") ? t("beginMaintenance") : types(operationType(draft.type))}
       draft={draft}
+      judged={draft}
       danger={hostnames.length === 0}
     >
       <p>{t(`confirm.${draft.type.replace(".", "/")}` as "confirm.group/take-offline", { subject })}</p>

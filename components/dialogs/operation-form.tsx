@@ -5,6 +5,7 @@ import type { RequestDraft } from "@/components/console/request-operation";
 import { useCluster } from "@/components/console/use-console";
 import { useRequestOperation } from "@/components/console/use-request-operation";
 import { closeDialog } from "@/components/dialogs/dialog-request";
+import { useVerdict } from "@/components/dialogs/use-verdict";
 import { draftFaults, ownFields } from "@/components/forms/draft-faults";
 import { RefusedFields } from "@/components/forms/refused-fields";
 import { isMade } from "@/components/operation/is-made";
@@ -24,6 +25,8 @@ interface Props {
   action: ReactNode;
   /** null: not ready yet, the button is disabled. */
   draft: RequestDraft | null;
+  /** The request whose refusal is shown before the click, also while the form is not filled in. */
+  judged?: RequestDraft | null;
   danger?: boolean;
   /** Shown until the operation was accepted. */
   children: ReactNode;
@@ -51,13 +54,16 @@ export function OperationForm(props: Props) {
   const cluster = useCluster(clusterId ?? "");
   const mayWait = (cluster?.approval ?? false) && danger && "reason" in (draft ?? {});
   const again = usePasswordAgain(problem);
-  const ready = draft !== null && !notAllowed && !sending && Object.keys(faults).length === 0 && again.ready;
+  const refusal = useVerdict(operation || sending ? null : (props.judged ?? null));
+  const ready =
+    draft !== null && !refusal && !notAllowed && !sending && Object.keys(faults).length === 0 && again.ready;
   const send = async () => {
     if (!ready || (again.asked && !(await again.give()))) return;
     const accepted = await request(draft);
     if (accepted) props.onAccepted?.(accepted);
   };
   const refused = { ...ownFields(problem?.detail.fields ?? {}), ...props.refused, ...faults };
+  const shownProblem = refusal ?? problem;
   const failed = operation?.state === "failed";
   const footer = operation ? (
     <>
@@ -102,8 +108,8 @@ export function OperationForm(props: Props) {
           {mayWait ? <p role="note">{approval("mayWait")}</p> : null}
           {again.asked ? (
             <PasswordAgainField again={again} />
-          ) : problem ? (
-            <ProblemView problem={problem} />
+          ) : shownProblem ? (
+            <ProblemView problem={shownProblem} />
           ) : null}
           {draft && clusterId && !notAllowed ? <OperationNote clusterId={clusterId} draft={draft} /> : null}
           {/* Enter in a field commits, as the button does. */}

@@ -25,6 +25,7 @@ export function ReplaceServer({ clusterId, node }: { clusterId: string; node: st
       title={t("title", { node })}
       action={t("action")}
       danger
+      judged={serverId ? { type: "node.replace-server", clusterId, node, serverId, confirmName: node } : null}
       draft={
         ready
           ? {

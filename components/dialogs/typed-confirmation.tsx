@@ -1,6 +1,7 @@
 "use client";
 import { useState } from "react";
 import { useTranslations } from "use-intl";
+import { NodeData } from "@/components/applications/node-data";
 import type { RequestDraft } from "@/components/console/request-operation";
 import { useCluster } from "@/components/console/use-console";
 import { OperationForm } from "@/components/dialogs/operation-form";
@@ -33,9 +34,11 @@ export function TypedConfirmation(props: Props) {
       title={t(`${props.about}.title`, { name })}
       action={t(`${props.about}.action`)}
       draft={draft}
+      judged={props.about === "node" ? draftOf(props, { clusterId, confirmName: name }, "") : null}
       danger
     >
       <p>{t(`${props.about}.lost`, { name, nodes: Object.keys(cluster?.nodes ?? {}).join(", ") })}</p>
+      {props.about === "node" ? <NodeData clusterId={clusterId} node={name} about="evict" /> : null}
       {props.about !== "node" && groups.length > 0 ? (
         <p>{t(`${props.about}.groups`, { groups: groups.join(", ") })}</p>
       ) : null}

@@ -1,6 +1,7 @@
 "use client";
 import { useState } from "react";
 import { useTranslations } from "use-intl";
+import { NodeData } from "@/components/applications/node-data";
 import { OperationForm } from "@/components/dialogs/operation-form";
 import { TypedName } from "@/components/dialogs/typed-name";
 import { TextField } from "@/components/forms/text-field";
@@ -22,6 +23,7 @@ export function ConfirmOff({ clusterId, node }: { clusterId: string; node: strin
       }
     >
       <p>{t("text", { node })}</p>
+      <NodeData clusterId={clusterId} node={node} about="confirmOff" />
       <div role="alert" className="rounded border border-bad bg-bad-soft p-3">
         {t("risk", { node })}
       </div>

@@ -2,7 +2,7 @@ import type { RequestDraft } from "@/components/console/request-operation";
 import { fieldCodes } from "@/protocol/field-codes";
 import { operationRequestSchema } from "@/protocol/operation";
 
-const ANY_ID = "00000000-0000-4000-8000-000000000000";
+export const ANY_ID = "00000000-0000-4000-8000-000000000000";
 
 /** What the console's own schema would refuse of a request that is not sent yet: told as it is entered, not after. */
 export function draftFaults(draft: RequestDraft | null): Record<string, string> {

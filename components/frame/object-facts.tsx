@@ -1,6 +1,7 @@
 "use client";
 import type { ReactNode } from "react";
 import { useTranslations } from "use-intl";
+import { useApplicationFacts } from "@/components/applications/use-application-facts";
 import { Age } from "@/components/console/age";
 import { HeardAge } from "@/components/console/heard-age";
 import { useConsole } from "@/components/console/use-console";
@@ -19,6 +20,7 @@ import { nameOf } from "@/components/tree/tree-items";
 import { FactList } from "@/components/ui/fact-list";
 import { Readiness } from "@/components/why/readiness";
 import { serverFacts } from "@/features/ui";
+import { applicationWith } from "@/protocol/application";
 import type { ClusterState, ConsoleState } from "@/protocol/console-state";
 import type { FenceDeviceState } from "@/protocol/group-state";
 import { exactDelay } from "@/protocol/head-start";
@@ -63,6 +65,7 @@ function useFactsByKind() {
   const matrix = useTranslations("networks.matrix");
   const fencing = useTranslations("fencing");
   const phrase = usePhrase();
+  const ofApplication = useApplicationFacts();
   const dash = (text: string | null | undefined) => text || "–";
 
   const ofGroup = (clusterId: string, group: ClusterState["groups"][string]): Fact[] => [
@@ -183,7 +186,13 @@ function useFactsByKind() {
       return server ? ofServer(id, server, witnessOf(id)) : [];
     }
     const group = place.kind === "group" && cluster.groups[name];
-    if (group) return ofGroup(place.clusterId, group);
+    if (group) {
+      const application = applicationWith(cluster.applications, name);
+      return [
+        ...ofGroup(place.clusterId, group),
+        ...(application?.kinds.length ? ofApplication(application) : []),
+      ];
+    }
     const resource = place.kind === "resource" && cluster.resources[name];
     if (resource) return ofResource(cluster.id, resource);
     const device = place.kind === "fence-device" && cluster.fencing.devices[name];

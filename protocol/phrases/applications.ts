@@ -25,4 +25,26 @@ export const applications = {
   "safety.data-without-fencing":
     "{application} needs fencing. Without it, one network failure lets two nodes write its data. Configure a fence device, and keep fencing enabled.",
   "step.follow-cluster": "Update the applications' settings and keys on {node}",
+  "application.unknown": "The cluster has no application named {name}.",
+  "application.has-more-parts": "{name} has more parts than were confirmed: {groups}. Nothing was deleted.",
+  "application.cannot-erase":
+    "The console cannot erase the data of {name}. Keep the data, and erase it on the nodes afterwards.",
+  "application.newest-unknown":
+    "It is unknown which copy of the data of {name} is the newest, and deleting it ends the record of that. Bring {name} online first, or accept this.",
+  "check.data-stays": "Data of {resource}",
+  "application.newest-on": "The data stays. The newest copy is on {place}.",
+  "application.newest-only-on":
+    "The data stays. The newest copy is on {place}. Do not use the copy on {others}: it may be old or incomplete.",
+  "application.newest-not-known": "The data stays. It is unknown which copy is the newest.",
+  "application.copy-stays":
+    "{node} keeps its copy of the data of {application}, which is not updated from now on. Erase it before you dispose of the server.",
+  "application.cleaned-later":
+    "{node} is off. The cluster's configuration and keys are removed from it when its agent connects again.",
+  "revised.application-deleted": "deleted application {name}",
+  "reason.promotable": "Its promotion score is {score}.",
+  "reason.not-promotable": "The resource agent of {resource} does not allow {node} to become the primary.",
+  "why.data-behind": "{node} has old data. The newest data is on {newest}.",
+  "why.data-copying": "{node} is still copying the data from {newest}.",
+  "why.data-absent": "{node} has no copy of the data. The newest data is on {newest}.",
+  "why.data-not-current": "{node} has no current copy of the data.",
 } as const;

@@ -46,6 +46,7 @@ export const endpointRules: Readonly<Record<EndpointName, Rule>> = {
   changePassword: "signed-in",
 
   requestOperation: "by-request",
+  judgeOperation: "by-request",
   checkAddress: "by-request",
   listOperations: { role: "viewer", on: "queried" },
   getOperation: { role: "viewer", on: "operation" },
@@ -231,6 +232,7 @@ export const operationRules: { readonly [T in OperationType]: OperationRule<T> }
   "group.create": definer,
   "application.add": definer,
   "application.create": definer,
+  "application.delete": { ...definer, dangerous: ({ data }) => data === "erase" },
   "group.delete": definer,
   "resource.create": definer,
   "resource.delete": definer,

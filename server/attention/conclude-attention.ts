@@ -1,5 +1,7 @@
 import { type Attention, attentionKindSchema } from "@/protocol/attention";
 import { attentionLevelSchema } from "@/protocol/attention-level";
+import { withoutDataConsequences } from "@/server/applications/data-consequences";
+import { noPromotableStandby } from "@/server/applications/promotable-copies";
 import { addressTaken } from "@/server/attention/kinds/address-taken";
 import { agentAway } from "@/server/attention/kinds/agent-away";
 import { clusterStopped } from "@/server/attention/kinds/cluster-stopped";
@@ -41,6 +43,7 @@ const kinds: readonly FindTrouble[] = [
   nodeDown,
   nodeUnfenceable,
   groupNoStandby,
+  noPromotableStandby,
   maintenance,
   fencingOff,
   fenceDeviceFailed,
@@ -60,12 +63,11 @@ const kinds: readonly FindTrouble[] = [
  */
 export function concludeAttention(situation: Situation, ofFeatures: readonly FindTrouble[]): Attention[] {
   if (situation.cluster.creation) return [];
-  const items = [...kinds, ...ofFeatures]
-    .flatMap((find) => find(situation))
-    .map(({ incident, ...trouble }) => ({
-      ...{ ...trouble, acknowledged: null },
-      id: `${trouble.kind}:${incident ?? trouble.about.name}`,
-    }));
+  const found = [...kinds, ...ofFeatures].flatMap((find) => find(situation));
+  const items = withoutDataConsequences(found, situation.cluster).map(({ incident, ...trouble }) => ({
+    ...{ ...trouble, acknowledged: null },
+    id: `${trouble.kind}:${incident ?? trouble.about.name}`,
+  }));
   // A node and a group may have the same name, and both be in maintenance.
   const named = items.map((item, index) =>
     items.findIndex(({ id }) => id === item.id) === index

@@ -42,6 +42,7 @@ export const auditedEndpoints: Record<WritingEndpoint, Audited> = {
   simulate: null,
   previewChange: null,
   compileDraft: null,
+  judgeOperation: null,
   checkAddress: null,
   previewAdoption: null,
   ...featureAudit,

@@ -4,6 +4,7 @@ import type { ShownFenceTest } from "@/protocol/fencing";
 import type { Incident } from "@/protocol/history";
 import { addressOfResource } from "@/protocol/resource-claims";
 import { applicationStates } from "@/server/applications/application-state";
+import { promotableCopies } from "@/server/applications/promotable-copies";
 import { concludeAttention } from "@/server/attention/conclude-attention";
 import { clusterStateName } from "@/server/clusters/cluster-state-name";
 import { decidedIn } from "@/server/clusters/decided";
@@ -128,6 +129,7 @@ export function mergeCluster(input: MergeInput): ClusterState {
     evidence,
     { now, previous },
   );
+  const promotable = promotableCopies(definition, evidence);
   const resources: ClusterState["resources"] = {};
   const shown = shownGroups(definition, chosen?.pacemaker.resources ?? [], input.drift !== null);
   const groups = record(shown, byName, (group) => {
@@ -215,14 +217,14 @@ export function mergeCluster(input: MergeInput): ClusterState {
       devices,
       history: chosen?.pacemaker.fencing ?? [],
     },
-    survives: survives !== null && nextFailureCosts ? 0 : survives,
-    dataGaps,
+    survives: survives !== null && (nextFailureCosts || promotable.nextFailureCosts) ? 0 : survives,
+    dataGaps: [...dataGaps, ...promotable.dataGaps],
     timing: timingState(evidence),
     address: decided.address,
     nodes,
     networks,
     interfaces,
-    applications: applicationStates(definition, dataSets, nodes),
+    applications: applicationStates(definition, [...dataSets, ...promotable.dataSets], nodes),
     groups,
     resources,
     failures: chosen?.pacemaker.failures ?? [],

@@ -1,3 +1,4 @@
+import { withNodesFollowed } from "@/compiler/applications/follow-nodes";
 import { compile } from "@/compiler/compile";
 import { settleLinks } from "@/compiler/corosync-conf/links";
 import { applyEdits, groupProperties, resourceProperties } from "@/compiler/editing/apply-edit";
@@ -10,6 +11,7 @@ import { fenceDeviceProperties } from "@/compiler/editing/fence-devices";
 import { networkPathOf } from "@/compiler/editing/network-path";
 import { propertyChanges } from "@/compiler/editing/property-changes";
 import { atField } from "@/compiler/field-problems";
+import { requireDataSafe } from "@/compiler/safety/check-data";
 import { goBack } from "@/compiler/safety/go-back";
 import { withSecrets } from "@/compiler/secret-values";
 import { featureHandlers } from "@/features/server";
@@ -70,6 +72,10 @@ export function createHandlers(parts: FeatureParts): Handlers {
 
     ...pastClusterHandlers(database, clusters),
     ...approvalHandlers(parts.approvals),
+    async judgeOperation({ body, by }) {
+      access.requireRole(by, body);
+      return { refusal: await operations.judge(body) };
+    },
     listOperations: ({ query }) => operations.list(query),
     getOperation: ({ params }) => operations.get(params.id),
     ...cancelHandler(operations, access, parts.approvals),
@@ -189,9 +195,13 @@ export function createHandlers(parts: FeatureParts): Handlers {
       }
       const then = "edits" in body ? null : await earlier(params.id, body.revision);
       const edits = "edits" in body ? body.edits : [];
-      const wanted = then ? goBack(definition, then) : settleLinks(definition, applyEdits(definition, edits));
+      const changed = then
+        ? goBack(definition, then)
+        : settleLinks(definition, applyEdits(definition, edits));
+      const wanted = withNodesFollowed(definition, changed);
       const around = surroundingsOf(definition.nodes.map(({ serverId }) => clusters.report(serverId).host));
       refuseUnsafeEdits(definition, wanted, edits, around);
+      requireDataSafe(definition, wanted, clusters.state(params.id));
       // Secrets do not change what the scheduler does, so none leaves the console for this.
       const { configuration } = compile(wanted, "masked");
       const simulation = await firstAnswer(await agentsOf(params.id), ({ serverId }) =>

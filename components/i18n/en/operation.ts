@@ -111,6 +111,7 @@ export const operation = {
     "node/evict": "Evict node",
     "node/replace-server": "Replace server",
     "group/create": "Create group",
+    "application/delete": "Delete application",
     "group/delete": "Delete group",
     "group/move": "Move group",
     "group/bring-online": "Bring group online",

@@ -17,6 +17,39 @@ export const applicationData: typeof en = {
     writtenUnknown: "最后写入时间未知",
     lacks: "缺少 {size}",
   },
+  facts: {
+    application: "应用",
+    groups: "组",
+    connect: "连接地址",
+    readOnly: "只读连接地址",
+    data: "{resource} 的数据",
+  },
+  node: {
+    evict:
+      "{node} 上有以下数据的副本。副本将保留在该服务器上，此后不再更新；该服务器也将无法再访问其他副本。",
+    confirmOff:
+      "以下应用只会在拥有最新数据的节点上启动。如果只有 {node} 拥有最新数据，在您启动 {node} 或选择其他副本之前，它们将保持停止。",
+  },
+  delete: {
+    title: "删除应用 {name}",
+    action: "删除应用",
+    erase: "删除并清除数据",
+    part: "{part} 是 {name} 的组成部分，只能随应用一起删除。",
+    text: "{name} 将停止，其所有组成部分将从群集中删除。控制台在节点上为它所做的配置也会被移除。",
+    resources: "资源",
+    rules: "规则",
+    question: "如何处理数据？",
+    data: {
+      keep: "保留在节点上",
+      erase: "在所有节点上清除",
+      notErasable: "在所有节点上清除（控制台无法清除此类数据）",
+    },
+    newest: "{resource} 的最新数据保留在 {place} 上。",
+    older: "请勿使用 {places} 上的副本：它可能已过时或不完整。",
+    acceptUnknown: "无法确定哪个副本最新。仍要删除，我将自行比较各副本。",
+    final: "清除的数据无法通过控制台恢复。",
+    reason: "原因",
+  },
   choose: {
     title: "选择要保留的数据：{application}",
     action: "使用此副本",

@@ -1,4 +1,5 @@
 import { Power, RefreshCw } from "lucide-react";
+import { applicationToDelete } from "@/components/applications/application-to-delete";
 import { lazyDialog } from "@/components/dialogs/lazy-dialog";
 import { propertiesDialog } from "@/components/properties/properties-dialog";
 import { standingOf } from "@/components/state/agent-standing";
@@ -34,6 +35,9 @@ const removeFenceDevice = lazyDialog("remove-fence-device", () =>
 );
 const deleteResource = lazyDialog("delete-resource", () =>
   import("@/components/shape/delete-resource").then((m) => m.DeleteResource),
+);
+const deleteApplication = lazyDialog("delete-application", () =>
+  import("@/components/applications/delete-application").then((m) => m.DeleteApplication),
 );
 const forgetServer = lazyDialog("forget-server", () =>
   import("@/components/dialogs/forget-server").then((m) => m.ForgetServer),
@@ -115,12 +119,18 @@ export const lifecycleVerbs: readonly Verb[] = [
         const { clusterId, name: device } = place;
         return { do: "dialog", dialog: removeFenceDevice({ clusterId, device }) };
       }
-      if (place?.kind === "group") {
+      if (place?.kind !== "group" && place?.kind !== "resource") return null;
+      const application =
+        target.cluster && applicationToDelete(target.cluster, { kind: place.kind, name: place.name });
+      if (application) {
+        const { clusterId, name: part } = place;
+        return { do: "dialog", dialog: deleteApplication({ clusterId, name: application.name, part }) };
+      }
+      if (place.kind === "group") {
         const { clusterId, name: group } = place;
         const resources = groupOf(target)?.resources ?? [];
         return confirmed({ type: "group.delete", clusterId, group, resources });
       }
-      if (place?.kind !== "resource") return null;
       const { clusterId, name: resource } = place;
       return { do: "dialog", dialog: deleteResource({ clusterId, resource }) };
     },

@@ -26,7 +26,7 @@ export const definitionFileHandlers = ({
   async previewImport({ params, body }) {
     const { revision, definition } = clusters.require(params.id);
     const around = surroundingsOf(definition.nodes.map(({ serverId }) => clusters.report(serverId).host));
-    const { file, wanted } = checkImport(definition, body.fileText, around);
+    const { file, wanted } = checkImport(definition, body.fileText, around, clusters.state(params.id));
     const { configuration } = compile(wanted, "masked");
     return {
       revision,

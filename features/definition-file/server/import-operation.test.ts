@@ -27,7 +27,7 @@ const unfenced = cluster({ fencing: { enabled: false, devices: [] } });
 const exported = (definition: Definition) =>
   writeDefinitionFile({ version: "9.0.0", exportedAt: "2026-01-01T00:00:00.000Z", revision: 4, definition });
 const imported = (now: Definition, text: string) =>
-  checkImport(now, text, { subnets: [], isComplete: true }).wanted;
+  checkImport(now, text, { subnets: [], isComplete: true }, null).wanted;
 const warnings = (now: Definition, file: Definition) => importWarnings(now, file).map(({ code }) => code);
 
 describe("an import", () => {

@@ -1,7 +1,10 @@
+import { withNodesFollowed } from "@/compiler/applications/follow-nodes";
 import { atField } from "@/compiler/field-problems";
+import { requireDataSafe } from "@/compiler/safety/check-data";
 import { requireSafe } from "@/compiler/safety/check-safety";
 import { type DefinitionFile, readDefinitionFile } from "@/features/definition-file/compiler/file-format";
 import { importDefinition } from "@/features/definition-file/compiler/import-definition";
+import type { ClusterState } from "@/protocol/console-state";
 import type { Definition } from "@/protocol/definition";
 import { revisionReason } from "@/protocol/revision-summary";
 import type { Surroundings } from "@/protocol/surroundings";
@@ -15,24 +18,31 @@ export const checkImport = (
   now: Definition,
   fileText: string,
   around: Surroundings,
+  state: ClusterState | null,
 ): { file: DefinitionFile; wanted: Definition } =>
   atField("fileText", "import.refused", () => {
     const file = readDefinitionFile(fileText);
     requireNoSecretInClear(file.definition);
-    const wanted = importDefinition(now, file.definition);
+    const wanted = withNodesFollowed(now, importDefinition(now, file.definition));
     requireSafe(now, wanted, around);
+    requireDataSafe(now, wanted, state);
     return { file, wanted };
   });
 
 export const importOperations: Pick<OperationKinds, "definition.import"> = {
   "definition.import": {
-    check({ fileText }, parts, { definition }) {
-      checkImport(definition, fileText, parts.around(definition));
+    check({ clusterId, fileText }, parts, { definition }) {
+      checkImport(definition, fileText, parts.around(definition), parts.stateOf(clusterId));
     },
     async execute(run, { clusterId, expectedRevision, fileText }, parts) {
       const { revision, definition } = await parts.definitions.load(clusterId);
       requireRevision(revision, expectedRevision);
-      const { file, wanted } = checkImport(definition, fileText, parts.around(definition));
+      const { file, wanted } = checkImport(
+        definition,
+        fileText,
+        parts.around(definition),
+        parts.stateOf(clusterId),
+      );
       const reason = revisionReason("revised.imported", {
         revision: file.revision,
         name: file.definition.name,

@@ -29,6 +29,7 @@ const equivalents: { [Type in OperationType]: NonNullable<Actions[Type]> | typeo
   "resource.maintenance": CHANGE,
   "node.pause": CHANGE,
   "application.add": CHANGE,
+  "application.delete": CHANGE,
   "application.create": CHANGE,
   "database.create": CHANGE,
   "database.delete": CHANGE,

@@ -40,6 +40,8 @@ export function definitionAfter(
       return withMember(before, request.group, request.resource);
     case "group.delete":
       return withoutResource(before, request.group);
+    case "application.delete":
+      return request.groups.reduce(withoutResource, before);
     case "resource.delete":
       return withoutResource(before, request.resource);
     case "cluster.maintenance":

@@ -1,4 +1,4 @@
-import { requireSpare, requireTasks } from "@/features/patching/server/require-spare";
+import { requireHealthy, requireSpare, requireTasks } from "@/features/patching/server/require-spare";
 import { restartServer } from "@/features/patching/server/restart-server";
 import { updateServers } from "@/features/patching/server/update-servers";
 import { whileDrained } from "@/features/patching/server/while-drained";
@@ -35,6 +35,9 @@ export const patchingOperations = ({
   },
   "node.restart-server": {
     targets: clusterAndServers,
+    async foresee({ clusterId }, parts) {
+      requireHealthy(parts, await parts.definitions.load(clusterId));
+    },
     async execute(run, { clusterId, node }, parts) {
       const stored = await parts.definitions.load(clusterId);
       const server = requireNode(stored.definition, node);

@@ -23,6 +23,15 @@ export async function requireSpare(
   stored: StoredDefinition,
   node: string,
 ): Promise<void> {
+  const cluster = requireHealthy(parts, stored);
+  const on = await commander(run, parts, stored);
+  const { outcome } = await run.task(on, "simulate", { change: { type: "node.drain", node } });
+  const stranded = strandedGroup(cluster, outcome, node);
+  if (stranded) throw problemError({ code: "patching.only-here", params: { group: stranded, node } });
+}
+
+/** The cluster's state. @throws ProblemError if the cluster needs every node now */
+export function requireHealthy(parts: ExecutorParts, stored: StoredDefinition): ClusterState {
   const cluster = parts.stateOf(stored.clusterId);
   if (!cluster)
     throw problemError({ code: "cluster.not-known", params: { cluster: stored.definition.name } });
@@ -32,10 +41,7 @@ export async function requireSpare(
     const { code, params, fallback: message } = why;
     throw new ProblemError({ code, params, message, detail: text === undefined ? {} : { text } });
   }
-  const on = await commander(run, parts, stored);
-  const { outcome } = await run.task(on, "simulate", { change: { type: "node.drain", node } });
-  const stranded = strandedGroup(cluster, outcome, node);
-  if (stranded) throw problemError({ code: "patching.only-here", params: { group: stranded, node } });
+  return cluster;
 }
 
 /** A group of the node that would run nowhere without it. */

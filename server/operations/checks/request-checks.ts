@@ -1,4 +1,4 @@
-import { afterCompiling } from "@/compiler/compile";
+import { withNodesFollowed } from "@/compiler/applications/follow-nodes";
 import { engineNameOf } from "@/compiler/corosync-conf/engine-name";
 import { settleLinks } from "@/compiler/corosync-conf/links";
 import { checkAddedNode } from "@/compiler/editing/check-added-node";
@@ -9,12 +9,14 @@ import { requireFreeName } from "@/compiler/editing/rename";
 import { atField, inPart, problemsOf, type Report, requireNone } from "@/compiler/field-problems";
 import { requireValidPlan } from "@/compiler/plan/validate-plan";
 import { applyEditWithSecrets } from "@/compiler/resource-secrets";
+import { requireDataSafe } from "@/compiler/safety/check-data";
 import { requireSafe } from "@/compiler/safety/check-safety";
 import { goBack } from "@/compiler/safety/go-back";
 import { requireValid } from "@/compiler/validate-definition";
 import type { Definition } from "@/protocol/definition";
 import type { Edit } from "@/protocol/edit";
 import type { OperationType, RequestOf } from "@/protocol/operation";
+import { checkDeletion } from "@/server/applications/delete-application";
 import { requireNoSecretInClear } from "@/server/operations/checks/no-secret-in-clear";
 import {
   refuseUnsafeEdits,
@@ -72,9 +74,10 @@ export const checkChange: Check<"configuration.change"> = (request, parts, store
           report(`edits.${i}.witness.serverId`, "witness.name-taken");
     }
   });
-  const wanted = afterCompiling(settleLinks(definition, edited(definition, request.edits)));
+  const wanted = withNodesFollowed(definition, settleLinks(definition, edited(definition, request.edits)));
   requireValid(wanted);
   refuseUnsafeEdits(definition, wanted, request.edits, parts.around(definition));
+  requireDataSafe(definition, wanted, parts.stateOf(request.clusterId));
   requireSecrets(request, stored);
   for (const [i, edit] of request.edits.entries()) {
     const serverId = edit.type === "set-witness" ? edit.witness?.serverId : undefined;
@@ -88,7 +91,13 @@ export const checkGoBack: Check<"configuration.revert"> = async (request, parts,
       throw thrown;
     }),
   );
-  requireSafe(definition, goBack(definition, earlier), parts.around(definition));
+  const wanted = withNodesFollowed(definition, goBack(definition, earlier));
+  requireSafe(definition, wanted, parts.around(definition));
+  requireDataSafe(definition, wanted, parts.stateOf(request.clusterId));
+};
+
+export const checkApplicationDeletion: Check<"application.delete"> = (request, parts, { definition }) => {
+  checkDeletion(request, definition, parts.stateOf(request.clusterId));
 };
 
 export const checkNewGroup: Check<"group.create"> = (request, parts, { definition }) => {

@@ -1,3 +1,4 @@
+import { isUpToDate } from "@/protocol/application";
 import type { ClusterState } from "@/protocol/console-state";
 import { dataGapOf } from "@/protocol/data-gap";
 import { problemError } from "@/protocol/phrase";
@@ -18,7 +19,18 @@ export function requireDataElsewhere(cluster: ClusterState | null, node: string)
   for (const { name: group, owner, kind } of Object.values(cluster.groups)) {
     // The clone that replicates a disk serves no clients.
     if (owner !== node || kind === "promotable" || others.length === 0) continue;
-    if (others.every((other) => dataGapOf(cluster.dataGaps, group, other)))
+    if (
+      others.every((other) => dataGapOf(cluster.dataGaps, group, other) || lacksCopy(cluster, group, other))
+    )
       throw problemError({ code: "disk.only-here", params: { group, node } });
   }
 }
+
+/** An unknown copy is not a current one (L3). For other promotable clones, the scheduler decides. */
+const lacksCopy = ({ applications }: ClusterState, group: string, node: string): boolean =>
+  (applications[group]?.dataSets ?? []).some(
+    ({ kind, places, copies }) =>
+      kind !== "promotable" &&
+      places === "nodes" &&
+      !copies.some((copy) => copy.place === node && isUpToDate(copy)),
+  );

@@ -76,6 +76,7 @@ export function executorParts(
     participant,
     clockOf: (serverId) => clusters.report(serverId).host?.clock ?? null,
     hostnameOf: (serverId) => participant(serverId).name,
+    hasCluster: (serverId) => clusters.report(serverId).host?.existingCluster.corosyncConf ?? false,
     forgetServer: (serverId) => servers.forget(serverId),
     nodesOf: async (clusterId) => participantsOf(clusters.require(clusterId).definition),
     secretsOf: (clusterId) => clusters.secrets(clusterId),

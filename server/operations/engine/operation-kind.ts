@@ -29,6 +29,8 @@ export type ExecutorParts = ClusterParts &
     groupsOn(clusterId: string, node: string): string[];
     nodeState(clusterId: string, node: string): NodeState["state"] | null;
     hostnameOf(serverId: string): string;
+    /** Whether the server last reported a corosync.conf. */
+    hasCluster(serverId: string): boolean;
     nodesOf(clusterId: string): Promise<Participant[]>;
     secretsOf(clusterId: string): Promise<Secrets>;
     recordFenceTest: Clusters["recordFenceTest"];
@@ -46,7 +48,7 @@ export type Executor<T extends OperationType> = (
 /** What checks of a request need. */
 export type CheckParts = Pick<
   ExecutorParts,
-  "definitions" | "participant" | "hostnameOf" | "around" | "clusterNames" | "namesAtWitness"
+  "definitions" | "participant" | "hostnameOf" | "around" | "clusterNames" | "namesAtWitness" | "stateOf"
 >;
 
 type StoredFor<T extends OperationType> =
@@ -71,6 +73,8 @@ export interface OperationKind<T extends OperationType> {
    * runs.
    */
   check?(request: RequestOf<T>, parts: CheckParts, stored: StoredFor<T>): void | Promise<void>;
+  /** Throws what the executor would throw now before it changes anything. Dialogs show it before the click. */
+  foresee?(request: RequestOf<T>, parts: ExecutorParts): void | Promise<void>;
 }
 
 /** Every type of operation. */

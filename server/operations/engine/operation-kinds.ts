@@ -1,6 +1,14 @@
+import { deleteApplication } from "@/server/applications/delete-application";
 import type { LiveState } from "@/server/live/live-state";
 import {
+  foreseeDrain,
+  foreseeEviction,
+  foreseeGroupDeletion,
+  foreseeReplacement,
+} from "@/server/operations/checks/foresee";
+import {
   checkAdoption,
+  checkApplicationDeletion,
   checkChange,
   checkClusterConfirmed,
   checkFence,
@@ -96,10 +104,15 @@ export const operationKinds: Omit<OperationKinds, keyof FeatureOperationKinds> =
     subject: ({ serverId }, hostnames) => hostnames([serverId]),
     check: checkNewNode,
   },
-  "node.evict": { execute: evictNode, check: checkNodeConfirmed },
-  "node.replace-server": { execute: replaceServer, check: checkReplacement },
+  "node.evict": { execute: evictNode, check: checkNodeConfirmed, foresee: foreseeEviction },
+  "node.replace-server": { execute: replaceServer, check: checkReplacement, foresee: foreseeReplacement },
   "group.create": { execute: createGroup, subject: ({ group }) => group.name, check: checkNewGroup },
-  "group.delete": { execute: deleteGroup },
+  "group.delete": { execute: deleteGroup, foresee: foreseeGroupDeletion },
+  "application.delete": {
+    execute: deleteApplication,
+    subject: ({ application }) => application,
+    check: checkApplicationDeletion,
+  },
   "group.move": { execute: moveGroup },
   "group.move-promoted": { execute: movePromoted },
   "group.bring-online": { execute: setGroupOnline },
@@ -117,7 +130,7 @@ export const operationKinds: Omit<OperationKinds, keyof FeatureOperationKinds> =
   "cluster.clean": { execute: cleanCluster, isParallel: true },
   "cluster.replace-key": { execute: replaceKey },
   "node.pause": { execute: pauseNode },
-  "node.drain": { execute: drainNode },
+  "node.drain": { execute: drainNode, foresee: foreseeDrain },
   "node.resume": { execute: resumeNode },
   "node.start-service": { execute: setService },
   "node.stop-service": { execute: setService },

@@ -1,7 +1,7 @@
 import { cancellations } from "@/protocol/cancellation";
 import { OPERATIONS_AT_HAND } from "@/protocol/console-state";
 import type { Operation, OperationRequest, OperationType, WaitingOperation } from "@/protocol/operation";
-import { type Problem, toProblem } from "@/protocol/problem";
+import { type Problem, ProblemError, toProblem } from "@/protocol/problem";
 import type { AgentHub } from "@/server/agents/agent-hub";
 import type { Database } from "@/server/database/database";
 import { rewriteTable } from "@/server/database/rewrite-table";
@@ -32,6 +32,8 @@ import { settleLeftOver } from "@/server/operations/engine/settle-left-over";
 export interface Operations extends OperationReader {
   /** Accepts an operation and starts it; the same id again, by the same person, answers the same operation. */
   request(request: OperationRequest, user: string): Promise<Operation>;
+  /** Why a request would be refused now, or fail before it changes anything; null: no reason is known. */
+  judge(request: OperationRequest): Promise<Problem | null>;
   /** Records one that waits for approval, and does nothing of it; the same id again answers the same. */
   hold(request: OperationRequest, user: string, hold: Hold): Promise<Operation>;
   /** One that waits, with who asked for it. @throws ProblemError `operation.unknown` | `approval.not-waiting` */
@@ -223,6 +225,17 @@ export async function createOperations(parts: {
       const row = { ...rowOf(accepted), request: storedRequest(request) };
       return begin(request, accepted, () => prisma.operation.create({ data: row }));
     }),
+
+    async judge(request) {
+      try {
+        await refuse(request);
+        await kindOf(request.type).foresee?.(request, executorParts);
+        return null;
+      } catch (thrown) {
+        if (thrown instanceof ProblemError) return thrown.problem;
+        throw thrown;
+      }
+    },
 
     async hold(request, user, { expiresAt, person, tokenId }) {
       const before = await known(request, user);

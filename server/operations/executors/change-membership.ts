@@ -11,11 +11,12 @@ import { problemsOf, requireNone } from "@/compiler/field-problems";
 import { requireDataSafe } from "@/compiler/safety/check-data";
 import { dangersOfChange, requireSafe } from "@/compiler/safety/check-safety";
 import { requireValid } from "@/compiler/validate-definition";
-import type { NodeState } from "@/protocol/console-state";
+import type { ClusterState, NodeState } from "@/protocol/console-state";
 import type { Definition } from "@/protocol/definition";
 import type { RequestOf } from "@/protocol/operation";
 import { phrase, problemError } from "@/protocol/phrase";
 import { revisionReason, withUserReason } from "@/protocol/revision-summary";
+import { nameDataLeftBehind } from "@/server/applications/data-left-behind";
 import { prepareForNode } from "@/server/applications/lifecycle-steps";
 import { requireNoDrift } from "@/server/operations/checks/require-no-drift";
 import { tellDangers } from "@/server/operations/checks/tell-dangers";
@@ -125,11 +126,8 @@ export async function evictNode(
   const rest = participantsOf(stored.definition).filter(({ name }) => name !== request.node);
   const [next] = rest;
   if (!evicted || !next) throw lastNode(request.node);
-  const definition = withNodesFollowed(stored.definition, withoutNode(stored.definition, request.node));
-  requireValid(definition);
-  for (const stage of [withoutWitness(definition), definition]) requireAsDecided(stage, stored.definition);
-  requireSafe(stored.definition, definition);
-  requireDataSafe(stored.definition, definition, parts.stateOf(stored.clusterId));
+  const state = parts.stateOf(stored.clusterId);
+  const definition = definitionWithout(stored.definition, request.node, state);
   const commanding = await commander(run, parts, stored);
   if (!run.isConnected(evicted) && parts.nodeState(stored.clusterId, evicted.name) !== "down") {
     throw notKnownDown(evicted.name);
@@ -167,7 +165,23 @@ export async function evictNode(
       reason: withUserReason(revisionReason("revised.node-evicted", { node: evicted.name }), request.reason),
     }),
   );
+  await nameDataLeftBehind(run, state, evicted.name);
+  if (!present.includes(evicted))
+    await run.check(phrase("step.clean-up", { node: evicted.name }), { node: evicted.name }, async () => ({
+      state: "warning",
+      finding: phrase("application.cleaned-later", { node: evicted.name }),
+    }));
   await follow();
+}
+
+/** The definition after an eviction. @throws ProblemError if that is invalid, or harms a service or its data */
+export function definitionWithout(before: Definition, node: string, state: ClusterState | null): Definition {
+  const definition = withNodesFollowed(before, withoutNode(before, node));
+  requireValid(definition);
+  for (const stage of [withoutWitness(definition), definition]) requireAsDecided(stage, before);
+  requireSafe(before, definition);
+  requireDataSafe(before, definition, state);
+  return definition;
 }
 
 const away = (run: OperationRun, nodes: Participant[]) => nodes.filter((node) => !run.isConnected(node));

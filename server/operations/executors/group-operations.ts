@@ -1,3 +1,4 @@
+import { kindsWithin } from "@/compiler/applications/applications";
 import { checkGroup } from "@/compiler/editing/check-group";
 import { type GroupObject, groupsOf } from "@/compiler/editing/cluster-objects";
 import { withoutResource } from "@/compiler/editing/deletion";
@@ -85,6 +86,7 @@ export async function deleteGroup(
   request: RequestOf<"group.delete">,
   parts: ClusterParts,
 ): Promise<void> {
+  const { definition } = await parts.definitions.load(request.clusterId);
   await changeDefinition(
     run,
     parts,
@@ -95,6 +97,8 @@ export async function deleteGroup(
       if (group.resources.some(({ name }) => !request.resources.includes(name))) throw groupNotEmpty(group);
       return withoutResource(before, group.name);
     },
+    {},
+    { managed: kindsWithin(definition, request.group) },
   );
 }
 

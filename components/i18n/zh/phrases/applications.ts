@@ -23,4 +23,24 @@ export const applications: Record<keyof typeof english, string> = {
   "safety.data-without-fencing":
     "{application} 需要隔离。没有隔离时，一次网络故障就会使两个节点同时写入其数据。请配置隔离设备，并保持隔离启用。",
   "step.follow-cluster": "更新 {node} 上的应用设置和密钥",
+  "application.unknown": "群集中没有名为 {name} 的应用。",
+  "application.has-more-parts": "{name} 还包含未经确认的组：{groups}。未删除任何内容。",
+  "application.cannot-erase": "控制台无法清除 {name} 的数据。请保留数据，之后在节点上手动清除。",
+  "application.newest-unknown":
+    "无法确定 {name} 的哪个数据副本最新，删除后将无从查证。请先使 {name} 联机，或确认接受此情况。",
+  "check.data-stays": "{resource} 的数据",
+  "application.newest-on": "数据已保留。最新副本在 {place} 上。",
+  "application.newest-only-on":
+    "数据已保留。最新副本在 {place} 上。请勿使用 {others} 上的副本：它可能已过时或不完整。",
+  "application.newest-not-known": "数据已保留，但无法确定哪个副本最新。",
+  "application.copy-stays":
+    "{node} 上仍保留着 {application} 的数据副本，此后不再更新。处置该服务器前请清除这些数据。",
+  "application.cleaned-later": "{node} 已关闭。其代理重新连接后，将从该服务器上移除群集配置和密钥。",
+  "revised.application-deleted": "删除了应用 {name}",
+  "reason.promotable": "其提升分数为 {score}。",
+  "reason.not-promotable": "{resource} 的资源代理不允许 {node} 成为主节点。",
+  "why.data-behind": "{node} 上的数据已过时。最新数据在 {newest} 上。",
+  "why.data-copying": "{node} 仍在从 {newest} 复制数据。",
+  "why.data-absent": "{node} 上没有数据副本。最新数据在 {newest} 上。",
+  "why.data-not-current": "{node} 上没有最新的数据副本。",
 };

@@ -1,0 +1,321 @@
+import { describe, expect, it } from "vitest";
+import { applicationsOf } from "@/compiler/applications/applications";
+import { applyEdits } from "@/compiler/editing/apply-edit";
+import { clusterDisksOf } from "@/compiler/editing/cluster-disks";
+import { groupsOf } from "@/compiler/editing/cluster-objects";
+import { elementXml } from "@/compiler/editing/configuration-elements";
+import { withoutResource } from "@/compiler/editing/deletion";
+import { settingsOf, withDiskSettings } from "@/compiler/editing/disk-settings";
+import { withMember, withOnline } from "@/compiler/editing/edit-groups";
+import { withoutNode } from "@/compiler/editing/edit-nodes";
+import { definitionOfPlan } from "@/compiler/plan/definition-of-plan";
+import { requireDataSafe } from "@/compiler/safety/check-data";
+import { requireSafe } from "@/compiler/safety/check-safety";
+import { goBack } from "@/compiler/safety/go-back";
+import { stateWith, withForeignClone } from "@/compiler/safety/testing/data-cluster";
+import { threeNodes } from "@/compiler/safety/testing/three-nodes";
+import { withDatabase } from "@/features/database-replication/compiler/with-database";
+import { importDefinition } from "@/features/definition-file/compiler/import-definition";
+import { type Link, remoteSiteJob } from "@/features/remote-site/protocol";
+import { withReplicatedDisk } from "@/features/replicated-disks/compiler/with-replicated-disk";
+import { clusterPlanSchema } from "@/protocol/cluster-plan";
+import { type Definition, resourceDefinitionSchema } from "@/protocol/definition";
+import { editSchema } from "@/protocol/edit";
+import { toProblem } from "@/protocol/problem";
+
+const empty = definitionOfPlan(clusterPlanSchema.parse(threeNodes));
+const shop = withDatabase(
+  empty,
+  {
+    name: "Shop",
+    engine: "postgresql",
+    mode: "synchronous",
+    address: "192.0.2.60",
+    readAddress: "192.0.2.61",
+  },
+  "192.0.2.0/24",
+);
+const orders = withReplicatedDisk(empty, { group: "Orders", minor: 0, mountPoint: "/srv/orders" });
+const ledger = withForeignClone(empty);
+const allCurrent = { alpha: "newest", bravo: "current", charlie: "current" } as const;
+
+const edited = (definition: Definition, ...edits: object[]) =>
+  applyEdits(
+    definition,
+    edits.map((edit) => editSchema.parse(edit)),
+  );
+
+function refusalOf(check: () => void) {
+  try {
+    check();
+    return null;
+  } catch (thrown) {
+    const { code, params } = toProblem(thrown);
+    return { code, ...params };
+  }
+}
+const verdict = (
+  before: Definition,
+  after: Definition,
+  standings: Parameters<typeof stateWith>[1] = allCurrent,
+) => refusalOf(() => requireDataSafe(before, after, stateWith(before, standings)));
+
+describe("applications", () => {
+  it("have a database's three groups as one, with its addresses and port", () => {
+    expect(applicationsOf(shop)).toMatchObject([
+      { name: "Web", kinds: [], groups: ["Web"] },
+      {
+        name: "Shop",
+        product: "PostgreSQL",
+        groups: ["Shop", "Shop-Replicas", "Shop-Read"],
+        rules: ["Shop.with-Shop-Replicas", "Shop.after-Shop-Replicas"],
+        endpoints: [
+          { address: "192.0.2.60", port: 5432, isReadOnly: false },
+          { address: "192.0.2.61", port: 5432, isReadOnly: true },
+        ],
+      },
+    ]);
+  });
+
+  it("keep their parts after a rename", () => {
+    const renamed = edited(shop, { type: "rename", id: "Shop", name: "Store" });
+    expect(applicationsOf(renamed).at(-1)?.groups).toEqual(["Store", "Shop-Replicas", "Shop-Read"]);
+  });
+
+  it("contain every group exactly once", () => {
+    const all = withForeignClone(
+      withReplicatedDisk(shop, { group: "Orders", minor: 0, mountPoint: "/srv/orders" }),
+    );
+    const names = groupsOf(all).map(({ name }) => name);
+    expect(
+      applicationsOf(all)
+        .flatMap(({ groups }) => groups)
+        .sort(),
+    ).toEqual(names.sort());
+    expect(applicationsOf(all).map(({ name }) => name)).toEqual(["Web", "Shop", "Orders", "Ledger"]);
+  });
+});
+
+describe("a part without its application (L1)", () => {
+  it.each([
+    ["Shop-Replicas", "Shop", shop],
+    ["Shop-Database", "Shop", shop],
+    ["Shop", "Shop", shop],
+    ["Shop-Address", "Shop", shop],
+    ["Orders-Copies", "Orders", orders],
+    ["Orders", "Orders", orders],
+    ["Orders-Files", "Orders", orders],
+  ])("%s cannot be deleted without %s", (part, application, before) => {
+    expect(verdict(before, withoutResource(before, part))).toMatchObject({
+      code: "safety.part-deleted",
+      // A clone goes with its only resource.
+      part: part === "Shop-Database" ? "Shop-Replicas" : part,
+      application,
+    });
+  });
+
+  it("the rule that ties a group to its disk cannot be deleted as XML", () => {
+    const after = edited(orders, {
+      type: "remove-element",
+      section: "constraints",
+      id: "Orders.with-Orders-Copies",
+    });
+    expect(verdict(orders, after)).toMatchObject({ application: "Orders" });
+  });
+
+  it("a database gets no second primary as XML", () => {
+    const xml = elementXml(shop, "resources", "Shop-Replicas").replace(
+      /(name="promoted-max" value=)"1"/,
+      '$1"2"',
+    );
+    const twice = edited(shop, { type: "set-element", section: "resources", id: "Shop-Replicas", xml });
+    expect(verdict(shop, twice)).toMatchObject({ code: "safety.part-changed", part: "Shop-Replicas" });
+    expect(verdict(twice, shop)).toBeNull();
+  });
+
+  it("a mount cannot be pointed at another device", () => {
+    const after = edited(orders, {
+      type: "set-parameters",
+      resource: "Orders-Files",
+      parameters: { device: "/dev/sdb" },
+    });
+    expect(verdict(orders, after)).toMatchObject({ code: "safety.part-changed", part: "Orders-Files" });
+  });
+
+  it("Go Back and an import neither remove a database or a disk, nor bring a database back", () => {
+    for (const restore of [goBack, importDefinition]) {
+      expect(verdict(shop, restore(shop, empty))).toEqual({
+        code: "safety.application-deleted",
+        application: "Shop",
+      });
+      expect(verdict(orders, restore(orders, empty))).toEqual({
+        code: "safety.application-deleted",
+        application: "Orders",
+      });
+      expect(verdict(empty, restore(empty, shop))).toEqual({
+        code: "safety.not-set-up",
+        application: "Shop",
+      });
+    }
+  });
+
+  it("an adopted clone cannot be deleted below its address, but after it", () => {
+    expect(verdict(ledger, withoutResource(ledger, "ms_pg"))).toEqual({
+      code: "safety.group-stranded",
+      group: "Ledger",
+      clone: "ms_pg",
+    });
+    const alone = withoutResource(ledger, "Ledger");
+    expect(verdict(ledger, alone)).toBeNull();
+    expect(verdict(alone, withoutResource(alone, "ms_pg"))).toBeNull();
+  });
+
+  it("the application's own operation may delete all of it", () => {
+    const after = ["Shop", "Shop-Replicas", "Shop-Read"].reduce(withoutResource, shop);
+    expect(refusalOf(() => requireDataSafe(shop, after, null, ["database"]))).toBeNull();
+  });
+
+  it.each([
+    [
+      "a new mode",
+      shop,
+      { type: "set-parameters", resource: "Shop-Database", parameters: { mode: "asynchronous" } },
+    ],
+    [
+      "a new address",
+      shop,
+      { type: "set-parameters", resource: "Shop-Address", parameters: { ip: "192.0.2.70" } },
+    ],
+    [
+      "deleting the read address",
+      shop,
+      { type: "delete-resource", resource: "Shop-Read-Address", dependants: [] },
+    ],
+    ["renaming the group", orders, { type: "rename", id: "Orders", name: "Sales" }],
+    ["renaming the mount", orders, { type: "rename", id: "Orders-Files", name: "Data" }],
+    ["renaming the clone", orders, { type: "rename", id: "Orders-Copies", name: "Mirror" }],
+  ])("%s stays possible", (_what, before, edit) => {
+    expect(verdict(before, edited(before, edit))).toBeNull();
+  });
+});
+
+describe.each([
+  ["a database", "Shop", shop],
+  ["a replicated disk", "Orders", orders],
+])("the only current copy of %s (L1, L3)", (_what, application, before) => {
+  const alone = { alpha: "newest", bravo: "behind", charlie: "copying" } as const;
+  const evicted = withoutNode(before, "alpha");
+
+  it("is not evicted", () => {
+    expect(verdict(before, evicted, alone)).toEqual({
+      code: "safety.last-copy-leaves",
+      node: "alpha",
+      application,
+    });
+    expect(verdict(before, evicted)).toBeNull();
+    expect(verdict(before, withoutNode(before, "bravo"), alone)).toBeNull();
+  });
+
+  it("is not replaced by an empty server while it is off", () => {
+    const nodes = before.nodes.map((node) =>
+      node.name === "alpha" ? { ...node, serverId: crypto.randomUUID() } : node,
+    );
+    expect(verdict(before, { ...before, nodes }, { ...alone, alpha: "newest, off" })).toMatchObject({
+      code: "safety.last-copy-away",
+    });
+    expect(
+      verdict(before, { ...before, nodes }, { ...alone, alpha: "unknown, off", bravo: "newest" }),
+    ).toBeNull();
+  });
+
+  it("is not barred from running it", () => {
+    const barred = edited(before, {
+      type: "set-possible-owners",
+      id: application,
+      owners: ["bravo", "charlie"],
+    });
+    expect(verdict(before, barred, alone)).toMatchObject({ code: "safety.last-copy-barred" });
+    expect(verdict(before, barred)).toBeNull();
+  });
+
+  it("is not forgotten by a rename", () => {
+    const from = applicationsOf(before).at(-1)?.groups[1];
+    const renamed = edited(before, { type: "rename", id: from, name: "Mirror" });
+    expect(verdict(before, renamed, alone)).toMatchObject({
+      code: "safety.rename-unprotected",
+      node: "bravo",
+    });
+  });
+
+  it("may be on any node while nothing is known", () => {
+    expect(
+      verdict(before, evicted, { alpha: "unknown", bravo: "unknown", charlie: "unknown" }),
+    ).toMatchObject({ code: "safety.copies-unknown" });
+    expect(refusalOf(() => requireDataSafe(before, evicted, null))).toMatchObject({
+      code: "safety.copies-unknown",
+    });
+  });
+});
+
+describe("a disk on several nodes", () => {
+  const unfenced = (definition: Definition) =>
+    edited(definition, { type: "set-fencing", enabled: false, confirmNoFencing: "Shop" });
+  const refused = { code: "safety.data-without-fencing", application: "Orders" };
+
+  it("keeps fencing on, and is not created without it", () => {
+    expect(refusalOf(() => requireSafe(orders, unfenced(orders)))).toEqual(refused);
+    expect(refusalOf(() => requireSafe(unfenced(empty), unfenced(orders)))).toEqual(refused);
+  });
+
+  it("gets no second node without fencing", () => {
+    const two = withoutNode(unfenced(orders), "charlie");
+    expect(refusalOf(() => requireSafe(withoutNode(two, "bravo"), two))).toEqual(refused);
+  });
+});
+
+describe("a site's role and term (L7)", () => {
+  const service = resourceDefinitionSchema.parse({ name: "Server", type: "ocf:pacemaker:Dummy" });
+  const unlinked = withMember(orders, "Orders", service);
+  const id = crypto.randomUUID();
+  const site = (role: Link["role"]) => {
+    const link: Link = {
+      id,
+      role,
+      term: crypto.randomUUID(),
+      everyMinutes: 15,
+      peerClusterId: id,
+      peers: [],
+    };
+    return withOnline(
+      withDiskSettings(unlinked, "Orders-Files", remoteSiteJob, link),
+      "Server",
+      role === "active",
+    );
+  };
+  const [active, standby] = [site("active"), site("standby")];
+  const factsOf = (definition: Definition) => ({
+    link: clusterDisksOf(definition).map((disk) => settingsOf(disk, remoteSiteJob)),
+    serves: groupsOf(definition)
+      .flatMap(({ resources }) => resources)
+      .find(({ name }) => name === "Server")?.online,
+  });
+
+  it("stay through Go Back and an import, and so do its services", () => {
+    for (const restore of [goBack, importDefinition])
+      for (const [now, earlier] of [
+        [active, standby],
+        [standby, active],
+        [standby, unlinked],
+        [unlinked, active],
+      ] as const) {
+        const after = restore(now, earlier);
+        expect(factsOf(after)).toEqual(factsOf(now));
+        expect(verdict(now, after)).toBeNull();
+      }
+  });
+
+  it("cannot be edited", () => {
+    expect(verdict(active, standby)).toEqual({ code: "safety.facts-changed", application: "Orders" });
+    expect(verdict(active, unlinked)).toMatchObject({ code: "safety.application-deleted" });
+  });
+});

@@ -1,0 +1,28 @@
+"use client";
+import type { ReactNode } from "react";
+import { useTranslations } from "use-intl";
+import { CopyList } from "@/components/applications/copy-list";
+import type { Application, Endpoint } from "@/protocol/application";
+
+type Fact = readonly [ReactNode, ReactNode];
+
+const endpointText = ({ address, port }: Endpoint): string =>
+  port === null ? address : `${address.includes(":") ? `[${address}]` : address}:${port}`;
+
+/** An application's groups, addresses and copies, for a list of facts. */
+export function useApplicationFacts(): (application: Application) => Fact[] {
+  const t = useTranslations("applicationData.facts");
+  return ({ name, product, groups, endpoints, dataSets }) => [
+    [t("application"), product ? `${name} (${product})` : name],
+    [t("groups"), groups.join(", ")],
+    ...endpoints.map(
+      (endpoint): Fact => [t(endpoint.isReadOnly ? "readOnly" : "connect"), endpointText(endpoint)],
+    ),
+    ...dataSets.map(
+      (dataSet): Fact => [
+        t("data", { resource: dataSet.resource }),
+        <CopyList key={dataSet.resource} dataSet={dataSet} />,
+      ],
+    ),
+  ];
+}

@@ -1,0 +1,70 @@
+import { randomUUID } from "node:crypto";
+import { FOLLOWS_SINCE } from "@/protocol/agent-protocol";
+import { cleanUpIfEvicted } from "@/server/applications/evicted-servers";
+import { FOLLOW_SECONDS, followInput } from "@/server/applications/follow-task";
+import type { FeatureParts } from "@/server/feature-parts";
+import { requireNoDrift } from "@/server/operations/checks/require-no-drift";
+import { participantsOf } from "@/server/operations/engine/commander";
+import { OperationRun } from "@/server/operations/engine/operation-run";
+import type { Ending } from "@/server/shut-down";
+
+const LOOK_EVERY_MS = 1000;
+/** After a restart of the console, all servers are due at once. */
+const SERVERS_PER_LOOK = 4;
+const FIRST_RETRY_MS = 5000;
+const LAST_RETRY_MS = 10 * 60_000;
+
+export type CatchUpParts = Pick<FeatureParts, "hub" | "clusters" | "operations" | "database" | "log">;
+
+/** A server that was off, or whose agent was, gets the changes of its cluster's applications when its agent connects (L5). */
+export function startCatchUp(parts: CatchUpParts): Ending {
+  const { hub, log } = parts;
+  /** By server id. */
+  const due = new Map<string, { at: number; failures: number }>();
+  const schedule = (serverId: string) => due.set(serverId, { at: 0, failures: 0 });
+  hub.onConnection(schedule);
+  // An agent can fall silent and come back on one connection.
+  hub.onPresence((serverId, connected) => connected && schedule(serverId));
+  const timer = setInterval(() => {
+    let started = 0;
+    for (const [serverId, { at, failures }] of due) {
+      if (started === SERVERS_PER_LOOK) break;
+      if (at > performance.now() || !isReady(parts, serverId)) continue;
+      started += 1;
+      due.delete(serverId);
+      catchUp(parts, serverId).catch((error) => {
+        log.warn({ error, server: serverId }, "a server could not catch up with its cluster");
+        const delay = Math.min(FIRST_RETRY_MS * 2 ** failures, LAST_RETRY_MS);
+        if (!due.has(serverId)) due.set(serverId, { at: performance.now() + delay, failures: failures + 1 });
+      });
+    }
+  }, LOOK_EVERY_MS);
+  return ["catch-up", () => clearInterval(timer)];
+}
+
+function isReady({ hub, clusters, operations }: CatchUpParts, serverId: string): boolean {
+  if (!hub.isConnected(serverId) || !clusters.report(serverId).host) return false;
+  const cluster = clusters.ofServer(serverId);
+  if (!cluster) return true;
+  const state = clusters.state(cluster.id);
+  return Boolean(state?.seenBy && !state.creation && !state.drift && !operations.changeOf(cluster.id));
+}
+
+async function catchUp(parts: CatchUpParts, serverId: string): Promise<void> {
+  const { hub, clusters, operations } = parts;
+  const cluster = clusters.ofServer(serverId);
+  if (!cluster) return cleanUpIfEvicted(parts, serverId);
+  if ((hub.greetingOf(serverId)?.protocol ?? 0) < FOLLOWS_SINCE) return;
+  const { id: clusterId, definition, revision, creationOperationId } = cluster;
+  const nodes = participantsOf(definition);
+  const node = nodes.find((each) => each.serverId === serverId);
+  const on = nodes.find(({ name }) => name === clusters.state(clusterId)?.seenBy);
+  if (!node || !on) throw new Error("No node reports the cluster");
+  const run = new OperationRun(randomUUID(), "console", hub, () => {});
+  const secrets = await clusters.secrets(clusterId);
+  // A console that was restored from a backup may not know an application. The nodes would remove its keys.
+  await requireNoDrift(run, { clusterId, definition, revision, creationOperationId, secrets }, on);
+  if (operations.changeOf(clusterId) || clusters.ofServer(serverId)?.revision !== revision)
+    throw new Error("The cluster has changed meanwhile");
+  await run.task(node, "cluster.follow", followInput(definition, node.name), FOLLOW_SECONDS);
+}

@@ -1,0 +1,54 @@
+import { engineNameOf } from "@/compiler/corosync-conf/engine-name";
+import { stepSchema } from "@/protocol/step";
+import type { FeatureParts } from "@/server/feature-parts";
+
+type Parts = Pick<FeatureParts, "hub" | "clusters" | "operations" | "database" | "log">;
+
+/**
+ * A server that was off when it was evicted comes back with the cluster's configuration and keys. They are removed as the
+ * eviction would have done. Its data stays.
+ */
+export async function cleanUpIfEvicted(parts: Parts, serverId: string): Promise<void> {
+  const { hub, clusters, operations, log } = parts;
+  const found = clusters.report(serverId).host?.existingCluster;
+  if (!found?.corosyncConf) return;
+  const clusterName = found.name ?? "";
+  for (const { id } of clusters.all().filter(({ definition }) => engineNameOf(definition) === clusterName)) {
+    if (!(await missedEviction(parts, id, serverId))) continue;
+    // Other tools or an operation may be adding the server again.
+    const state = clusters.state(id);
+    if (!state?.seenBy || state.drift || operations.changeOf(id) || clusters.ofServer(serverId))
+      throw new Error("The cluster that evicted the server is changing, or does not answer");
+    await hub.runTask(serverId, "cluster.remove", { clusterName, seconds: 60 }, { deadlineSeconds: 90 });
+    log.info({ server: serverId, cluster: id }, "removed the configuration from an evicted server");
+  }
+}
+
+/** Whether the last eviction of the server found it off. */
+async function missedEviction(
+  { clusters, database }: Parts,
+  clusterId: string,
+  serverId: string,
+): Promise<boolean> {
+  database.require();
+  const { prisma } = database;
+  const evictions = await prisma.operation.findMany({
+    where: { clusterId, type: "node.evict" },
+    select: { subject: true, startedAt: true, steps: true },
+    orderBy: { requestedAt: "desc" },
+  });
+  for (const { subject, startedAt, steps } of evictions) {
+    const before = await prisma.definitionRevision.findFirst({
+      where: { clusterId, at: { lte: startedAt ?? new Date(0) } },
+      orderBy: { revision: "desc" },
+      select: { revision: true },
+    });
+    const { nodes } = before ? await clusters.revision(clusterId, before.revision) : { nodes: [] };
+    if (!nodes.some((node) => node.name === subject && node.serverId === serverId)) continue;
+    return stepSchema
+      .array()
+      .parse(steps)
+      .some(({ finding }) => finding?.code === "application.cleaned-later");
+  }
+  return false;
+}

@@ -1,0 +1,70 @@
+import { expect, it } from "vitest";
+import { withForeignClone } from "@/compiler/safety/testing/data-cluster";
+import { explain } from "@/compiler/why/explain";
+import { featureConclusions } from "@/features/server";
+import type { PromotionScore } from "@/protocol/cluster-view";
+import { mergeCluster } from "@/server/clusters/merge";
+import { ALPHA, BETA, sampleDefinition, sampleResource } from "@/server/clusters/sample-reports";
+import { NOW, viewOf, well } from "@/server/clusters/testing/merged-reports";
+import { requireDataElsewhere } from "@/server/operations/checks/require-data";
+
+const definition = withForeignClone(sampleDefinition);
+
+/** alpha is the primary of an adopted clone, and beta's instance has this score. */
+function stateWith(scores: PromotionScore[] | undefined) {
+  const reports = well();
+  for (const server of [ALPHA, BETA]) {
+    const { pacemaker } = viewOf(reports, server);
+    pacemaker.resources.push(
+      { ...sampleResource("pg", "alpha"), group: "ms_pg", role: "promoted" },
+      { ...sampleResource("pg", "beta"), group: "ms_pg", role: "unpromoted" },
+      { ...sampleResource("Ledger-Address", "alpha"), group: "Ledger" },
+    );
+    pacemaker.promotionScores = scores;
+  }
+  return mergeCluster({
+    id: ALPHA,
+    definition,
+    revision: 1,
+    approval: false,
+    creation: null,
+    reports,
+    previous: null,
+    now: NOW,
+    lastFailovers: {},
+    fenceTests: {},
+    drift: null,
+    changing: false,
+    features: featureConclusions,
+  });
+}
+const standings = (scores: PromotionScore[] | undefined) =>
+  stateWith(scores).applications.Ledger?.dataSets[0]?.copies.map(({ standing }) => standing);
+const onBeta = (score: number) => [{ resource: "pg", node: "beta", score }];
+
+it("an adopted clone with a promotable standby survives a failure", () => {
+  expect(standings(onBeta(1000))).toEqual(["newest", "current"]);
+  expect(stateWith(onBeta(1000)).survives).toBe(1);
+});
+
+it.each([[onBeta(-1000)], [[]]])(
+  "one whose standby has a negative score or none survives no failure: %j",
+  (scores) => {
+    const state = stateWith(scores);
+    expect(standings(scores)).toEqual(["newest", "behind"]);
+    expect(state.survives).toBe(0);
+    expect(state.attention.map(({ phrase }) => phrase.code)).toContain("attention.group-no-standby");
+    expect(() => requireDataElsewhere(state, "alpha")).toThrow(/Only alpha/);
+  },
+);
+
+it("an agent that reads no scores leaves the standby unknown (L3)", () => {
+  expect(standings(undefined)).toEqual(["newest", "unknown"]);
+});
+
+it("Why names the node with the newest data", () => {
+  const cluster = stateWith(onBeta(-1000));
+  const { configuration } = definition;
+  const { nodes } = explain({ cluster, configuration, scores: [], decided: new Set() }, "Ledger");
+  expect(nodes[1]?.findings[0]?.phrase.fallback).toBe("beta has old data. The newest data is on alpha.");
+});
