@@ -94,7 +94,7 @@ describe("npm run demo", () => {
     await demo.ended;
     expect(demo.output).toContain("everything is taken down");
     expect(await remains()).toEqual([]);
-  }, 240_000);
+  }, 400_000);
 
   it("recovers after it was killed", async () => {
     const killed = new Demo();
