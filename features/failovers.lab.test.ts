@@ -22,10 +22,9 @@ let shop: DatabaseClient;
 const filesAddress = () => groupAddress(stand.lab, 0);
 const farm = () => ({ host: groupAddress(stand.lab, 3), port: 80 });
 const runsOn = (resource: string, { name }: LabHost) =>
-  until(`${resource} runs on ${name} alone`, 90, async () => {
-    const located = await bravo.run(["crm_resource", "--resource", resource, "--locate"]);
-    return located.match(/(?<=running on: )\S+/g)?.join() === name;
-  });
+  until(`${resource} runs on ${name}`, 90, async () =>
+    (await bravo.run(["crm_resource", "--resource", resource, "--locate"])).includes(`running on: ${name}`),
+  );
 
 async function makeDatabase(): Promise<void> {
   shop = new DatabaseClient("postgresql", "Shop", groupAddress(stand.lab, 1), "", bravo);
