@@ -36,6 +36,7 @@ import { replicatedDiskExecutors } from "@/features/replicated-disks/agent/data-
 import { newDiskExecutors } from "@/features/replicated-disks/agent/disk-tasks";
 import { replicatedDiskFollower } from "@/features/replicated-disks/agent/follow-cluster";
 import { guardCommand } from "@/features/replicated-disks/agent/guard-command";
+import { readDrbdCopies } from "@/features/replicated-disks/agent/read-copies";
 import { drbdService, readDrbd } from "@/features/replicated-disks/agent/read-drbd";
 import { upkeepExecutors } from "@/features/replicated-disks/agent/upkeep-tasks";
 import { sharedDiskFollower } from "@/features/shared-disks/agent/follow-cluster";
@@ -89,6 +90,7 @@ export const featureReaders = {
   time: { units: timeUnits, read: readTime },
   load: { units: [], read: readLoad },
   drbd: { units: [], read: readDrbd },
+  drbdCopies: { units: [], read: readDrbdCopies },
   iscsi: { units: [], read: readIscsi },
   unfinishedDisks: { units: [], read: readUnfinishedDisks },
   transports: { units: [], read: () => readTransports() },

@@ -178,7 +178,7 @@ export const featureOperations = (parts: FeatureOperationParts): FeatureOperatio
   ...timeOperations(parts),
   ...importOperations,
   ...drillOperations(parts, failoverCosts(parts, groupsOnDisk)),
-  ...replicatedDiskOperations(parts),
+  ...replicatedDiskOperations,
   ...newDiskOperations(parts),
   ...deleteDiskOperations,
   ...upkeepOperations(parts),

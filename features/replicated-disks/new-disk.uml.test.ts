@@ -114,7 +114,9 @@ it("after a split brain nothing moves, the screen shows both sides' files, and a
 
   await screen.press("Choose Data to Keep…");
   for (const file of ["newest order", "订单"]) await screen.shows(file, "choose-data");
-  await screen.commit("Keep This Data");
+  await screen.dialog.getByRole("radio", { name: owner.name }).check();
+  await screen.dialog.getByLabel(/I accept the loss/).check();
+  await screen.commit(`Use the Copy of ${owner.name}`);
   await waitProtected(stand, clusterId);
   await screen.press("Mount…");
   await screen.commit("Mount");

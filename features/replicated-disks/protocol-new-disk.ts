@@ -20,7 +20,7 @@ export const newDiskOperations = [
       .default(null)
       .describe("the node whose disk has an ext4 file system to keep; null: both are empty"),
   }),
-  /** Removes a disk that was made here, with the group that mounts it. Each node keeps its data as an ordinary disk. */
+  /** Removes a disk with the group that mounts it. A current copy that was made here becomes an ordinary disk. */
   z.strictObject({
     id: idSchema,
     clusterId: idSchema,
@@ -37,7 +37,7 @@ export const newDiskCancellations = {
 export const newDiskPackages = ["drbd-utils", "psmisc"] as const;
 
 /** A copy in DRBD's configuration. */
-const copySchema = z.strictObject({
+export const copySchema = z.strictObject({
   hostname: nodeNameSchema.describe("uname -n, by which DRBD finds its own part of the file"),
   device: devicePathSchema,
   address: ipAddressSchema,
@@ -84,6 +84,13 @@ export const newDiskTasks = {
   "drbd.hand-over": { input: z.strictObject({ ...named, mountPoint: mountPointSchema }), result: nothing },
   /** Undoes `drbd.make-copy`: the disk is empty again. */
   "drbd.remove-copy": { input: z.strictObject({ ...named, device: devicePathSchema }), result: nothing },
-  /** Ends the replication. The data stays, as on an ordinary disk. */
-  "drbd.release-copy": { input: z.strictObject(named), result: nothing },
+  /** Ends the replication. The data stays, as on an ordinary disk. The optional fields need protocol 11. */
+  "drbd.release-copy": {
+    input: z.strictObject({
+      ...named,
+      data: z.enum(["old", "erase"]).optional().describe("old: the device keeps DRBD's signature"),
+      device: z.string().startsWith("/dev/").optional().describe("counts if the file is gone already"),
+    }),
+    result: nothing,
+  },
 } as const;

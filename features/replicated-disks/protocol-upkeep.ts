@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { COPIES, copySchema } from "@/features/replicated-disks/protocol-new-disk";
 import { devicePathSchema } from "@/protocol/disk-paths";
 import { cibIdSchema, idSchema, nodeNameSchema, objectNameSchema, textSchema } from "@/protocol/names";
 
@@ -70,7 +71,7 @@ export const upkeepOperations = [
   }),
   /** Grows the disk and its file system to the size of the smaller of the nodes' disks. */
   z.strictObject({ ...ofDisk, type: z.literal("replicated-disk.grow") }),
-  /** Replaces a node's failed disk with an empty one, and starts to copy all data to it. */
+  /** Gives a node an empty disk in place of a failed or missing one, and starts to copy all data to it. */
   z.strictObject({
     ...ofDisk,
     type: z.literal("replicated-disk.replace"),
@@ -89,6 +90,14 @@ export const upkeepCancellations = {
 const named = { drbd: objectNameSchema };
 const nothing = z.strictObject({});
 
+const copies = z.array(copySchema).length(COPIES);
+export const layoutSchema = z.strictObject({
+  minor: z.number().int().min(0).max(255),
+  port: z.number().int().min(1).max(65_535),
+  copies,
+});
+export type Layout = z.infer<typeof layoutSchema>;
+
 export const upkeepTasks = {
   /** This server's copy as it is now: reports can be seconds old. Refused for a disk that other tools set up. */
   "drbd.inspect": {
@@ -99,6 +108,8 @@ export const upkeepTasks = {
       isUp: z.boolean(),
       inUse: z.boolean(),
       usable: z.boolean(),
+      /** Missing: the agent is older than protocol 11, or the file was changed beyond recognition. */
+      layout: layoutSchema.optional(),
     }),
   },
   "drbd.configure": { input: z.strictObject({ ...named, settings: diskSettingsSchema }), result: nothing },
@@ -109,6 +120,13 @@ export const upkeepTasks = {
   "drbd.grow": { input: z.strictObject({ ...named, bytes }), result: nothing },
   /** `bytes`: the size of the replicated disk. */
   "drbd.replace": { input: z.strictObject({ ...named, device: devicePathSchema, bytes }), result: nothing },
+  /** Writes DRBD's file and handler on a server that has no copy yet. Touches no disk. Since protocol 11. */
+  "drbd.prepare-copy": {
+    input: z.strictObject({ ...named, ...layoutSchema.shape, settings: diskSettingsSchema }),
+    result: nothing,
+  },
+  /** Changes the hosts, disks and addresses in the file, and connects to the other copy. Since protocol 11. */
+  "drbd.set-copies": { input: z.strictObject({ ...named, copies }), result: nothing },
   /** Records the other server's new disk, so that both have the same file. */
   "drbd.set-peer-device": {
     input: z.strictObject({ ...named, hostname: nodeNameSchema, device: devicePathSchema }),

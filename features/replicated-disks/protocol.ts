@@ -38,8 +38,23 @@ export const drbdVolumeSchema = z.strictObject({
 });
 export type DrbdVolume = z.infer<typeof drbdVolumeSchema>;
 
+/** What a server has of one replicated disk of its cluster, also while DRBD does not run. */
+const drbdCopySchema = z.strictObject({
+  resource: z.string().max(200),
+  allowedOn: z
+    .string()
+    .nullable()
+    .describe("the node that the constraint of DRBD's handler names; null: no constraint"),
+  /** Missing: the server has no file that the console made. */
+  setup: copySetupSchema.optional(),
+});
+export type DrbdCopy = z.infer<typeof drbdCopySchema>;
+
 /** In a server's report. null: DRBD does not run here; missing from an agent that does not look. */
-export const drbdReport = { drbd: z.array(drbdVolumeSchema).max(1000).nullable().optional() } as const;
+export const drbdReport = {
+  drbd: z.array(drbdVolumeSchema).max(1000).nullable().optional(),
+  drbdCopies: z.array(drbdCopySchema).max(1000).optional(),
+} as const;
 
 /**
  * `protected`: two servers have all data. `copying`: the second copy is being completed. `alone`: no other server is
@@ -81,7 +96,7 @@ export const replicatedDiskSchema = z.strictObject({
       z.strictObject({
         node: z.string(),
         inUse: z.boolean(),
-        /** false: DRBD knows that it is old or incomplete, and does not use it. */
+        /** false: it is old or incomplete, and the cluster does not use it. */
         usable: z.boolean(),
         /** What was written to it alone since the copies separated, KiB; null: not known. */
         writtenAloneKib: z.number().int().min(0).nullable(),
@@ -97,6 +112,8 @@ export const replicatedDiskSchema = z.strictObject({
   unprotectedSince: z.number().optional(),
   /** The most that a failover of an asynchronous disk loses. Missing: synchronous, or unknown. */
   mayLoseBytes: z.number().optional(),
+  /** Nodes whose disk has failed or is missing, or that can take the place of an evicted node. Missing: none. */
+  needDisk: z.array(z.string()).optional(),
 });
 export type ReplicatedDisk = z.infer<typeof replicatedDiskSchema>;
 
@@ -140,7 +157,7 @@ export const replicatedDiskOperations = [
 ] as const;
 export const replicatedDiskCancellations = { "replicated-disk.keep-data": "short" } as const;
 
-/** The first agent protocol with the tasks below. */
+/** The first agent protocol that can keep and discard data. */
 export const KEEPS_DATA_SINCE = 5;
 
 /** DRBD's name of a replicated disk. It is an argument of its programs, so it must not look like an option. */
@@ -175,6 +192,26 @@ export const replicatedDiskTasks = {
   /** Gives this server's copy up and gets the data of the peer. Refused while the copy is in use here. */
   "drbd.discard-data": {
     input: z.strictObject({ drbd: drbdNameSchema, seconds: z.number().int().min(1).max(300) }),
+    result: z.strictObject({}),
+  },
+  /** Sets the constraint of DRBD's handler, so that Pacemaker uses the disk on no other node. Since protocol 11. */
+  "drbd.allow-only": {
+    input: z.strictObject({
+      drbd: drbdNameSchema,
+      node: z.string().min(1).max(255),
+      outranks: z.boolean().describe("this CIB must win against that of a node that is off"),
+    }),
+    result: z.strictObject({
+      before: z.string().nullable(),
+      endsWithResync: z.boolean().describe("a handler of DRBD removes the constraint"),
+    }),
+  },
+  /** Removes that constraint. */
+  "drbd.allow-all": { input: z.strictObject({ drbd: drbdNameSchema }), result: z.strictObject({}) },
+  /** Waits until Pacemaker has demoted the disk on all nodes. */
+  "drbd.wait-unused": {
+    isParallel: true,
+    input: z.strictObject({ drbd: drbdNameSchema, seconds: z.number().int().min(1).max(600) }),
     result: z.strictObject({}),
   },
   "drbd.read-copy": { input: z.strictObject({ drbd: drbdNameSchema }), result: copyContentSchema },

@@ -151,8 +151,10 @@ it("the data to keep is chosen on the screen", async () => {
     await page.getByRole("button", { name: "Choose Data to Keep…" }).first().click();
     const dialog = page.getByRole("dialog");
     await dialog.getByLabel("Why (kept with the operation)").fill("It is the newest");
+    await dialog.getByRole("radio", { name: owner }).check();
+    await dialog.getByLabel(/I accept the loss/).check();
     await page.screenshot({ path: "test-results/choose-data.png" });
-    await dialog.getByRole("button", { name: "Keep This Data" }).click();
+    await dialog.getByRole("button", { name: `Use the Copy of ${owner}` }).click();
     await enterPasswordIfAsked(dialog, stand);
     expect(await isShown("protected")).toMatchObject(well);
     await page.screenshot({ path: "test-results/data-chosen.png" });

@@ -27,6 +27,8 @@ export const replicatedDisks = {
     title: "New replicated disk",
     action: "Create Disk",
     text: "Two disks, one on each node, become one disk that the cluster can use on either node. A write completes only when both nodes have it.",
+    needsFencing:
+      "A replicated disk needs fencing: without it, one network failure makes both nodes write. Switch fencing on first.",
     twoNodes: "A replicated disk needs a cluster with exactly two nodes.",
     diskOf: "Empty disk on {node}",
     choose: "Choose a disk",
@@ -52,6 +54,7 @@ export const replicatedDisks = {
   panel: {
     title: "Replicated disk {disk}",
     copy: {
+      missing: "{node}: needs a disk",
       failed: "{node}: disk failed",
       inUse: "{node}: in use",
       standby: "{node}: standby",
@@ -117,6 +120,7 @@ export const replicatedDisks = {
     title: "Replace the failed disk of {disk}",
     action: "Replace Disk",
     text: "{node} has no working copy. All data is copied from the other node to the disk that you choose. Services keep running, and the old disk is not changed.",
+    node: "Node",
     noneFailed: "The disks of both nodes work.",
     none: "This node reports no empty disk that can hold {size}. Add one, then choose Rescan Disks.",
   },
@@ -124,19 +128,19 @@ export const replicatedDisks = {
     title: "Delete the replicated disk {disk}",
     action: "Delete Replicated Disk",
     text: "The group {disk} is stopped and deleted, and the disk is not copied between the nodes any more.",
-    data: "The data is not deleted: each node keeps its copy as an ordinary disk.",
+    data: "The data is not deleted.",
+    good: "{node} keeps all data on an ordinary disk.",
+    old: "{node} may have old or incomplete data. Its disk stays marked as a DRBD copy.",
   },
   choose: {
-    title: "Choose the data of {disk}",
-    action: "Keep This Data",
     changed:
       "Two nodes wrote to {disk} separately (split brain). Only the data of one node can be kept. It overwrites the data of the other node.",
-    old: "Only old data of {disk} is available, because the node with the newest data does not answer. If you can, start that node instead. If you use the old data, it overwrites the newer data as soon as you connect that node's copy again.",
-    which: "Keep the data of",
-    inUse: "in use now",
+    old: "The cluster does not use {disk}, because no available copy is known to have the newest data.",
+    later: "The other copy is not changed now. If its node returns, choose again which data to keep.",
+    notRunning:
+      "DRBD does not run on {node}. Resume that node or start its cluster service, and no choice is needed.",
     written: "{size} written separately",
-    unknownSize: "amount written separately unknown",
-    otherInUse: "To keep the data of another node, take the group offline first.",
+    otherInUse: "The services on the disk stop on {user} and start on {node}.",
     backup: "Back up the other copy first if it may contain data that you need.",
     reason: "Why (kept with the operation)",
     mountedAt: "Last mounted: {at}",
@@ -166,13 +170,58 @@ export const replicatedDiskPhrases = {
   "attention.disk-none-used": "Until then, no node uses the disk.",
   "attention.disk-old-served":
     "After a failover, the cluster would use the other copy, and the newest data would be missing.",
-  "attention.disk-old-only":
-    "The disk {disk} is not used, because only {nodes} can be reached, and the data there is old.",
+  "attention.disk-old-only": "The disk {disk} is not used, because the data on {nodes} may be old.",
   "attention.disk-start-newest":
     "Start the node with the newest data. If that node cannot be recovered, choose to use the old data.",
   "attention.disk-failed":
     "An underlying disk of {disk} has failed. Only one copy is left. Replace the failed disk.",
   "attention.disk-incomplete": "No node has a complete copy of {disk}, so it cannot be used.",
+  "attention.disk-waits": "{group} is down. It waits for {node}, which has the newest data.",
+  "attention.disk-waits-perhaps": "{group} is down. It waits for {node}, which may have newer data.",
+  "attention.disk-needs-disk": "{nodes} has no working disk for the second copy.",
+  "reason.node-has-no-copy": "{node} has no copy of {disk}.",
+  "revised.copy-added": "gave {node} a copy of {disk}",
+  "evidence.disk-no-copy": "The disk is not replicated to this node.",
+  "evidence.disk-failed": "Its disk has failed or is missing.",
+  "evidence.disk-both-changed": "It has writes that the other copy lacks.",
+  "evidence.disk-in-use": "It is in use.",
+  "evidence.disk-wrote-alone": "It continued without the other copy.",
+  "evidence.disk-seen-last": "It had the newest data when it last reported.",
+  "evidence.disk-barred": "DRBD barred it when the connection was lost.",
+  "evidence.disk-missed-writes": "The other node continued without it.",
+  "evidence.disk-incomplete": "It is incomplete.",
+  "evidence.disk-restarted": "It has not been compared with the other copy.",
+  "step.stop-using-copy": "Stop using {disk} on {node}",
+  "step.prepare-copy": "Configure {disk} on {node}",
+  "step.move-replication": "Replicate {disk} over the new addresses on {node}",
+  "step.check-replicated-disk": "Check the replicated disk {disk}",
+  "step.copy-good": "{node} has all data of {disk} on {device}",
+  "step.copy-old": "{node} may have old or incomplete data of {disk} on {device}",
+  "step.copy-erase": "{device} on {node} is erased",
+  "finding.copy-old":
+    "It keeps DRBD's signature, so that it is not taken for a good copy. To use it anyway, run `wipefs --all --types drbd {device}`.",
+  "finding.copy-away": "{node} is not connected. Its disk keeps its data and DRBD's signature.",
+  "finding.no-third-copy": "The disk has its two copies, so its group does not run on {node}.",
+  "finding.needs-disk": "{node} has no copy yet. Give it an empty disk with Replace Failed Disk.",
+  "finding.needs-drbd": "Other tools set this disk up. Install and configure DRBD on {node} in the same way.",
+  "finding.check-addresses":
+    "The console cannot change DRBD's file of {drbd}. If it names a changed address, edit it on both nodes and run `drbdadm adjust {drbd}`.",
+  "disk.address-needs-node":
+    "{disk} is replicated over this network, and {node} cannot take the new addresses now. Nothing was changed. Start and update its agent first.",
+  "disk.no-clone-max":
+    "With a third node, DRBD would stop on all nodes, because {clone} has no limit of instances. Nothing was changed. Set its meta attribute `clone-max` to 2 first.",
+  "disk.cannot-keep":
+    "DRBD has no working copy of {disk} on {node}. Nothing was changed. Start or resume that node, or choose another copy.",
+  "disk.in-maintenance":
+    "The cluster cannot stop using {disk} on {node} during maintenance. Nothing was changed. End the maintenance first.",
+  "disk.still-in-use":
+    "The cluster still uses {drbd} after {seconds} s. No data was overwritten. Check why its services do not stop.",
+  "disk.not-known-failed":
+    "DRBD does not run on {node}, but its disk of {disk} is not known to have failed. Nothing was changed. Resume the node or start its cluster service first.",
+  "disk.numbers-used":
+    "{drbd} needs the device number {minor} and the port {port}, but another DRBD resource on this server uses one of them. Nothing was changed.",
+  "disk.names-differ":
+    "DRBD 9 needs the node name ({node}) to be the host name ({hostname}). Otherwise the first failure stops the disk on both nodes. Nothing was changed.",
   "step.check-disk": "Check {device} on {node}",
   "step.make-copy": "Set up replication of {device} on {node}",
   "step.format-disk": "Make a file system on {disk}",
@@ -208,7 +257,7 @@ export const replicatedDiskPhrases = {
   "disk.nothing-to-choose":
     "The copies of {disk} do not contradict each other any more, so there is nothing to choose. Nothing was changed.",
   "disk.other-in-use":
-    "The cluster uses the data of {disk} on {node}. Nothing was changed. To keep the data of another node, take the group offline first.",
+    "The cluster uses the data of {disk} on {node}, whose agent does not answer. Nothing was changed. Start that agent first.",
   "disk.agent-too-old":
     "The agent on {node} is too old for this. Nothing was changed. Update the agent first.",
   "disk.in-use": "The copy of {drbd} on this server is in use, so it was not overwritten.",

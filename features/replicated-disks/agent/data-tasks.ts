@@ -1,5 +1,6 @@
 import { runCommand } from "@/agent/run-command";
 import { type Executor, waitUntil } from "@/agent/tasks/task-context";
+import { barExecutors } from "@/features/replicated-disks/agent/bar-tasks";
 import { readCopy } from "@/features/replicated-disks/agent/read-copy";
 import { snapshotCopy } from "@/features/replicated-disks/agent/snapshot-copy";
 import { isApart, isConnected, volumesOf } from "@/features/replicated-disks/agent/volumes";
@@ -10,7 +11,9 @@ const keepData: Executor<"drbd.keep-data"> = async ({ drbd }) => {
   const isInUse = volumes.some(({ role }) => role === "Primary");
   if (!isInUse && volumes.some(({ disk }) => disk !== "UpToDate")) {
     // Only a copy in use can be declared valid. Pacemaker then uses it where the cluster's rules want it.
-    await runCommand("drbdadm", ["primary", "--force", drbd], { timeoutMs: 30_000 });
+    await runCommand("drbdadm", ["primary", "--force", drbd], { timeoutMs: 120_000 });
+    // udev opens the device after every change.
+    await runCommand("udevadm", ["settle", "--timeout=5"], { accept: "any" });
     await runCommand("drbdadm", ["secondary", drbd], { timeoutMs: 30_000 });
   }
   if (volumes.some(isApart)) await runCommand("drbdadm", ["connect", drbd]);
@@ -34,6 +37,7 @@ const discardData: Executor<"drbd.discard-data"> = async ({ drbd, seconds }, con
 
 /** Executors of the tasks that choose between copies. */
 export const replicatedDiskExecutors = {
+  ...barExecutors,
   "drbd.keep-data": keepData,
   "drbd.discard-data": discardData,
   "drbd.read-copy": readCopy,

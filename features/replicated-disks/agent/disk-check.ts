@@ -13,7 +13,12 @@ export const checkDisk: Executor<"drbd.check-disk"> = async ({
   fileSystem,
   hasData,
 }) => {
-  await requireDrbd();
+  if ((await requireDrbd()) === 9) {
+    // Its handler runs without the wrapper that translates the name.
+    const node = (await runCommand("crm_node", ["--name"])).stdout.trim();
+    if (node !== os.hostname())
+      throw problemError({ code: "disk.names-differ", params: { node, hostname: os.hostname() } });
+  }
   const { bytes } = await (hasData ? requireTakeover : requireEmpty)(device);
   requireRoomFor(fileSystem, device, bytes);
   await requireEmptyFolder(mountPoint);

@@ -1,18 +1,21 @@
-import { mkdir, rm } from "node:fs/promises";
+import { mkdir } from "node:fs/promises";
 import os from "node:os";
 import { eraseSignatures, makeFileSystem, signaturesOn } from "@/agent/disks/file-system";
 import { forgetUnfinished, recordUnfinished } from "@/agent/disks/unfinished-disks";
 import { runCommand } from "@/agent/run-command";
 import { type Executor, waitUntil } from "@/agent/tasks/task-context";
-import { writeAtomically } from "@/agent/write-atomically";
-import { forgetComparison } from "@/features/replicated-disks/agent/comparisons";
 import { checkDisk, requireDrbd } from "@/features/replicated-disks/agent/disk-check";
+import {
+  forgetDisk,
+  hasMetadata,
+  removeSignature,
+  stopOwnDisk,
+} from "@/features/replicated-disks/agent/end-replication";
 import { makeRoomForMetadata } from "@/features/replicated-disks/agent/existing-data";
-import { fileOf, readOwnFile, setupIn, writeOwnFile } from "@/features/replicated-disks/agent/own-file";
+import { writeHandler, writeOwnFile } from "@/features/replicated-disks/agent/own-file";
 import { isConnected, volumesOf } from "@/features/replicated-disks/agent/volumes";
 import { drbdFile } from "@/features/replicated-disks/compiler/drbd-file";
 import { defaultSettings, withSettings } from "@/features/replicated-disks/compiler/edit-drbd-file";
-import { FENCE_PEER_FILE, fencePeerScript } from "@/features/replicated-disks/compiler/fence-peer";
 import { problemError } from "@/protocol/phrase";
 
 const SLOW = { timeoutMs: 60_000 };
@@ -22,7 +25,7 @@ const makeCopy: Executor<"drbd.make-copy"> = async ({ drbd, minor, port, copies,
   if (!device) throw problemError({ code: "disk.no-copy", params: { disk: drbd, node: os.hostname() } });
   await recordUnfinished({ name: drbd, device, kind: hasData ? "source" : "copy" });
   if (hasData) await makeRoomForMetadata(device, context.remainingMs());
-  await writeAtomically(FENCE_PEER_FILE, fencePeerScript, 0o755);
+  await writeHandler();
   await writeOwnFile(
     drbd,
     withSettings(drbdFile(drbd, minor, port, copies, await requireDrbd()), defaultSettings),
@@ -68,27 +71,12 @@ const handOver: Executor<"drbd.hand-over"> = async ({ drbd, mountPoint }) => {
   return {};
 };
 
-/** Ends DRBD's part of the disk. false: there is none that was made here. @throws ProblemError `disk.in-use` */
-async function endReplication(drbd: string): Promise<boolean> {
-  const file = await readOwnFile(drbd);
-  if (file === null) return false;
-  await runCommand("drbdadm", ["down", drbd], { ...SLOW, accept: "any" });
-  const isUp = await volumesOf(drbd).then(
-    () => true,
-    () => false,
-  );
-  if (isUp) throw problemError({ code: "disk.in-use", params: { drbd } });
-  // Without this, the disk is taken for one of DRBD and cannot be mounted.
-  const { device } = await setupIn(file);
-  const signatures = await signaturesOn(device).catch((): string[] => []);
-  if (signatures.includes("drbd")) await runCommand("wipefs", ["--all", "--types", "drbd", device], SLOW);
-  await rm(fileOf(drbd));
-  await forgetComparison(drbd);
-  return true;
-}
-
-const releaseCopy: Executor<"drbd.release-copy"> = async ({ drbd }) => {
-  await endReplication(drbd);
+const releaseCopy: Executor<"drbd.release-copy"> = async ({ drbd, data, device: given }) => {
+  const own = await stopOwnDisk(drbd);
+  const device = own ?? given;
+  if (device && data === undefined) await removeSignature(device);
+  if (own && data === "erase" && (await hasMetadata(own))) await eraseSignatures(own);
+  if (own !== null) await forgetDisk(drbd);
   await forgetUnfinished(drbd);
   return {};
 };
@@ -96,7 +84,10 @@ const releaseCopy: Executor<"drbd.release-copy"> = async ({ drbd }) => {
 const removeCopy: Executor<"drbd.remove-copy"> = async ({ drbd, device }) => {
   // The disk was empty before it got DRBD's signature. After a reboot, another disk may have its name.
   const isCopy = (await signaturesOn(device)).includes("drbd");
-  if ((await endReplication(drbd)) && isCopy) await eraseSignatures(device);
+  if ((await stopOwnDisk(drbd)) !== null) {
+    if (isCopy) await eraseSignatures(device);
+    await forgetDisk(drbd);
+  }
   await forgetUnfinished(drbd);
   return {};
 };

@@ -1,15 +1,30 @@
-import { readFile, realpath } from "node:fs/promises";
+import { readdir, readFile, realpath } from "node:fs/promises";
 import os from "node:os";
 import { basename } from "node:path";
 import { writeAtomically } from "@/agent/write-atomically";
 import { MADE_HERE } from "@/features/replicated-disks/compiler/drbd-file";
 import { deviceIn, settingsIn } from "@/features/replicated-disks/compiler/edit-drbd-file";
+import { FENCE_PEER_FILE, fencePeerScript } from "@/features/replicated-disks/compiler/fence-peer";
 import type { CopySetup } from "@/features/replicated-disks/protocol-upkeep";
 import { problemError } from "@/protocol/phrase";
 
 const SECTOR_BYTES = 512;
 
-export const fileOf = (drbd: string): string => `/etc/drbd.d/${drbd}.res`;
+const FOLDER = "/etc/drbd.d";
+
+export const fileOf = (drbd: string): string => `${FOLDER}/${drbd}.res`;
+
+/** DRBD's names of the disks that the console created. */
+export async function ownDisks(): Promise<string[]> {
+  const own: string[] = [];
+  for (const file of await readdir(FOLDER).catch(() => [])) {
+    const drbd = basename(file, ".res");
+    if (file.endsWith(".res") && (await readOwnFile(drbd)) !== null) own.push(drbd);
+  }
+  return own;
+}
+
+export const writeHandler = (): Promise<void> => writeAtomically(FENCE_PEER_FILE, fencePeerScript, 0o755);
 
 /** DRBD's configuration of a disk. null: the console did not create the disk. */
 export async function readOwnFile(drbd: string): Promise<string | null> {

@@ -5,6 +5,7 @@ import { type Executor, waitUntil } from "@/agent/tasks/task-context";
 import { startComparison } from "@/features/replicated-disks/agent/compare-command";
 import { requireDrbd } from "@/features/replicated-disks/agent/disk-check";
 import { growableOn } from "@/features/replicated-disks/agent/grow-file-system";
+import { membershipExecutors } from "@/features/replicated-disks/agent/membership-tasks";
 import { bytesOf, requireOwnFile, setupIn, writeOwnFile } from "@/features/replicated-disks/agent/own-file";
 import {
   isApart,
@@ -13,7 +14,12 @@ import {
   volumesIfUp,
   volumesOf,
 } from "@/features/replicated-disks/agent/volumes";
-import { optionsOf, withDevice, withSettings } from "@/features/replicated-disks/compiler/edit-drbd-file";
+import {
+  layoutIn,
+  optionsOf,
+  withDevice,
+  withSettings,
+} from "@/features/replicated-disks/compiler/edit-drbd-file";
 import { usableBytes } from "@/features/replicated-disks/model/usable-bytes";
 import { problemError } from "@/protocol/phrase";
 
@@ -24,10 +30,11 @@ const WAIT_S = 60;
 const SMALLEST_GROWTH_BYTES = 8 * MIB;
 
 const inspect: Executor<"drbd.inspect"> = async ({ drbd }) => {
-  const setup = await setupIn(await requireOwnFile(drbd));
+  const file = await requireOwnFile(drbd);
   const [volume] = await volumesIfUp(drbd);
   return {
-    ...setup,
+    ...(await setupIn(file)),
+    layout: layoutIn(file),
     bytes: volume ? await bytesOf(`/dev/drbd${volume.minor}`) : null,
     isUp: volume !== undefined,
     inUse: volume?.role === "Primary",
@@ -132,6 +139,7 @@ const setPeerDevice: Executor<"drbd.set-peer-device"> = async ({ drbd, hostname,
 
 /** Executors of the tasks that maintain a replicated disk. */
 export const upkeepExecutors = {
+  ...membershipExecutors,
   "drbd.inspect": inspect,
   "drbd.configure": configure,
   "drbd.compare": compare,

@@ -16,6 +16,8 @@ const handlers = {
   },
 };
 
+export const addressOf = (address: string): string => (address.includes(":") ? `ipv6 [${address}]` : address);
+
 /**
  * The configuration of a replicated disk. A write is acknowledged when both nodes have it (protocol C). After both
  * nodes wrote separately, DRBD never discards data by itself. The short times keep writes from waiting long when the
@@ -32,7 +34,6 @@ export function drbdFile(
   const lines = (record: Record<string, string>) =>
     Object.entries(record).map(([key, value]) => `    ${key} ${value};`);
   const section = (title: string, content: string[]) => [`  ${title} {`, ...content, "  }"];
-  const addressOf = (address: string) => (address.includes(":") ? `ipv6 [${address}]` : address);
   return [
     MADE_HERE,
     `resource ${name} {`,

@@ -4,7 +4,9 @@ import {
   defaultSettings,
   deviceIn,
   hasOwnBuffers,
+  layoutIn,
   settingsIn,
+  withCopies,
   withDevice,
   withSettings,
 } from "@/features/replicated-disks/compiler/edit-drbd-file";
@@ -39,4 +41,16 @@ it("only the named node gets the new disk", () => {
     "/dev/sdc",
     null,
   ]);
+});
+
+it("another host takes the place of a former one, and an administrator's lines stay", () => {
+  const alpha = { hostname: "alpha", device: "/dev/sdb", address: "192.0.2.1" };
+  const former = { hostname: "beta", device: "/dev/sdc", address: "192.0.2.2" };
+  const copies = [
+    { ...alpha, address: "2001:db8::1" },
+    { hostname: "gamma.example", device: "/dev/vg/data", address: "2001:db8::3" },
+  ];
+  const changed = withCopies(`${drbdFile("Data", 3, 7790, [alpha, former])}# mine\n`, copies);
+  expect(changed).toBe(`${drbdFile("Data", 3, 7790, copies)}# mine\n`);
+  expect(layoutIn(changed)).toEqual({ minor: 3, port: 7790, copies });
 });

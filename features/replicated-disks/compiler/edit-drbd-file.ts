@@ -1,7 +1,11 @@
+import { addressOf } from "@/features/replicated-disks/compiler/drbd-file";
+import type { Copy } from "@/features/replicated-disks/protocol-new-disk";
 import {
   COMPARE_EVERY_MAX_DAYS,
   COPY_LIMIT_MAX_MIB,
   type DiskSettings,
+  type Layout,
+  layoutSchema,
 } from "@/features/replicated-disks/protocol-upkeep";
 
 // Reads and changes single lines of a file of drbd-file.ts, so that lines added by an administrator stay.
@@ -64,6 +68,33 @@ export const withDevice = (file: string, hostname: string, device: string): stri
   file.replace(deviceLine(hostname), (_, start: string) => `${start}"${device}";`);
 
 export const portIn = (file: string): string | null => /\baddress\s[^;]*:(\d+);/.exec(file)?.[1] ?? null;
+
+const HOST_SECTION = /^([ \t]*on )(\S+)( \{[^}]*\})/gm;
+const ADDRESS = /\baddress\s+(?:ipv[46]\s+)?\[?([^\];]+?)\]?:(\d+);/;
+
+/** undefined: the file no longer has the shape that the console wrote. */
+export const layoutIn = (file: string): Layout | undefined =>
+  layoutSchema.safeParse({
+    minor: Number(/\bminor\s+(\d+);/.exec(file)?.[1]),
+    port: Number(portIn(file)),
+    copies: [...file.matchAll(HOST_SECTION)].map(([, , hostname = "", body = ""]) => ({
+      hostname,
+      device: deviceIn(file, hostname),
+      address: ADDRESS.exec(body)?.[1],
+    })),
+  }).data;
+
+/** A host that is not among `copies` gives its section to the new one. */
+export function withCopies(file: string, copies: readonly Copy[]): string {
+  const known = [...file.matchAll(HOST_SECTION)].map(([, , hostname]) => hostname);
+  const joining = copies.find(({ hostname }) => !known.includes(hostname));
+  const moved = file.replace(HOST_SECTION, (section, start: string, name: string, body: string) => {
+    const copy = copies.find(({ hostname }) => hostname === name) ?? joining;
+    if (!copy) return section;
+    return `${start}${copy.hostname}${body.replace(ADDRESS, `address ${addressOf(copy.address)}:$2;`)}`;
+  });
+  return copies.reduce((text, { hostname, device }) => withDevice(text, hostname, device), moved);
+}
 
 /** Whether the file has options that let an asynchronous copy fall further behind than the kernel's TCP buffers. */
 export const hasOwnBuffers = (file: string): boolean =>

@@ -13,6 +13,20 @@ cibadmin() {
   }'
   return "\${PIPESTATUS[0]}"
 }
-export -f cibadmin
+# The handler takes host names for node names. Where they differ, its constraint would bar every node.
+uname() {
+  local node
+  if [[ $* == -n ]] && node=$(crm_node --name 2>/dev/null) && [[ $node ]]; then echo "$node"; else command uname "$@"; fi
+}
+export -f cibadmin uname
+if [[ $DRBD_PEER ]]; then
+  peer=
+  while read -r _ node _; do
+    [[ $node == "$DRBD_PEER" ]] && peer=$node && break
+    [[ \${node%%.*} == "\${DRBD_PEER%%.*}" ]] && peer=$node
+  done < <(crm_node --list 2>/dev/null)
+  # Without a name, the handler takes the only other node.
+  export DRBD_PEER=$peer
+fi
 exec /usr/lib/drbd/crm-fence-peer.sh --role Promoted "$@"
 `;

@@ -1,11 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { compile } from "@/compiler/compile";
 import { groupsOf } from "@/compiler/editing/cluster-objects";
+import { withoutResource } from "@/compiler/editing/deletion";
 import { drbdFile } from "@/features/replicated-disks/compiler/drbd-file";
-import {
-  withoutReplicatedDisk,
-  withReplicatedDisk,
-} from "@/features/replicated-disks/compiler/with-replicated-disk";
+import { withReplicatedDisk } from "@/features/replicated-disks/compiler/with-replicated-disk";
 import { drbdNameOf } from "@/features/replicated-disks/model/drbd-resources";
 import { mountPointSchema } from "@/protocol/disk-paths";
 import { sampleDefinition } from "@/server/clusters/sample-reports";
@@ -37,7 +35,7 @@ describe("a new replicated disk", () => {
   });
 
   it("is deleted without a trace", () => {
-    const deleted = withoutReplicatedDisk(definition, "Data");
+    const deleted = ["Data", "Data-Copies"].reduce(withoutResource, definition);
     expect(compile(deleted, "masked")).toEqual(compile(sampleDefinition, "masked"));
   });
 });

@@ -1,6 +1,5 @@
 import { mountResource } from "@/compiler/editing/cluster-disks";
 import { applyElementEdit } from "@/compiler/editing/configuration-elements";
-import { withoutResource } from "@/compiler/editing/deletion";
 import { withGroup } from "@/compiler/editing/edit-groups";
 import { objectsOf } from "@/features/replicated-disks/model/disk-objects";
 import { COPIES } from "@/features/replicated-disks/protocol-new-disk";
@@ -74,7 +73,3 @@ export function withReplicatedDisk(definition: Definition, disk: NewDisk): Defin
     withGroup(definition, groupOf(disk)),
   );
 }
-
-/** Without the group, DRBD's clone and their constraints. */
-export const withoutReplicatedDisk = (definition: Definition, group: string): Definition =>
-  withoutResource(withoutResource(definition, group), objectsOf(group).copies);

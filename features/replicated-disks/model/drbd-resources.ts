@@ -3,13 +3,20 @@ import { relationsOf } from "@/compiler/editing/dependency-relations";
 import { DRBD_AGENT } from "@/features/replicated-disks/protocol";
 import type { Definition } from "@/protocol/definition";
 
-/** The cluster's replicated disks: the name of the resource, and DRBD's own name. */
-export const drbdResources = (definition: Definition): { name: string; drbd: string }[] =>
-  groupsOf(definition)
-    .flatMap(({ resources }) => resources)
-    .flatMap(({ name, type, parameters: { drbd_resource: drbd } }) =>
-      type === DRBD_AGENT && drbd ? [{ name, drbd }] : [],
-    );
+export interface DrbdResource {
+  /** Of the resource in the cluster. */
+  name: string;
+  /** DRBD's own name for it. */
+  drbd: string;
+  clone: string;
+}
+
+export const drbdResources = (definition: Definition): DrbdResource[] =>
+  groupsOf(definition).flatMap(({ name: clone, resources }) =>
+    resources.flatMap(({ name, type, parameters: { drbd_resource: drbd } }) =>
+      type === DRBD_AGENT && drbd ? [{ name, drbd, clone }] : [],
+    ),
+  );
 
 /** null: the resource is no replicated disk. */
 export const drbdNameOf = (definition: Definition, resource: string): string | null =>

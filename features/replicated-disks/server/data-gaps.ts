@@ -4,15 +4,22 @@ import type { DataGap } from "@/protocol/data-gap";
 import type { Definition } from "@/protocol/definition";
 import { phrase } from "@/protocol/phrase";
 
-/** The nodes that cannot take over the groups on a disk. */
-export const dataGapsOf = (definition: Definition, disk: ReplicatedDisk): DataGap[] =>
+/** The nodes that cannot take over the groups on a disk. `absent`: those without a copy. */
+export const dataGapsOf = (
+  definition: Definition,
+  disk: ReplicatedDisk,
+  absent: readonly string[] = [],
+): DataGap[] =>
   definition.nodes
-    .filter(({ name }) => lacksData(disk, name))
+    .filter(({ name }) => absent.includes(name) || lacksData(disk, name))
     .flatMap(({ name: node }) =>
       groupsOnDisk(definition, disk.name).map(({ name: group }) => ({
         group,
         node,
-        reason: phrase("reason.node-lacks-data", { node, disk: disk.name }),
+        reason: phrase(absent.includes(node) ? "reason.node-has-no-copy" : "reason.node-lacks-data", {
+          node,
+          disk: disk.name,
+        }),
       })),
     );
 

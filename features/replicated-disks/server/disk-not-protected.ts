@@ -1,32 +1,76 @@
 import { isMadeHere } from "@/features/replicated-disks/model/upkeep-offers";
 import { type Protection, type ReplicatedDisk, undecidedStates } from "@/features/replicated-disks/protocol";
+import { newestCopyOf } from "@/protocol/application";
+import type { AttentionRemedy } from "@/protocol/attention";
 import { phrase } from "@/protocol/phrase";
 import type { Phrase } from "@/protocol/problem";
-import type { FindTrouble } from "@/server/attention/situation";
+import { nodeRemedies } from "@/server/attention/node-remedies";
+import type { FindTrouble, Situation, Trouble } from "@/server/attention/situation";
 
-/** Replicated disks whose newest data is on one node alone. */
-export const diskNotProtected: FindTrouble = ({ cluster: { replicatedDisks } }) =>
-  replicatedDisks.flatMap((disk) => {
-    const said = sentences[disk.state]?.(disk);
-    if (!said) return [];
-    const [what, ...causes] = said;
-    const remedy = remedyOf(disk);
-    const isStopped = undecidedStates.includes(disk.state) && disk.node === null;
-    return [
-      {
-        ...{ kind: "disk-not-protected", about: { kind: "resource", name: disk.name } },
-        level: isStopped ? "down" : "at-risk",
-        ...{ phrase: what, causes, since: disk.unprotectedSince ?? null },
-        remedies: remedy ? [{ do: remedy, resource: disk.name }] : [],
-      },
-    ];
+/** Replicated disks whose newest data is on one node alone, or on none that answers. */
+export const diskNotProtected: FindTrouble = (situation) =>
+  situation.cluster.replicatedDisks.flatMap((disk): Trouble[] => {
+    const told = awaitedNode(disk, situation) ?? protectionOf(disk);
+    const about = { kind: "resource", name: disk.name } as const;
+    return told ? [{ kind: "disk-not-protected", about, since: disk.unprotectedSince ?? null, ...told }] : [];
   });
 
-function remedyOf(disk: ReplicatedDisk): "choose-data" | "repair-copies" | "replace-disk" | null {
-  if (undecidedStates.includes(disk.state)) return "choose-data";
-  if (!isMadeHere(disk)) return null;
-  if (disk.state === "differs") return "repair-copies";
-  return disk.state === "disk-failed" ? "replace-disk" : null;
+type Told = Pick<Trouble, "level" | "phrase" | "causes" | "remedies">;
+
+/** No node can use the disk until another one returns. */
+function awaitedNode(disk: ReplicatedDisk, situation: Situation): Told | null {
+  if (disk.state !== "old-only" && disk.state !== "copying") return null;
+  if (disk.copies.some(({ usable, inUse }) => usable || inUse)) return null;
+  const { applications, nodes, resources } = situation.cluster;
+  if (resources[disk.name]?.promotedOn?.length) return null;
+  for (const { name: group, dataSets } of Object.values(applications)) {
+    const dataSet = dataSets.find(
+      ({ kind, resource }) => kind === "replicated-disk" && resource === disk.name,
+    );
+    if (!dataSet) continue;
+    const newest = newestCopyOf(dataSet);
+    const awaited = (newest ? [newest] : dataSet.copies.filter(({ standing }) => standing !== "absent"))
+      .map(({ place }) => place)
+      .filter((place) => !disk.copies.some(({ node }) => node === place));
+    if (awaited.length === 0) return null;
+    const params = { group, node: awaited.join(", ") };
+    const isChoosable = disk.state === "old-only";
+    return {
+      level: "down",
+      phrase: phrase(newest ? "attention.disk-waits" : "attention.disk-waits-perhaps", params),
+      causes: isChoosable ? [phrase("attention.disk-start-newest")] : [],
+      remedies: [
+        ...awaited.flatMap((node) => (nodes[node] ? nodeRemedies(nodes[node], situation) : [])),
+        ...(isChoosable ? [{ do: "choose-data", resource: disk.name } as const] : []),
+      ],
+    };
+  }
+  return null;
+}
+
+function protectionOf(disk: ReplicatedDisk): Told | null {
+  const said = sentences[disk.state]?.(disk);
+  if (!said) return null;
+  const [what, ...causes] = said;
+  const isStopped = undecidedStates.includes(disk.state) && disk.node === null;
+  const remedies = remediesOf(disk);
+  const needsDisk = disk.state !== "disk-failed" && remedies[0]?.do === "replace-disk";
+  return {
+    level: isStopped ? "down" : "at-risk",
+    phrase: what,
+    causes: needsDisk
+      ? [phrase("attention.disk-needs-disk", { nodes: disk.needDisk?.join(", ") ?? "" })]
+      : causes,
+    remedies,
+  };
+}
+
+function remediesOf(disk: ReplicatedDisk): AttentionRemedy[] {
+  const { state, name: resource, needDisk } = disk;
+  if (undecidedStates.includes(state)) return [{ do: "choose-data", resource }];
+  if (!isMadeHere(disk)) return [];
+  if (state === "differs") return [{ do: "repair-copies", resource }];
+  return needDisk ? [{ do: "replace-disk", resource }] : [];
 }
 
 /** What it means, then what to do about it where DRBD does not do it by itself. */

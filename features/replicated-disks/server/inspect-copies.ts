@@ -1,50 +1,63 @@
-import { drbdNameOf } from "@/features/replicated-disks/model/drbd-resources";
+import { nodesWithoutCopy } from "@/features/replicated-disks/compiler/follow-nodes";
+import { type DrbdResource, drbdResources } from "@/features/replicated-disks/model/drbd-resources";
 import { COPIES } from "@/features/replicated-disks/protocol-new-disk";
 import { UPKEEP_SINCE } from "@/features/replicated-disks/protocol-upkeep";
 import type { TaskResult } from "@/protocol/agent-task";
 import { objectNameSchema } from "@/protocol/names";
 import { phrase, problemError } from "@/protocol/phrase";
 import { toProblem } from "@/protocol/problem";
-import type { AgentHub } from "@/server/agents/agent-hub";
 import { participantsOf } from "@/server/operations/engine/commander";
 import type { ExecutorParts } from "@/server/operations/engine/operation-kind";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
 
-type InspectedCopy = TaskResult<"drbd.inspect"> & { node: Participant };
+export type InspectedCopy = TaskResult<"drbd.inspect"> & { node: Participant };
 
 /** Asks the nodes for their copies of a disk. @throws ProblemError unless the console created it and both nodes answer */
 export async function inspectCopies(
   run: OperationRun,
   { clusterId, resource: disk }: { clusterId: string; resource: string },
   { definitions }: Pick<ExecutorParts, "definitions">,
-  hub: Pick<AgentHub, "greetingOf">,
 ): Promise<{ drbd: string; copies: InspectedCopy[] }> {
   const { definition } = await definitions.load(clusterId);
-  const drbd = drbdNameOf(definition, disk);
-  if (drbd === null) throw problemError({ code: "disk.not-replicated", params: { disk } });
-  const madeByOthers = problemError({ code: "disk.made-by-others", params: { drbd } });
-  if (!objectNameSchema.safeParse(drbd).success) throw madeByOthers;
-  const nodes = participantsOf(definition);
+  const found = drbdResources(definition).find(({ name }) => name === disk);
+  if (!found) throw problemError({ code: "disk.not-replicated", params: { disk } });
+  const { drbd, clone } = found;
+  const nodes = participantsOf(definition).filter(
+    ({ name }) => !nodesWithoutCopy(definition, clone).includes(name),
+  );
+  const copies = await inspectOn(run, nodes, found);
+  if (copies.length === 0) throw problemError({ code: "disk.made-by-others", params: { drbd } });
+  if (copies.length !== COPIES) throw problemError({ code: "disk.not-complete", params: { drbd } });
+  return { drbd, copies };
+}
+
+/** Older agents have never made a disk. */
+export const canInspect = (run: OperationRun, node: Participant): boolean =>
+  run.isConnected(node) && !run.isOlderThan(node, UPKEEP_SINCE);
+
+/** The copies that the console made on these nodes. @throws ProblemError unless all of them answer */
+export async function inspectOn(
+  run: OperationRun,
+  nodes: readonly Participant[],
+  { name: disk, drbd }: DrbdResource,
+): Promise<InspectedCopy[]> {
+  if (!objectNameSchema.safeParse(drbd).success) return [];
   for (const node of nodes) {
     const params = { node: node.name };
     if (!run.isConnected(node)) throw problemError({ code: "disk.needs-node", params });
-    if ((hub.greetingOf(node.serverId)?.protocol ?? 0) < UPKEEP_SINCE)
-      throw problemError({ code: "disk.agent-too-old", params });
+    if (run.isOlderThan(node, UPKEEP_SINCE)) throw problemError({ code: "disk.agent-too-old", params });
   }
   const inspect = (node: Participant) =>
     run.task(node, "drbd.inspect", { drbd }).then(
       (copy) => [{ ...copy, node }],
       (thrown) => {
-        // A node that joined the cluster later has no copy.
         if (toProblem(thrown).code === "disk.made-by-others") return [];
         throw thrown;
       },
     );
-  const copies = await run.step(phrase("step.inspect-copies", { disk }), {}, async () =>
+  return run.step(phrase("step.inspect-copies", { disk }), {}, async () =>
     (await Promise.all(nodes.map(inspect))).flat(),
   );
-  if (copies.length !== COPIES) throw madeByOthers;
-  return { drbd, copies };
 }
 
 /** @throws ProblemError `disk.not-in-use` */

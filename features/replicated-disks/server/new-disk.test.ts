@@ -1,11 +1,13 @@
 import { describe, expect, it } from "vitest";
+import { definitionOfPlan } from "@/compiler/plan/definition-of-plan";
 import { newDiskOperations } from "@/features/replicated-disks/server/new-disk";
 import type { TaskType } from "@/protocol/agent-task";
+import type { Definition } from "@/protocol/definition";
 import type { HostReport } from "@/protocol/host-report";
 import type { RequestOf } from "@/protocol/operation";
 import { toProblem } from "@/protocol/problem";
 import type { AgentHub } from "@/server/agents/agent-hub";
-import { ALPHA, BETA, sampleDefinition } from "@/server/clusters/sample-reports";
+import { ALPHA, BETA, sampleDefinition, samplePlan } from "@/server/clusters/sample-reports";
 import type { FeatureOperationParts } from "@/server/feature-parts";
 import type { ExecutorParts } from "@/server/operations/engine/operation-kind";
 import { OperationRun } from "@/server/operations/engine/operation-run";
@@ -22,11 +24,14 @@ const request: RequestOf<"replicated-disk.create"> = {
   source: null,
 };
 
+const unfenced = definitionOfPlan({ ...samplePlan, fencing: { ...samplePlan.fencing, enabled: false } });
+
 interface Scene {
   bytes?: number;
   fails?: TaskType;
   /** What both disks say of themselves. */
   ids?: string[];
+  definition?: Definition;
 }
 
 /** Creates the disk with agents that answer so. Returns the code of the problem and the tasks that ran. */
@@ -38,12 +43,12 @@ async function create(scene: Scene, change: Partial<typeof request> = {}) {
     const bytes = server === ALPHA ? 10e9 : (scene.bytes ?? 10e9);
     return type === "drbd.check-disk" ? { bytes, minors: [0], ports: [] } : {};
   };
-  const hub = { isConnected: () => true, runTask } as unknown as AgentHub;
+  const hub = { isConnected: () => true, greetingOf: () => null, runTask } as unknown as AgentHub;
   const disks = ["/dev/sdb", "/dev/sdc"].map((path) => ({ path, ids: scene.ids ?? [] }));
   const report = () => ({ host: { disks } as unknown as HostReport });
   const clusters = { report } as unknown as FeatureOperationParts["clusters"];
   const parts = {
-    definitions: { load: async () => ({ definition: sampleDefinition }) },
+    definitions: { load: async () => ({ definition: scene.definition ?? sampleDefinition }) },
     hostnameOf: (server: string) => (server === ALPHA ? "alpha" : "beta"),
   } as unknown as ExecutorParts;
   const run = new OperationRun(ALPHA, "root", hub, () => {});
@@ -57,6 +62,7 @@ describe("a replicated disk is refused before anything is changed", () => {
     ["disks of different sizes", "disk.sizes-differ", { bytes: 20e9 }, {}],
     ["one disk that both nodes see", "disk.same-disk", { ids: ["wwn-0x1"] }, {}],
     ["a network without the nodes", "disk.no-address", {}, { network: "Storage" }],
+    ["a cluster without fencing", "safety.data-without-fencing", { definition: unfenced }, {}],
     ["a name that is taken", "name.taken", {}, { name: "Web" }],
     [
       "two disks of one node",

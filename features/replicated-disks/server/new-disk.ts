@@ -1,6 +1,8 @@
+import { requireSafe } from "@/compiler/safety/check-safety";
 import { groupOf, withReplicatedDisk } from "@/features/replicated-disks/compiler/with-replicated-disk";
 import { objectsOf } from "@/features/replicated-disks/model/disk-objects";
 import { type Copy, newDiskPackages } from "@/features/replicated-disks/protocol-new-disk";
+import { FOLLOWS_SINCE } from "@/protocol/agent-protocol";
 import type { Definition } from "@/protocol/definition";
 import { isUniqueName, pathOfDisk } from "@/protocol/disk-names";
 import { fileSystemPackages } from "@/protocol/file-system";
@@ -24,6 +26,7 @@ type Request = RequestOf<"replicated-disk.create">;
 /** A copy, with the node that has it. */
 type NodeCopy = Copy & { node: Participant };
 
+const LAST_MINOR = 255;
 const FIRST_PORT = 7789;
 /** Disks whose sizes differ by more are probably not those that were meant. */
 const LARGEST_DIFFERENCE = 0.01;
@@ -53,6 +56,16 @@ async function createDisk(
   requireFencingForNewDisk(definition);
   const copies = copiesOf(request, definition, parts);
   requireDifferentDisks(copies, reportOf);
+  // DRBD's device number is not known yet, so any free one stands in.
+  requireSafe(
+    definition,
+    withReplicatedDisk(definition, { group, minor: LAST_MINOR, mountPoint, fileSystem, owner }),
+  );
+  // The handler of an older agent would bar both nodes at the first failure.
+  const misnamed = copies.find(
+    ({ node, hostname }) => node.name !== hostname && run.isOlderThan(node, FOLLOWS_SINCE),
+  );
+  if (misnamed) throw problemError({ code: "disk.agent-too-old", params: { node: misnamed.node.name } });
   await installOn(
     run,
     copies.map(({ node }) => node),

@@ -43,7 +43,7 @@ describe("a replicated disk", () => {
       { node: "alpha", inUse: true, ...copy },
       { node: "beta", inUse: false, ...copy },
     ];
-    expect(concluded(told("protected-alpha"), told("protected-bravo"))).toEqual({
+    expect(concluded(told("protected-alpha"), told("protected-bravo"))).toMatchObject({
       state: [{ ...disk, state: "protected", node: "alpha", behindKib: 0, copies }],
       degraded: null,
     });
@@ -124,7 +124,7 @@ describe("a replicated disk", () => {
   });
 
   it("is unknown while no node reports it, and the cluster is not degraded because of that", () => {
-    expect(concluded(undefined, null)).toEqual({
+    expect(concluded(undefined, null)).toMatchObject({
       state: [{ ...disk, state: "unknown", node: null, behindKib: null, copies: [] }],
       degraded: null,
     });
@@ -141,6 +141,8 @@ describe("what needs attention", () => {
   const troubleOf = (state: ReplicatedDisk["state"], change: Partial<ReplicatedDisk> = {}) =>
     diskNotProtected({
       cluster: {
+        applications: {},
+        resources: {},
         replicatedDisks: [{ ...disk, state, node: "alpha", behindKib: 2000, copies: [], ...change }],
       },
     } as unknown as Situation);

@@ -1,27 +1,63 @@
-import { drbdResources } from "@/features/replicated-disks/model/drbd-resources";
-import type { DrbdVolume, Protection, ReplicatedDisk } from "@/features/replicated-disks/protocol";
+import { type DrbdResource, drbdResources } from "@/features/replicated-disks/model/drbd-resources";
+import { type Protection, type ReplicatedDisk, undecidedStates } from "@/features/replicated-disks/protocol";
+import { COPIES } from "@/features/replicated-disks/protocol-new-disk";
+import {
+  isConnected,
+  standingsOf,
+  wereChangedApart,
+} from "@/features/replicated-disks/server/copy-standings";
 import { dataGapsOf } from "@/features/replicated-disks/server/data-gaps";
+import { failedStates, type Place, placesOf } from "@/features/replicated-disks/server/disk-places";
+import { type DataCopy, type DataSet, isUpToDate } from "@/protocol/application";
 import type { ClusterState } from "@/protocol/console-state";
-import type { Definition } from "@/protocol/definition";
 import { phrase } from "@/protocol/phrase";
 import type { Evidence } from "@/server/clusters/evidence";
 import type { Moment, StatePart } from "@/server/clusters/state-parts";
 
+/** How the cluster's replicated disks are protected. Pacemaker does not know: to it, a single copy is as good as two. */
 export const replicatedDisksPart: StatePart<ClusterState["replicatedDisks"]> = (
   definition,
   evidence,
   moment,
 ) => {
-  const state = replicatedDisks(definition, evidence).map((disk) => withSince(disk, moment));
+  const volumes = drbdResources(definition).flatMap((resource) => {
+    const { name, drbd } = resource;
+    const numbers = volumeNumbersOf(resource, evidence);
+    const previous = Object.values(moment?.previous?.applications ?? {})
+      .flatMap(({ dataSets }) => dataSets)
+      .filter((each) => each.kind === "replicated-disk" && each.resource === name);
+    return numbers.map((number, index) => {
+      const places = placesOf(definition, evidence, resource, number);
+      const copies = standingsOf(places, previous[index]?.copies ?? [], moment?.now);
+      const named = { name, drbd: numbers.length > 1 ? `${drbd}/${number}` : drbd };
+      const disk = withSince({ ...named, ...protectionOf(places, copies) }, moment);
+      const dataSet: DataSet = {
+        kind: "replicated-disk",
+        resource: name,
+        places: "nodes",
+        copies,
+        needsChoice: undecidedStates.includes(disk.state),
+        canErase: places.some(({ setup }) => setup),
+      };
+      const absent = places.flatMap(({ node, lacks }) => (lacks === "never" ? [node] : []));
+      return { disk, dataSet, gaps: dataGapsOf(definition, disk, absent) };
+    });
+  });
+  const state = volumes.map(({ disk }) => disk);
   const unprotected = state.find((disk) => !["protected", "unknown"].includes(disk.state));
-  if (!unprotected) return { state, degraded: null };
   return {
     state,
-    degraded: phrase("reason.disk-not-protected", { disk: unprotected.name }),
-    nextFailureCosts: true,
-    dataGaps: state.flatMap((disk) => dataGapsOf(definition, disk)),
+    degraded: unprotected ? phrase("reason.disk-not-protected", { disk: unprotected.name }) : null,
+    nextFailureCosts: unprotected !== undefined,
+    dataGaps: volumes.flatMap(({ gaps }) => gaps),
+    dataSets: volumes.map(({ dataSet }) => dataSet),
   };
 };
+
+function volumeNumbersOf({ drbd }: DrbdResource, { nodes }: Evidence): number[] {
+  const reported = nodes.flatMap(({ host }) => host?.drbd ?? []).filter(({ resource }) => resource === drbd);
+  return reported.length > 0 ? [...new Set(reported.map(({ volume }) => volume))].sort((a, b) => a - b) : [0];
+}
 
 function withSince(disk: ReplicatedDisk, moment?: Moment): ReplicatedDisk {
   if (disk.state === "protected" || disk.state === "unknown") return disk;
@@ -30,86 +66,78 @@ function withSince(disk: ReplicatedDisk, moment?: Moment): ReplicatedDisk {
   return unprotectedSince ? { ...disk, unprotectedSince } : disk;
 }
 
-/** A copy of a volume, on one node. */
-type Copy = DrbdVolume & { node: string };
-
-/** How the cluster's replicated disks are protected. Pacemaker does not know: to it, a single copy is as good as two. */
-function replicatedDisks(definition: Definition, { nodes }: Evidence): ReplicatedDisk[] {
-  const told = nodes.flatMap(({ host, definition: { name: node } }): Copy[] =>
-    (host?.drbd ?? []).map((volume) => ({ ...volume, node })),
-  );
-  return drbdResources(definition).flatMap(({ name, drbd }) => {
-    const copies = told.filter(({ resource }) => resource === drbd);
-    const volumes = [...new Set(copies.map(({ volume }) => volume))].sort((a, b) => a - b);
-    if (volumes.length === 0)
-      return [{ name, drbd, state: "unknown", node: null, behindKib: null, copies: [] }];
-    return volumes.map((volume) => ({
-      ...{ name, drbd: volumes.length > 1 ? `${drbd}/${volume}` : drbd },
-      ...protectionOf(copies.filter((copy) => copy.volume === volume)),
-    }));
-  });
-}
-
-/** What the newest copy says counts: of the others it knows, and they may have been asked earlier. */
-function protectionOf(copies: readonly Copy[]): Omit<ReplicatedDisk, "name" | "drbd"> {
-  const usable = copies.find(isUsable);
-  const inUse = copies.find(isInUse);
-  const newest = inUse ?? usable;
-  const peers = newest?.peers ?? [];
-  const behind = peers.flatMap(({ behindKib }) => behindKib ?? []);
+/** The report of the copy in use decides, otherwise that of a copy that Pacemaker may use. */
+function protectionOf(
+  places: readonly Place[],
+  standings: readonly DataCopy[],
+): Omit<ReplicatedDisk, "name" | "drbd"> {
+  const standingOf = ({ node }: Place) => standings.find(({ place }) => place === node)?.standing;
+  const running = places.filter(({ volume }) => volume);
+  const isUsable = (place: Place) =>
+    place.volume?.disk === "UpToDate" &&
+    (place.isInUse || isConnected(place) || (!place.isBarred && standingOf(place) !== "behind"));
+  const leading = running.find(({ isInUse }) => isInUse) ?? running.find(isUsable);
+  const silentUser = places.find(({ isInUse, volume }) => isInUse && !volume);
+  const details = leading?.volume?.details;
+  const behind = (leading?.volume?.peers ?? []).flatMap(({ behindKib }) => behindKib ?? []);
   // Acknowledged writes that the other node's DRBD lacks are in the TCP buffers of the two nodes.
-  const send = newest?.details?.asynchronous?.buffers?.send;
-  const receive = copies.find((copy) => copy !== newest)?.details?.asynchronous?.buffers?.receive;
+  const send = details?.asynchronous?.buffers?.send;
+  const receive = running.find((place) => place !== leading)?.volume?.details?.asynchronous?.buffers?.receive;
+  const needDisk = nodesThatNeedDisk(places, standings);
+  const hasCopy = (place: Place) => place.volume && /UpToDate|Consistent|Outdated/.test(place.volume.disk);
+  const stateOf = (): Protection => {
+    if (running.length === 0) return "unknown";
+    if (wereChangedApart(places)) return "both-changed";
+    if (leading) return stateWithData(leading, places);
+    if (silentUser) return running.some(isConnected) ? "copying" : "alone";
+    const isNewestAway = standings.some(({ standing }) => standing === "newest");
+    return running.some(hasCopy) ? "old-only" : isNewestAway ? "copying" : "incomplete";
+  };
+  const state = stateOf();
+  const awaited = state === "copying" ? standings.find(({ standing }) => standing === "newest") : undefined;
   return {
-    state: newest ? stateOf(newest, copies) : stateWithoutData(copies),
-    node: newest?.node ?? null,
+    state,
+    node: (leading ?? silentUser)?.node ?? awaited?.place ?? null,
     behindKib: behind.length > 0 ? Math.max(...behind) : null,
-    copies: copies.map((copy) => ({
-      ...{ node: copy.node, inUse: isInUse(copy), usable: isUsable(copy) },
-      writtenAloneKib: copy.writtenAloneKib ?? null,
-      ...(failed.includes(copy.disk) && { failed: true as const }),
-      ...(copy.setup && { setup: copy.setup }),
+    copies: running.map((place) => ({
+      node: place.node,
+      inUse: place.isInUse,
+      usable: isUsable(place),
+      writtenAloneKib: place.volume?.writtenAloneKib ?? null,
+      ...(place.lacks === "failed" && { failed: true as const }),
+      ...(place.setup && { setup: place.setup }),
     })),
-    ...(newest?.details && { details: newest.details }),
+    ...(details && { details }),
     ...(send && receive ? { mayLoseBytes: send + receive } : {}),
+    ...(needDisk.length > 0 && { needDisk }),
   };
 }
 
-const isInUse = ({ role }: Copy) => role === "Primary";
-const isUsable = ({ disk }: Copy) => disk === "UpToDate";
-
-/** No copy may be used: DRBD knows that each is old or incomplete. */
-function stateWithoutData(copies: readonly Copy[]): Protection {
-  if (wereChangedApart(copies)) return "both-changed";
-  return copies.some(({ disk }) => disk === "Outdated") ? "old-only" : "incomplete";
-}
-
-function stateOf(newest: Copy, copies: readonly Copy[]): Protection {
-  if (wereChangedApart(copies)) return "both-changed";
+function stateWithData({ volume }: Place, places: readonly Place[]): Protection {
+  const peers = volume?.peers ?? [];
   // A node may report its own failed disk before the owner does.
-  if ([...copies, ...newest.peers].some(({ disk }) => failed.includes(disk))) return "disk-failed";
-  if (newest.disk !== "UpToDate" && !newest.peers.some(({ disk }) => disk === "UpToDate"))
-    return "incomplete";
-  const connected = newest.peers.filter(({ connection }) => connection === "Connected");
+  if (
+    places.some((each) => each.volume && each.lacks) ||
+    peers.some(({ disk }) => failedStates.includes(disk))
+  )
+    return "disk-failed";
+  if (volume?.disk !== "UpToDate" && !peers.some(({ disk }) => disk === "UpToDate")) return "incomplete";
+  const connected = peers.filter(({ connection }) => connection === "Connected");
   const complete = connected.filter(({ disk }) => disk === "UpToDate");
   // DRBD calls a copy up to date even after a comparison found differences.
-  if (newest.disk === "UpToDate" && complete.length > 0)
+  if (volume?.disk === "UpToDate" && complete.length > 0)
     return complete.every(({ behindKib }) => behindKib) ? "differs" : "protected";
   if (connected.length > 0) return "copying";
-  return newest.peers.length > 0 ? "alone" : "apart";
+  return peers.length > 0 ? "alone" : "apart";
 }
 
-/** The disk below does not answer, and DRBD uses the other server's. */
-const failed = ["Diskless", "Failed", "Detaching"];
-const NOTHING = "0";
-
-const wereChangedApart = (copies: readonly Copy[]) =>
-  copies.some((one) => copies.some((other) => changedApart(one, other)));
-
-/** Both wrote since they had the same data. */
-const changedApart = ({ generation: one }: Copy, { generation: other }: Copy): boolean =>
-  one !== null &&
-  other !== null &&
-  one.before !== NOTHING &&
-  one.before === other.before &&
-  one.current !== other.current;
+/** A node that is merely off, drained or disconnected keeps its disk: it may have the newest data. */
+function nodesThatNeedDisk(places: readonly Place[], standings: readonly DataCopy[]): string[] {
+  const isCurrent = ({ node }: Place) => standings.some((copy) => copy.place === node && isUpToDate(copy));
+  const holders = places.filter(({ lacks }) => lacks !== "never");
+  const failed = holders.filter(
+    (each) => each.lacks || (each.cannotStart && !each.volume && !isCurrent(each)),
+  );
+  const spare = holders.length < COPIES ? places.filter(({ lacks }) => lacks === "never") : [];
+  return [...failed, ...spare].filter(({ isPresent }) => isPresent).map(({ node }) => node);
+}

@@ -2,7 +2,7 @@ import { usableBytes } from "@/features/replicated-disks/model/usable-bytes";
 import type { upkeepCancellations } from "@/features/replicated-disks/protocol-upkeep";
 import { checkResource } from "@/features/replicated-disks/server/data-operations";
 import { inspectCopies, ownerOf } from "@/features/replicated-disks/server/inspect-copies";
-import { requireDifferentDisks } from "@/features/replicated-disks/server/new-disk";
+import { replaceDisk } from "@/features/replicated-disks/server/replace-disk";
 import { phrase, problemError } from "@/protocol/phrase";
 import type { FeatureOperationParts } from "@/server/feature-parts";
 import type { OperationKinds } from "@/server/operations/engine/operation-kind";
@@ -13,16 +13,12 @@ const GROW_S = 900;
 
 /** Operations that maintain a replicated disk while it is in use. */
 export const upkeepOperations = ({
-  hub,
   clusters,
-}: Pick<FeatureOperationParts, "hub" | "clusters">): Pick<
-  OperationKinds,
-  keyof typeof upkeepCancellations
-> => ({
+}: Pick<FeatureOperationParts, "clusters">): Pick<OperationKinds, keyof typeof upkeepCancellations> => ({
   "replicated-disk.configure": {
     check: checkResource,
     async execute(run, request, parts) {
-      const { drbd, copies } = await inspectCopies(run, request, parts, hub);
+      const { drbd, copies } = await inspectCopies(run, request, parts);
       // Nodes with different modes do not connect, so both change or neither does.
       const rollback = new Rollback();
       try {
@@ -40,7 +36,7 @@ export const upkeepOperations = ({
   "replicated-disk.compare": {
     check: checkResource,
     async execute(run, request, parts) {
-      const { drbd, copies } = await inspectCopies(run, request, parts, hub);
+      const { drbd, copies } = await inspectCopies(run, request, parts);
       const owner = ownerOf(copies, request.resource);
       await run.step(phrase("step.compare-copies"), { node: owner.name }, () =>
         run.task(owner, "drbd.compare", { drbd }),
@@ -51,7 +47,7 @@ export const upkeepOperations = ({
     check: checkResource,
     async execute(run, request, parts) {
       const { resource: disk } = request;
-      const { drbd, copies } = await inspectCopies(run, request, parts, hub);
+      const { drbd, copies } = await inspectCopies(run, request, parts);
       const owner = ownerOf(copies, disk);
       if (owner.name !== request.node)
         throw problemError({ code: "disk.repair-from-owner", params: { disk, node: owner.name } });
@@ -64,7 +60,7 @@ export const upkeepOperations = ({
   "replicated-disk.grow": {
     check: checkResource,
     async execute(run, request, parts) {
-      const { drbd, copies } = await inspectCopies(run, request, parts, hub);
+      const { drbd, copies } = await inspectCopies(run, request, parts);
       const owner = ownerOf(copies, request.resource);
       const bytes = usableBytes(Math.min(...copies.map(({ deviceBytes }) => deviceBytes ?? 0)));
       await run.step(phrase("step.grow-disk", { disk: request.resource }), { node: owner.name }, () =>
@@ -74,28 +70,7 @@ export const upkeepOperations = ({
   },
   "replicated-disk.replace": {
     check: checkResource,
-    async execute(run, request, parts) {
-      const { resource, device } = request;
-      const { drbd, copies } = await inspectCopies(run, request, parts, hub);
-      const failed = copies.find(({ node }) => node.name === request.node);
-      const source = copies.find((copy) => copy !== failed && copy.usable);
-      const params = { disk: resource, node: request.node };
-      if (!failed) throw problemError({ code: "disk.no-copy", params });
-      if (!source?.bytes) throw problemError({ code: "disk.no-source", params });
-      const { node } = failed;
-      const { bytes } = source;
-      requireDifferentDisks([source, { node, device }], (serverId) => clusters.report(serverId).host);
-      await run.step(phrase("step.make-copy", { device, node: node.name }), { node: node.name }, async () => {
-        await run.task(node, "drbd.replace", { drbd, device, bytes }, TASK_S);
-        await run.task(source.node, "drbd.set-peer-device", {
-          drbd,
-          device,
-          hostname: parts.hostnameOf(node.serverId),
-        });
-        // DRBD could not start without its disk, and Pacemaker does not retry a failed start.
-        if (!failed.isUp)
-          await run.task(source.node, "failures.clean", { resource, node: node.name }, TASK_S);
-      });
-    },
+    execute: (run, request, parts) =>
+      replaceDisk(run, request, parts, (serverId) => clusters.report(serverId).host),
   },
 });

@@ -2,24 +2,24 @@
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { useLocale, useTranslations } from "use-intl";
+import { ChooseCopy } from "@/components/applications/choose-copy";
+import { useDataSet } from "@/components/applications/use-data-set";
 import { callApi } from "@/components/console/api-client";
 import { useCluster } from "@/components/console/use-console";
-import { ReasonForm } from "@/components/dialogs/reason-form";
 import { Checkbox } from "@/components/ui/field";
+import { sizeText } from "@/components/ui/size-text";
 import { Spinner } from "@/components/ui/spinner";
 import { copiesToChoose } from "@/features/replicated-disks/model/copies-to-choose";
 import { CopyFacts } from "@/features/replicated-disks/ui/copy-facts";
+import type { DiskProps } from "@/features/replicated-disks/ui/use-disk";
 
 /** Chooses the copy to keep of a disk that was changed on two nodes, or whose newest data cannot be reached. */
-export function ChooseData({ clusterId, resource }: { clusterId: string; resource: string }) {
+export function ChooseData({ clusterId, resource }: DiskProps) {
   const t = useTranslations("replicatedDisks.choose");
   const locale = useLocale();
+  const found = useDataSet(clusterId, "replicated-disk", resource);
   const disks = useCluster(clusterId)?.replicatedDisks ?? [];
-  const [chosen, choose] = useState<string | null>(null);
-  const copies = copiesToChoose(disks, resource);
-  const inUse = copies.find((copy) => copy.inUse);
-  const node = inUse?.node ?? chosen ?? (copies.length === 1 ? copies[0]?.node : undefined);
-  const isOld = disks.some(({ name, state }) => name === resource && state === "old-only");
+  const [wantsSnapshot, setWantsSnapshot] = useState(true);
   const contents = useQuery({
     queryKey: ["copies", clusterId, resource],
     queryFn: ({ signal }) => callApi("readCopies", { params: { id: clusterId, name: resource }, signal }),
@@ -27,65 +27,68 @@ export function ChooseData({ clusterId, resource }: { clusterId: string; resourc
     gcTime: 0,
     refetchOnWindowFocus: false,
   });
-  const contentOn = (name: string) => contents.data?.find((each) => each.node === name)?.content;
-  const overwritten = copies.filter((copy) => copy.node !== node);
-  const canSnapshot =
-    overwritten.length > 0 && overwritten.every((copy) => contentOn(copy.node)?.canSnapshot);
-  const [wantsSnapshot, setWantsSnapshot] = useState(true);
-  const size = (kib: number) =>
-    new Intl.NumberFormat(locale, { style: "unit", unit: "megabyte" }).format(Math.ceil(kib / 1024));
+  if (!found) return null;
+  const running = copiesToChoose(disks, resource);
+  const runningOn = (place: string) => running.find(({ node }) => node === place);
+  const contentOn = (place: string) => contents.data?.find(({ node }) => node === place)?.content;
+  const overwrittenBy = (place: string) => running.filter(({ node }) => node !== place);
+  const canSnapshot = (place: string) =>
+    overwrittenBy(place).length > 0 && overwrittenBy(place).every(({ node }) => contentOn(node)?.canSnapshot);
+  const isSplit = disks.some(({ name, state }) => name === resource && state === "both-changed");
+  const copies = found.dataSet.copies.map((copy) => ({
+    ...copy,
+    writtenAt: contentOn(copy.place)?.lastChanged?.[0]?.at ?? null,
+  }));
   return (
-    <ReasonForm
-      title={t("title", { disk: resource })}
-      action={t("action")}
-      draft={(reason) =>
-        node && !contents.isPending
+    <ChooseCopy
+      clusterId={clusterId}
+      application={found.application.name}
+      dataSet={{ ...found.dataSet, copies }}
+      intro={t(isSplit ? "changed" : "old", { disk: resource })}
+      draft={(node, reason) =>
+        runningOn(node) && !contents.isPending
           ? {
               type: "replicated-disk.keep-data",
               clusterId,
               resource,
               node,
-              snapshot: canSnapshot && wantsSnapshot,
+              snapshot: canSnapshot(node) && wantsSnapshot,
               reason,
             }
           : null
       }
-    >
-      <p>{t(isOld ? "old" : "changed", { disk: resource })}</p>
-      <fieldset className="flex flex-col gap-1">
-        <legend className="mb-1">{t("which")}</legend>
-        {copies.map((copy) => (
-          <div key={copy.node}>
-            <label className="flex items-center gap-2">
-              <input
-                type="radio"
-                name="node"
-                checked={copy.node === node}
-                disabled={inUse !== undefined && !copy.inUse}
-                onChange={() => choose(copy.node)}
+      details={({ place }) => {
+        const copy = runningOn(place);
+        if (!copy) return null;
+        return (
+          <>
+            {copy.writtenAloneKib ? (
+              <p className="text-ink-soft text-xs">
+                {t("written", { size: sizeText(copy.writtenAloneKib * 1024, locale) })}
+              </p>
+            ) : null}
+            {contents.isPending ? <Spinner /> : <CopyFacts content={contentOn(place)} />}
+          </>
+        );
+      }}
+      options={(node) => {
+        if (!runningOn(node)) return <p>{t("notRunning", { node })}</p>;
+        const user = overwrittenBy(node).find(({ inUse }) => inUse);
+        return (
+          <>
+            {user ? <p>{t("otherInUse", { user: user.node, node })}</p> : null}
+            {canSnapshot(node) ? (
+              <Checkbox
+                label={t("snapshot")}
+                checked={wantsSnapshot}
+                onChange={(event) => setWantsSnapshot(event.target.checked)}
               />
-              {copy.node}
-              <span className="text-ink-soft text-xs">
-                {copy.inUse ? `${t("inUse")}, ` : null}
-                {copy.writtenAloneKib === null
-                  ? t("unknownSize")
-                  : t("written", { size: size(copy.writtenAloneKib) })}
-              </span>
-            </label>
-            {contents.isPending ? <Spinner /> : <CopyFacts content={contentOn(copy.node)} />}
-          </div>
-        ))}
-      </fieldset>
-      {inUse ? <p className="text-ink-soft text-xs">{t("otherInUse")}</p> : null}
-      {canSnapshot ? (
-        <Checkbox
-          label={t("snapshot")}
-          checked={wantsSnapshot}
-          onChange={(event) => setWantsSnapshot(event.target.checked)}
-        />
-      ) : (
-        <p>{t("backup")}</p>
-      )}
-    </ReasonForm>
+            ) : (
+              <p>{t(overwrittenBy(node).length > 0 ? "backup" : "later")}</p>
+            )}
+          </>
+        );
+      }}
+    />
   );
 }

@@ -8,7 +8,7 @@ export function CopyFacts({ content }: { content: CopyContent | null | undefined
   const t = useTranslations("replicatedDisks.choose");
   const instant = useInstant();
   return (
-    <div className="mb-2 pl-6 text-ink-soft text-xs">
+    <div className="my-1 text-ink-soft text-xs">
       {content?.mountedAt ? <p>{t("mountedAt", { at: instant(content.mountedAt) })}</p> : null}
       <p>{t(!content?.lastChanged ? "filesUnknown" : content.isPartial ? "someFiles" : "files")}</p>
       <ul className="break-all pl-3">

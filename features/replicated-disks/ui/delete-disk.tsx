@@ -1,19 +1,34 @@
 "use client";
 import { useTranslations } from "use-intl";
+import { StandingBadge } from "@/components/applications/copy-facts";
+import { useCluster } from "@/components/console/use-console";
 import { OperationForm } from "@/components/dialogs/operation-form";
+import { applicationWith, isUpToDate } from "@/protocol/application";
 
-/** Asks before a replicated disk is removed from the cluster. */
+/** Asks before a replicated disk is removed from the cluster, and names the copies that stay usable. */
 export function DeleteDisk({ clusterId, group }: { clusterId: string; group: string }) {
   const t = useTranslations("replicatedDisks.delete");
+  const application = applicationWith(useCluster(clusterId)?.applications ?? {}, group);
+  const copies = application?.dataSets.find(({ kind }) => kind === "replicated-disk")?.copies ?? [];
   return (
     <OperationForm
-      title={t("title", { disk: group })}
+      title={t("title", { disk: application?.name ?? group })}
       action={t("action")}
       danger
       draft={{ type: "replicated-disk.delete", clusterId, name: group }}
     >
-      <p>{t("text", { disk: group })}</p>
+      <p>{t("text", { disk: application?.name ?? group })}</p>
       <p>{t("data")}</p>
+      <ul className="flex flex-col gap-1">
+        {copies
+          .filter(({ standing }) => standing !== "absent")
+          .map((copy) => (
+            <li key={copy.place} className="flex items-center gap-2">
+              <StandingBadge standing={copy.standing} />
+              {t(isUpToDate(copy) ? "good" : "old", { node: copy.place })}
+            </li>
+          ))}
+      </ul>
     </OperationForm>
   );
 }

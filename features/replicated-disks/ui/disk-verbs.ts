@@ -2,8 +2,8 @@ import { lazyDialog } from "@/components/dialogs/lazy-dialog";
 import { clusterReady } from "@/components/verbs/availability";
 import type { Verb } from "@/components/verbs/verb";
 import { clusterDialog } from "@/components/verbs/verb-actions";
-import { objectsOf } from "@/features/replicated-disks/model/disk-objects";
 import { undecidedStates } from "@/features/replicated-disks/protocol";
+import { applicationWith } from "@/protocol/application";
 
 const chooseData = lazyDialog("choose-data", () =>
   import("@/features/replicated-disks/ui/choose-data").then((m) => m.ChooseData),
@@ -52,9 +52,9 @@ export const diskVerbs: readonly Verb[] = [
     section: "end",
     unavailable: (target) => {
       const { cluster, place } = target;
-      const isDisk = cluster?.replicatedDisks.some(
-        ({ name }) => place?.kind === "group" && name === objectsOf(place.name).copy,
-      );
+      const isDisk =
+        place?.kind === "group" &&
+        applicationWith(cluster?.applications ?? {}, place.name)?.kinds.includes("replicated-disk");
       return clusterReady(target) ?? (isDisk ? null : "no-replicated-disk");
     },
     run: ({ place }) =>

@@ -30,10 +30,10 @@ export function NewDisk({ clusterId }: { clusterId: string }) {
   });
   const disks = offers.flatMap(({ node, device }) => (device ? [{ node, device }] : []));
   const isComplete = answers && network !== "" && disks.length === COPIES;
-  if (nodes.length !== COPIES)
+  if (nodes.length !== COPIES || cluster?.fencing.enabled === false)
     return (
       <OperationForm title={t("title")} action={t("action")} draft={null}>
-        <p>{t("twoNodes")}</p>
+        <p>{t(nodes.length === COPIES ? "needsFencing" : "twoNodes")}</p>
       </OperationForm>
     );
   return (

@@ -6,11 +6,10 @@ import { OperationForm } from "@/components/dialogs/operation-form";
 import { Field, Select } from "@/components/ui/field";
 import { sizeText } from "@/components/ui/size-text";
 import { emptyDisks } from "@/features/replicated-disks/model/empty-disks";
-import { nodesWithoutDisk } from "@/features/replicated-disks/model/upkeep-offers";
 import { usableBytes } from "@/features/replicated-disks/model/usable-bytes";
 import { type DiskProps, useDisk } from "@/features/replicated-disks/ui/use-disk";
 
-/** Chooses the empty disk that replaces a failed one. */
+/** Chooses the empty disk that replaces a failed or missing one. */
 export function ReplaceDisk({ clusterId, resource }: DiskProps) {
   const t = useTranslations("replicatedDisks");
   const locale = useLocale();
@@ -18,7 +17,9 @@ export function ReplaceDisk({ clusterId, resource }: DiskProps) {
   const nodes = useCluster(clusterId)?.nodes ?? {};
   const servers = useConsole((state) => state.servers);
   const [device, setDevice] = useState("");
-  const [node] = disk ? nodesWithoutDisk(disk, Object.keys(nodes)) : [];
+  const [chosen, choose] = useState("");
+  const candidates = disk?.needDisk ?? [];
+  const node = candidates.includes(chosen) ? chosen : candidates[0];
   const needed = disk?.details?.bytes ?? 0;
   const reported = servers?.[nodes[node ?? ""]?.serverId ?? ""]?.report?.disks ?? [];
   const offers = emptyDisks(reported).filter(({ bytes }) => usableBytes(bytes) >= needed);
@@ -30,6 +31,21 @@ export function ReplaceDisk({ clusterId, resource }: DiskProps) {
       draft={node && isChosen ? { type: "replicated-disk.replace", clusterId, resource, node, device } : null}
     >
       <p>{node ? t("replace.text", { node }) : t("replace.noneFailed")}</p>
+      {candidates.length > 1 ? (
+        <Field label={t("replace.node")}>
+          <Select
+            value={node}
+            onChange={(event) => {
+              choose(event.target.value);
+              setDevice("");
+            }}
+          >
+            {candidates.map((name) => (
+              <option key={name}>{name}</option>
+            ))}
+          </Select>
+        </Field>
+      ) : null}
       {node ? (
         <Field
           label={t("create.diskOf", { node })}

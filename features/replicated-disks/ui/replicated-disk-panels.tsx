@@ -51,6 +51,7 @@ export function ReplicatedDiskPanels({ cluster }: { cluster: ClusterState }) {
 
 function toneOf({ state, details }: ReplicatedDisk): Tone {
   if (state === "protected") return details?.asynchronous ? "busy" : "good";
+  if (undecidedStates.includes(state)) return "bad";
   return state === "unknown" ? "unknown" : "warn";
 }
 
@@ -70,6 +71,11 @@ function Facts({ disk }: { disk: ReplicatedDisk }) {
           {setup ? ` · ${setup.device}` : null}
         </li>
       ))}
+      {disk.needDisk
+        ?.filter((node) => !copies.some((copy) => copy.node === node))
+        .map((node) => (
+          <li key={node}>{t("copy.missing", { node })}</li>
+        ))}
       {details?.bytes ? <li>{t("size", { size: sizeText(details.bytes, locale) })}</li> : null}
       {inFlight ? (
         <li>{t("inFlight", { size: sizeText(inFlight.bytes, locale), seconds: inFlight.seconds })}</li>

@@ -3,7 +3,7 @@ import { lazyDialog } from "@/components/dialogs/lazy-dialog";
 import { clusterReady } from "@/components/verbs/availability";
 import type { Verb } from "@/components/verbs/verb";
 import type { Why } from "@/components/verbs/why";
-import { isMadeHere, nodesWithoutDisk } from "@/features/replicated-disks/model/upkeep-offers";
+import { isMadeHere } from "@/features/replicated-disks/model/upkeep-offers";
 import type { ReplicatedDisk } from "@/features/replicated-disks/protocol";
 import type { DiskProps } from "@/features/replicated-disks/ui/use-disk";
 
@@ -11,7 +11,7 @@ import type { DiskProps } from "@/features/replicated-disks/ui/use-disk";
 function onDisk(
   kind: string,
   load: () => Promise<ComponentType<DiskProps>>,
-  whyNot: (disk: ReplicatedDisk, nodes: string[]) => Why | null = () => null,
+  whyNot: (disk: ReplicatedDisk) => Why | null = () => null,
 ): Pick<Verb, "on" | "section" | "unavailable" | "run"> {
   const dialog = lazyDialog(kind, load);
   return {
@@ -22,10 +22,7 @@ function onDisk(
       const disk = cluster?.replicatedDisks.find(
         ({ name }) => place?.kind === "resource" && name === place.name,
       );
-      return (
-        clusterReady(target) ??
-        (disk && isMadeHere(disk) ? whyNot(disk, Object.keys(cluster?.nodes ?? {})) : "not-own-disk")
-      );
+      return clusterReady(target) ?? (disk && isMadeHere(disk) ? whyNot(disk) : "not-own-disk");
     },
     run: ({ place }) =>
       place?.kind === "resource"
@@ -83,7 +80,7 @@ export const upkeepVerbs: readonly Verb[] = [
     ...onDisk(
       "replace-disk",
       () => import("@/features/replicated-disks/ui/replace-disk").then((m) => m.ReplaceDisk),
-      (disk, nodes) => (nodesWithoutDisk(disk, nodes).length > 0 ? null : "no-failed-disk"),
+      ({ needDisk }) => (needDisk ? null : "no-failed-disk"),
     ),
   },
 ];

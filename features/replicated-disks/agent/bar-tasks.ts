@@ -1,0 +1,71 @@
+import { readCib as queryCib } from "@/agent/pacemaker/cib";
+import { askCrmMon } from "@/agent/pacemaker/live";
+import { parseXml } from "@/agent/pacemaker/xml";
+import { runCommand } from "@/agent/run-command";
+import { type Executor, waitUntil } from "@/agent/tasks/task-context";
+import { readCib } from "@/compiler/cib-model/read";
+import { writeXml } from "@/compiler/xml-document/write-xml";
+import {
+  fenceConstraint,
+  fenceConstraintId,
+  fenceConstraintOf,
+} from "@/features/replicated-disks/compiler/fence-constraint";
+import { FENCE_PEER_FILE } from "@/features/replicated-disks/compiler/fence-peer";
+import { drbdClonesIn } from "@/features/replicated-disks/model/drbd-clones";
+import { isInstanceOf } from "@/protocol/clone-instance";
+import { problemError } from "@/protocol/phrase";
+
+async function readDisk(drbd: string) {
+  const xml = await queryCib();
+  const { configuration } = readCib(xml);
+  const found = drbdClonesIn(configuration).find((each) => each.drbd === drbd);
+  if (!found) throw problemError({ code: "disk.not-replicated", params: { disk: drbd } });
+  return { ...found, xml, constraint: fenceConstraintOf(configuration.constraints ?? [], drbd) };
+}
+
+const cibadmin = (action: string[], xml: string) =>
+  runCommand("cibadmin", [...action, "--xml-pipe"], { input: xml, timeoutMs: 30_000 });
+
+const allowOnly: Executor<"drbd.allow-only"> = async ({ drbd, node, outranks }) => {
+  const { clone, constraint, xml } = await readDisk(drbd);
+  const { stdout: handlers } = await runCommand("drbdadm", ["dump", drbd]);
+  const saysPromoted = handlers.includes(FENCE_PEER_FILE) || handlers.includes("Promoted");
+  const role = constraint?.role ?? (saysPromoted ? "Promoted" : "Master");
+  if (outranks) {
+    // When nodes meet, the CIB with the highest version wins. A node that is off may have changed its own more often.
+    const next = Number(parseXml(xml).attributes.admin_epoch ?? 0) + 1;
+    await cibadmin(["--modify"], `<cib admin_epoch="${next}"/>`);
+  }
+  await cibadmin(
+    ["--modify", "--allow-create", "--scope", "constraints"],
+    writeXml(fenceConstraint(drbd, clone, node, role)),
+  );
+  return { before: constraint?.allowed ?? null, endsWithResync: handlers.includes("crm-unfence-peer") };
+};
+
+const allowAll: Executor<"drbd.allow-all"> = async ({ drbd }) => {
+  const id = fenceConstraintId(drbd, (await readDisk(drbd)).clone);
+  await cibadmin(["--delete"], writeXml({ name: "rsc_location", attributes: [["id", id]], content: [] }));
+  return {};
+};
+
+const waitUnused: Executor<"drbd.wait-unused"> = async ({ drbd, seconds }, context) => {
+  const { primitive } = await readDisk(drbd);
+  await waitUntil(
+    context,
+    seconds,
+    async () =>
+      !(await askCrmMon()).resources.some(
+        ({ name, role }) => isInstanceOf(name, primitive) && /^(promot|demot)/.test(role),
+      ),
+    () => problemError({ code: "disk.still-in-use", params: { drbd, seconds } }),
+  );
+  return {};
+};
+
+/** Executors of the tasks that decide where Pacemaker may use a disk. */
+export const barExecutors = {
+  "drbd.allow-only": allowOnly,
+  "drbd.allow-all": allowAll,
+  "drbd.wait-unused": waitUnused,
+} as const;

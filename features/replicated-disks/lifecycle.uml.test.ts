@@ -1,0 +1,224 @@
+// Long test: its hosts boot a kernel of their own.
+
+import { rm } from "node:fs/promises";
+import { expect, it } from "vitest";
+import { setDiskScene } from "@/e2e/disk-scene";
+import { chooseCommand } from "@/e2e/menus";
+import type { StorageScreen } from "@/e2e/storage-screen";
+import type { LabHost } from "@/lab/lab";
+import { folderOf } from "@/lab/lab-record";
+import { findOwner, makeReplicatedDisk, makeVolumes, waitProtected } from "@/lab/stand/disk-cluster";
+import { joinServer } from "@/lab/stand/join-servers";
+import type { Stand } from "@/lab/stand/stand";
+import { until } from "@/lab/stand/until";
+
+let stand: Stand;
+let screen: StorageScreen;
+let clusterId: string;
+
+const mountPoint = "/srv/data";
+const device = "/dev/lab/data";
+const LONG_MS = 600_000;
+
+setDiskScene("lifecycle", {}, async (scene) => {
+  ({ stand, screen, clusterId } = scene);
+  await Promise.all(stand.lab.hosts.map((host) => makeVolumes(host, { data: 96 })));
+  // A fenced node stays off, like a dead server.
+  await stand.lab.host("alpha").run(["crm_attribute", "--name", "stonith-action", "--update", "off"]);
+  await stand.client.operate({ type: "cluster.take-over-changes", clusterId });
+  await makeReplicatedDisk(stand, { clusterId, name: "Data", device, mountPoint });
+  await waitProtected(stand, clusterId);
+});
+
+const write = (host: LabHost, file: string) =>
+  host.run(["dd", `of=${mountPoint}/${file}`, "conv=fsync"], { input: file, timeoutMs: 120_000 });
+const filesOn = async (host: LabHost, folder = mountPoint) =>
+  (await host.run(["ls", "--ignore=lost+found", folder])).trim().split("\n");
+const constraintsOn = (host: LabHost) => host.run(["cibadmin", "--query", "--scope", "constraints"]);
+const confirmed = ({ name }: LabHost) => ({ clusterId, node: name, confirmName: name, reason: "A test" });
+const open = (path: string) => screen.page.goto(`${stand.console.url}/clusters/${clusterId}${path}`);
+const waitStandings = (wanted: Record<string, string>) =>
+  stand.client.waitForState(`the copies stand ${JSON.stringify(wanted)}`, 120, ({ clusters }) =>
+    clusters[clusterId]?.applications.Data?.dataSets[0]?.copies.every(
+      ({ place, standing }) => wanted[place] === standing,
+    ),
+  );
+const waitMounted = (host: LabHost) =>
+  until(`${host.name} has mounted the disk`, 180, () => host.run(["findmnt", mountPoint]).catch(() => null));
+
+async function chooseCopyOf({ name }: LabHost): Promise<void> {
+  await screen.press("Choose Data to Keep…");
+  const radio = screen.dialog.getByRole("radio", { name });
+  expect(await radio.isChecked()).toBe(false);
+  await radio.check();
+  await screen.dialog.getByLabel(/I accept the loss/).check();
+  await screen.shows("Files changed last", `choose-${name}`);
+  await screen.commit(`Use the Copy of ${name}`);
+}
+
+/** Joins a machine that the console does not know, and returns its id. */
+async function join(host: LabHost): Promise<string> {
+  const known = Object.keys((await stand.client.state()).servers);
+  await joinServer(stand.client, host);
+  await makeVolumes(host, { fresh: 96 });
+  return stand.client.waitForState(
+    "the new server reports",
+    60,
+    ({ servers }) => Object.values(servers).find(({ id, report }) => !known.includes(id) && report)?.id,
+  );
+}
+
+async function giveDisk({ name }: LabHost): Promise<void> {
+  await open("");
+  await screen.shows(`${name} has no working disk`, `needs-disk-${name}`);
+  await screen.press("Replace Failed Disk…");
+  await screen.dialog.getByLabel(`Empty disk on ${name}`).selectOption({ label: "lab-fresh (96 MiB)" });
+  await screen.commit("Replace Disk");
+}
+
+let newest: LabHost;
+let stale: LabHost;
+
+it(
+  "the node that was behind returns alone: the console waits for the other one, and uses the old data only on request (L2, L4)",
+  async () => {
+    ({ owner: newest, standby: stale } = await findOwner(stand, mountPoint));
+    await write(newest, "both");
+    await stale.unplug("private");
+    await write(newest, "newest");
+    await waitStandings({ [newest.name]: "newest", [stale.name]: "behind" });
+    await Promise.all([newest.crash(), stale.crash()]);
+    await stale.plug("private");
+    await stale.start();
+    await stale.booted();
+    await stand.client.waitForState(
+      "the stale node reports",
+      120,
+      ({ clusters }) => clusters[clusterId]?.quorum,
+    );
+    await until("the other node is confirmed off", 90, () =>
+      stand.client.operate({ type: "node.confirm-off", ...confirmed(newest) }).catch(() => null),
+    );
+    await open("");
+    await screen.shows(
+      `Data is down. It waits for ${newest.name}, which has the newest data.`,
+      "waits-for-newest",
+    );
+    await screen.page
+      .getByRole("button", { name: `Switch On ${newest.name}` })
+      .first()
+      .waitFor();
+    await expect(stand.client.operate({ type: "node.evict", ...confirmed(newest) })).rejects.toThrow(
+      /copy|data/,
+    );
+    expect(await stale.run(["drbdadm", "role", "Data"])).toMatch(/^Secondary/);
+
+    await chooseCopyOf(stale);
+    await waitMounted(stale);
+    expect(await filesOn(stale)).toEqual(["both"]);
+    await write(stale, "stray");
+    await waitStandings({ [newest.name]: "behind", [stale.name]: "newest" });
+  },
+  LONG_MS,
+);
+
+it(
+  "after a split brain the copy that is not in use is kept, without taking anything offline first (L4)",
+  async () => {
+    await newest.start();
+    await waitStandings({ alpha: "unknown", bravo: "unknown" });
+    await open("");
+    await screen.shows(/changed on two nodes separately/, "split-brain");
+    expect(await filesOn(stale)).toEqual(["both", "stray"]);
+    await chooseCopyOf(newest);
+    await waitProtected(stand, clusterId);
+    expect(await filesOn((await findOwner(stand, mountPoint)).owner)).toEqual(["both", "newest"]);
+    expect(await stale.run(["lvs"])).toContain("split-brain");
+    await until(
+      "the constraint is gone",
+      60,
+      async () => !(await constraintsOn(stale)).includes("drbd-fence"),
+    );
+  },
+  LONG_MS,
+);
+
+it(
+  "a dead node is replaced, and its disk is protected again from the screen (L5)",
+  async () => {
+    const { owner: dead, standby: survivor } = await findOwner(stand, mountPoint);
+    await dead.crash();
+    await waitMounted(survivor);
+    await write(survivor, "survived");
+    await rm(`${folderOf(stand.lab.name)}/${dead.name}`, { recursive: true });
+    await dead.start();
+    await dead.booted();
+    const serverId = await join(dead);
+    await stand.client.operate(
+      { type: "node.replace-server", ...confirmed(dead), serverId },
+      { seconds: 300 },
+    );
+    await giveDisk(dead);
+    await waitProtected(stand, clusterId);
+    const file = ["cat", "/etc/drbd.d/Data.res"];
+    expect(await dead.run(file)).toBe(await survivor.run(file));
+  },
+  LONG_MS,
+);
+
+it(
+  "a third node gets no instance, and takes the place of an evicted node (L5)",
+  async () => {
+    const { owner, standby } = await findOwner(stand, mountPoint);
+    const third = await stand.lab.addHost();
+    const interfaces = {
+      private: { adapter: "eth1", address: third.addresses.private },
+      public: { adapter: "eth0", address: third.addresses.public },
+    };
+    await stand.client.operate(
+      {
+        type: "cluster.add-node",
+        clusterId,
+        serverId: await join(third),
+        interfaces,
+        plugs: { "power-switch": third.name },
+      },
+      { seconds: 300 },
+    );
+    await waitStandings({ [owner.name]: "newest", [standby.name]: "current", [third.name]: "absent" });
+    await expect(
+      stand.client.operate({ type: "group.move", clusterId, group: "Data", node: third.name }),
+    ).rejects.toThrow();
+    await stand.client.operate({ type: "node.evict", ...confirmed(standby) }, { seconds: 300 });
+    expect(await standby.run(["ls", "/etc/drbd.d"])).toBe("global_common.conf\n");
+    await standby.run(["mount", "-t", "ext4", "-o", "ro,noload", "/dev/lab/fresh", "/mnt"]);
+    expect(await filesOn(standby, "/mnt")).toContain("survived");
+    await standby.crash();
+    await giveDisk(third);
+    await waitStandings({ [owner.name]: "newest", [third.name]: "current" });
+  },
+  LONG_MS,
+);
+
+it(
+  "a disk that is deleted while a copy is behind leaves one ordinary disk, and the old copy does not mount (L4)",
+  async () => {
+    const third = stand.lab.host("charlie");
+    const { owner } = await findOwner(stand, mountPoint);
+    await third.unplug("private");
+    await write(owner, "last");
+    await waitStandings({ [owner.name]: "newest", [third.name]: "behind" });
+    expect(await constraintsOn(owner)).toContain("drbd-fence");
+    await open("/groups/Data");
+    await chooseCommand(screen.page, "Action", /Delete Replicated Disk/);
+    await screen.shows(`${owner.name} keeps all data`, "delete-names-copy");
+    await screen.commit("Delete Replicated Disk");
+    expect(await constraintsOn(owner)).not.toContain("Data");
+    for (const host of [owner, third])
+      expect(await host.run(["ls", "/etc/drbd.d"])).toBe("global_common.conf\n");
+    await owner.run(["mount", "-o", "ro", device, "/mnt"]);
+    expect(await filesOn(owner, "/mnt")).toEqual(["both", "last", "newest", "survived"]);
+    expect((await third.exec(["mount", "-o", "ro", "/dev/lab/fresh", "/mnt"])).code).not.toBe(0);
+  },
+  LONG_MS,
+);

@@ -1,0 +1,106 @@
+import { NO_NODE } from "@/features/replicated-disks/compiler/fence-constraint";
+import { drbdNameOf } from "@/features/replicated-disks/model/drbd-resources";
+import { KEEPS_DATA_SINCE, undecidedStates } from "@/features/replicated-disks/protocol";
+import { FOLLOWS_SINCE } from "@/protocol/agent-protocol";
+import type { RequestOf } from "@/protocol/operation";
+import { phrase, problemError } from "@/protocol/phrase";
+import { participantsOf } from "@/server/operations/engine/commander";
+import type { ExecutorParts } from "@/server/operations/engine/operation-kind";
+import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
+import { Rollback } from "@/server/operations/engine/rollback";
+import { requireNode } from "@/server/operations/executors/node-operations";
+
+const CONNECTED_WITHIN_S = 60;
+const STOPPED_WITHIN_S = 300;
+const TASK_S = 200;
+
+type Request = RequestOf<"replicated-disk.keep-data">;
+
+/**
+ * Makes one node's copy the valid one. It steers Pacemaker through the constraint of DRBD's handler, so the definition does not
+ * change, and an interruption leaves a disk that still asks for the choice.
+ */
+export async function keepData(run: OperationRun, request: Request, parts: ExecutorParts): Promise<void> {
+  const { resource: disk, node, snapshot } = request;
+  const { drbd, kept, given, user, canSteer } = await requireChoice(run, request, parts);
+  const rollback = new Rollback();
+  const allowOnly = async (allowed: string) => {
+    const outranks = given.length === 0;
+    const { before, endsWithResync } = await run.task(kept, "drbd.allow-only", {
+      drbd,
+      node: allowed,
+      outranks,
+    });
+    rollback.add(() =>
+      before === null
+        ? run.task(kept, "drbd.allow-all", { drbd })
+        : run.task(kept, "drbd.allow-only", { drbd, node: before, outranks: false }),
+    );
+    return endsWithResync;
+  };
+  let mustLift = false;
+  try {
+    if (user)
+      await run.step(phrase("step.stop-using-copy", { disk, node: user }), { node: user }, async () => {
+        await allowOnly(NO_NODE);
+        await run.task(kept, "drbd.wait-unused", { drbd, seconds: STOPPED_WITHIN_S }, STOPPED_WITHIN_S + 30);
+      });
+    for (const other of snapshot ? given : [])
+      await run.step(phrase("step.snapshot-copy", { disk, node: other.name }), { node: other.name }, () =>
+        run.task(other, "drbd.snapshot-copy", { drbd }, 150),
+      );
+    // The kept copy first: no other is given up before it is valid.
+    await run.step(phrase("step.keep-data", { disk, node }), { node }, async () => {
+      if (canSteer) mustLift = !(await allowOnly(node));
+      await run.task(kept, "drbd.keep-data", { drbd }, TASK_S);
+    });
+  } catch (thrown) {
+    throw await rollback.after(thrown);
+  }
+  try {
+    for (const other of given)
+      await run.step(phrase("step.discard-data", { disk, node: other.name }), { node: other.name }, () =>
+        run.task(other, "drbd.discard-data", { drbd, seconds: CONNECTED_WITHIN_S }, CONNECTED_WITHIN_S + 30),
+      );
+  } finally {
+    // Without DRBD's handler nothing would remove the constraint, and the disk could never fail over.
+    if (mustLift) await run.task(kept, "drbd.allow-all", { drbd });
+  }
+}
+
+/** `given`: the nodes whose copies are overwritten now. `user`: one of them that uses the disk. */
+async function requireChoice(
+  run: OperationRun,
+  { clusterId, resource: disk, node }: Request,
+  { definitions, stateOf }: ExecutorParts,
+): Promise<{ drbd: string; kept: Participant; given: Participant[]; user?: string; canSteer: boolean }> {
+  const { definition } = await definitions.load(clusterId);
+  const drbd = drbdNameOf(definition, disk);
+  if (drbd === null) throw problemError({ code: "disk.not-replicated", params: { disk } });
+  const kept = requireNode(definition, node);
+  const cluster = stateOf(clusterId);
+  const volumes = (cluster?.replicatedDisks ?? []).filter(({ name }) => name === disk);
+  if (!volumes.some(({ state }) => undecidedStates.includes(state)))
+    throw problemError({ code: "disk.nothing-to-choose", params: { disk } });
+  const copies = volumes.flatMap((volume) => volume.copies);
+  if (!copies.some((copy) => copy.node === node && !copy.failed))
+    throw problemError({ code: "disk.cannot-keep", params: { disk, node } });
+  const given = participantsOf(definition).filter(
+    ({ name }) => name !== node && copies.some((copy) => copy.node === name),
+  );
+  const resource = cluster?.resources[disk];
+  const user = [
+    ...copies.flatMap((copy) => (copy.inUse ? [copy.node] : [])),
+    ...(resource?.promotedOn ?? []),
+  ].find((each) => each !== node);
+  // Pacemaker also reports a node whose agent is silent. Its copy could not be overwritten.
+  if (user && !given.some(({ name }) => name === user))
+    throw problemError({ code: "disk.other-in-use", params: { disk, node: user } });
+  if (user && (cluster?.maintenance || resource?.state === "unmanaged"))
+    throw problemError({ code: "disk.in-maintenance", params: { disk, node: user } });
+  const canSteer = !run.isOlderThan(kept, FOLLOWS_SINCE);
+  const old = [kept, ...given].find((each) => run.isOlderThan(each, KEEPS_DATA_SINCE));
+  if (old || (user && !canSteer))
+    throw problemError({ code: "disk.agent-too-old", params: { node: (old ?? kept).name } });
+  return { drbd, kept, given, user, canSteer };
+}
