@@ -101,6 +101,13 @@ export const sharedDiskCancellations = {
   "shared-disk.reserve": "all-or-nothing",
 } as const;
 
+export const loginSchema = z.strictObject({
+  portals: z.array(z.strictObject(portal)).min(1).max(2),
+  target: iscsiNameSchema,
+  chap: chapSchema.nullable(),
+});
+export type Login = z.infer<typeof loginSchema>;
+
 const nothing = z.strictObject({});
 const ofTarget = z.strictObject({ target: iscsiNameSchema });
 const ofDisk = { name: objectNameSchema, device: devicePathSchema };
@@ -114,13 +121,12 @@ export const sharedDiskTasks = {
     result: z.strictObject({ targets: z.array(iscsiNameSchema) }),
   },
   /** Leaves nothing behind if it fails. `isNew`: the server was not logged in before. */
-  "iscsi.log-in": {
-    input: z.strictObject({
-      portals: z.array(z.strictObject(portal)).min(1).max(2),
-      target: iscsiNameSchema,
-      chap: chapSchema.nullable(),
-    }),
-    result: z.strictObject({ isNew: z.boolean() }),
+  "iscsi.log-in": { input: loginSchema, result: z.strictObject({ isNew: z.boolean() }) },
+  /** The logins that the console made here, with their secrets, for a new node. Since protocol 11. */
+  "iscsi.read-logins": {
+    isParallel: true,
+    input: nothing,
+    result: z.strictObject({ logins: z.array(loginSchema) }),
   },
   /** Fails if this server uses a disk of the target. */
   "iscsi.check-unused": { input: ofTarget, result: nothing },

@@ -67,6 +67,8 @@ export const sharedDisks = {
     reserve: "Space left free for snapshots (%)",
     range: "Enter a whole number from 0 to {max}.",
     layout: "Layout",
+    needsFencing:
+      "Fencing is off: one network failure would make two nodes write, which destroys the data. Switch fencing on first.",
     layouts: {
       lvm: "LVM (recommended)",
       thin: "LVM with a thin pool",
@@ -92,6 +94,15 @@ export const sharedDiskPhrases = {
   "attention.disk-unreachable":
     "{nodes} cannot reach the shared disk of {disk}, so its group cannot work there.",
   "attention.check-array": "Check the network to the array, and the array's access list.",
+  "step.set-system-id": "Give LVM on {node} a system ID",
+  "step.check-logins": "Check the iSCSI logins of {node}",
+  "finding.logins-stay": "{node} may still log in to the disk array. Remove it from the array's access list.",
+  "finding.logins-unknown":
+    "No other node reports its logins. If the array uses iSCSI, choose Connect iSCSI Target for {node}.",
+  "finding.logins-remedy":
+    "Correct this and the array's access list. Connect iSCSI Target then logs in every node that lacks a login.",
+  "evidence.on-array": "The data is on the shared array.",
+  "evidence.array-unreachable": "This node cannot reach the array.",
   "step.start-initiators": "Start the iSCSI initiators",
   "step.find-target": "Discover the targets of {portal}",
   "step.iscsi-log-in": "Log {node} in to {target}",

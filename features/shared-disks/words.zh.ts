@@ -69,6 +69,7 @@ export const sharedDisks: typeof en.sharedDisks = {
     reserve: "为快照预留的空间（%）",
     range: "请输入 0 到 {max} 之间的整数。",
     layout: "布局",
+    needsFencing: "隔离已关闭：一次网络故障就会导致两个节点同时写入并损坏数据。请先开启隔离。",
     layouts: {
       lvm: "LVM（推荐）",
       thin: "LVM 精简池",
@@ -93,6 +94,15 @@ export const sharedDiskPhrases: typeof en.sharedDiskPhrases = {
   "revised.reservations-added": "添加了 SCSI 预留隔离",
   "attention.disk-unreachable": "{nodes} 无法访问 {disk} 的共享磁盘，因此该组无法在其上运行。",
   "attention.check-array": "请检查到磁盘阵列的网络以及阵列的访问控制列表。",
+  "step.set-system-id": "为 {node} 上的 LVM 设置系统 ID",
+  "step.check-logins": "检查 {node} 的 iSCSI 登录",
+  "finding.logins-stay": "{node} 可能仍会登录磁盘阵列。请将其从阵列的访问列表中移除。",
+  "finding.logins-unknown":
+    "没有其他节点报告其登录信息。如果阵列使用 iSCSI，请为 {node} 执行“连接 iSCSI 目标”。",
+  "finding.logins-remedy":
+    "请排除此问题并更正阵列的访问列表。之后“连接 iSCSI 目标”会为尚未登录的节点完成登录。",
+  "evidence.on-array": "数据位于共享阵列上。",
+  "evidence.array-unreachable": "此节点无法访问阵列。",
   "step.start-initiators": "启动 iSCSI 发起程序",
   "step.find-target": "发现 {portal} 上的目标",
   "step.iscsi-log-in": "{node} 登录 {target}",

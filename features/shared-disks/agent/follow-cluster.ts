@@ -1,7 +1,10 @@
+import { rm } from "node:fs/promises";
 import type { ClusterFollower } from "@/agent/tasks/cluster-follower";
+import { ORDER_FILE } from "@/features/shared-disks/agent/iscsi-tasks";
 
-// UNWRITTEN
 export const sharedDiskFollower: ClusterFollower = {
+  // Logins belong to the cluster, not to one disk or address, and need a secret that the definition lacks.
   async follow() {},
-  async leave() {},
+  // After Destroy, the logins are the only way to the data. Evict ends them from the console.
+  leave: () => rm(ORDER_FILE, { force: true }),
 };

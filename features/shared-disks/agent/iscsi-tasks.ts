@@ -6,6 +6,7 @@ import type { Executor } from "@/agent/tasks/task-context";
 import { writeAtomically } from "@/agent/write-atomically";
 import { joinPaths, removeMaps } from "@/features/shared-disks/agent/multipath";
 import { recordsOf, updateRecord } from "@/features/shared-disks/agent/node-record";
+import { readOwnLogins } from "@/features/shared-disks/agent/own-logins";
 import { readInitiator, sessionsWith } from "@/features/shared-disks/agent/read-iscsi";
 import { portalText } from "@/features/shared-disks/model/portal-text";
 import { iscsiNameSchema } from "@/protocol/iscsi-names";
@@ -15,7 +16,7 @@ import { toProblem } from "@/protocol/problem";
 const SLOW = { timeoutMs: 150_000 };
 /** Exit codes of iscsiadm. */
 const EXIT = { transport: 4, timeout: 8, refused: 19, noObjects: 21, authentication: 24 };
-const ORDER_FILE = "/etc/systemd/system/pacemaker.service.d/understudy-iscsi.conf";
+export const ORDER_FILE = "/etc/systemd/system/pacemaker.service.d/understudy-iscsi.conf";
 const ORDER = `# Made by Understudy. Disks must be there before Pacemaker starts, and until it has stopped.
 [Unit]
 After=open-iscsi.service iscsid.service multipathd.service
@@ -128,6 +129,7 @@ export const iscsiExecutors = {
   "iscsi.start": start,
   "iscsi.discover": discover,
   "iscsi.log-in": logIn,
+  "iscsi.read-logins": async () => ({ logins: await readOwnLogins() }),
   "iscsi.check-unused": checkUnused,
   "iscsi.log-out": logOut,
   "iscsi.join-paths": joinPaths,

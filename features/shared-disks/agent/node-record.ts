@@ -5,6 +5,10 @@ import { writeAtomically } from "@/agent/write-atomically";
 /** Of Debian 12 and 13. */
 const FOLDERS = ["/etc/iscsi/nodes", "/var/lib/iscsi/nodes"];
 
+export const recordedTargets = async (): Promise<string[]> => [
+  ...new Set((await Promise.all(FOLDERS.map((folder) => readdir(folder).catch(() => [])))).flat()),
+];
+
 /** The files in which open-iscsi keeps the settings of a target. */
 export async function recordsOf(target: string): Promise<string[]> {
   const filesIn = async (path: string): Promise<string[]> => {

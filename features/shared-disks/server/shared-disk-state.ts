@@ -1,6 +1,7 @@
 import { groupsOf, type ResourceObject } from "@/compiler/editing/cluster-objects";
 import { disksBelow, pathsTo, reachableDisk } from "@/features/shared-disks/model/reachable-disks";
 import type { SharedDisk } from "@/features/shared-disks/protocol";
+import { sharedDataSets } from "@/features/shared-disks/server/shared-data-sets";
 import { isUniqueName, pathOfDisk } from "@/protocol/disk-names";
 import { phrase } from "@/protocol/phrase";
 import type { Phrase } from "@/protocol/problem";
@@ -31,6 +32,7 @@ export const sharedDisksPart: StatePart<SharedDisk[]> = (definition, evidence) =
   return {
     state,
     dataGaps,
+    dataSets: sharedDataSets(definition, evidence, state),
     degraded: dataGaps[0]?.reason ?? null,
     nextFailureCosts: state.some(
       (disk) => cutOff(disk).length > 0 && disk.nodes.filter(({ reaches }) => reaches).length < 2,

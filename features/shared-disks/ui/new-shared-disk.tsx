@@ -1,6 +1,7 @@
 "use client";
 import { useState } from "react";
 import { useLocale, useTranslations } from "use-intl";
+import { useCluster } from "@/components/console/use-console";
 import { useNodeReports } from "@/components/console/use-node-reports";
 import { OperationForm } from "@/components/dialogs/operation-form";
 import { useNewDiskFields } from "@/components/forms/new-disk-fields";
@@ -22,7 +23,9 @@ export function NewSharedDisk({ clusterId }: { clusterId: string }) {
   const [layout, setLayout] = useState<(typeof layouts)[number]>("lvm");
   const [reservePercent, setReservePercent] = useState(20);
   const disk = offers.find(({ id }) => id === chosen);
-  const isComplete = disk && answers && !Number.isNaN(reservePercent);
+  const cluster = useCluster(clusterId);
+  const lacksFencing = cluster?.fencing.enabled === false && Object.keys(cluster.nodes).length > 1;
+  const isComplete = !lacksFencing && disk && answers && !Number.isNaN(reservePercent);
   return (
     <OperationForm
       title={t("title")}
@@ -42,6 +45,7 @@ export function NewSharedDisk({ clusterId }: { clusterId: string }) {
       }
     >
       <p>{t("text")}</p>
+      {lacksFencing ? <p className="text-bad">{t("needsFencing")}</p> : null}
       <Field label={t("disk")} error={offers.length === 0 ? t("none") : null} required>
         <Select value={disk?.id ?? ""} onChange={(event) => choose(event.target.value)}>
           <option value="" disabled>
