@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { z } from "zod";
 import { type Answer, everyAnswer } from "@/lab/stand/every-answer";
 import { breakingChanges, type JsonSchema, withAdditions } from "@/released/schema-changes";
-import { releasedData, releasedText, releases, replacedToken } from "@/released/snapshot";
+import { releasedData, releasedText, releases, replacedToken, settingsFor } from "@/released/snapshot";
 import { openApiDocument } from "@/server/http/openapi";
 import { ConsoleUnderTest, eventually } from "@/server/testing/console-under-test";
 
@@ -54,8 +54,7 @@ describe.each(releases)("what a client of %s relies on", (release) => {
     let answers: Answer[];
     beforeAll(async () => {
       data = await releasedData(release);
-      const settings = { UNDERSTUDY_DATA: data.dataDir, UNDERSTUDY_HISTORY_DAYS: "36500" };
-      tested = await ConsoleUnderTest.start(settings);
+      tested = await ConsoleUnderTest.start(settingsFor(data.dataDir));
       const owner = await eventually("signed in", () => tested.signIn().catch(() => null), 60);
       answers = await everyAnswer(tested.url, owner);
     }, 120_000);

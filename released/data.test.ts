@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { rowsOf, tablesOf } from "@/released/database-dump";
-import { releasedData, releases, withPostgres } from "@/released/snapshot";
+import { releasedData, releases, settingsFor, withPostgres } from "@/released/snapshot";
 import { migrate } from "@/server/database/migrations";
 import { createLog } from "@/server/log";
 import { ConsoleUnderTest, eventually } from "@/server/testing/console-under-test";
@@ -44,8 +44,7 @@ describe.each(releases)("the data directory of %s", { timeout: 120_000 }, (relea
   });
 
   it("is returned by today's API as it was stored", async () => {
-    const settings = { UNDERSTUDY_DATA: data.dataDir, UNDERSTUDY_HISTORY_DAYS: "36500" };
-    const tested = await ConsoleUnderTest.start(settings);
+    const tested = await ConsoleUnderTest.start(settingsFor(data.dataDir));
     try {
       const owner = await eventually("signed in", () => tested.signIn().catch(() => null), 60);
       const get = async (path: string) => {
@@ -55,7 +54,7 @@ describe.each(releases)("the data directory of %s", { timeout: 120_000 }, (relea
       };
       const ids = (rows: Row[]) => rows.map(({ id }) => id).sort();
       const rows = (table: string) => stored[table] ?? [];
-      for (const { id, revision, name } of rows("Cluster")) {
+      for (const { id, revision, name } of rows("Cluster").filter(({ endedAt }) => !endedAt)) {
         const ofCluster = (table: string) => rows(table).filter(({ clusterId }) => clusterId === id);
         const decided = await get(`clusters/${id}/definition`);
         expect(decided).toMatchObject({ revision, definition: { name } });

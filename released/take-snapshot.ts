@@ -1,71 +1,88 @@
-import { createHash } from "node:crypto";
-import { mkdir, readFile, writeFile } from "node:fs/promises";
+import { existsSync } from "node:fs";
+import { rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { brotliCompressSync } from "node:zlib";
-import type pg from "pg";
-import { commandsOf } from "@/released/commands";
-import { dumpDatabase } from "@/released/database-dump";
-import { everySetting } from "@/released/every-setting";
-import { replacedKey, replacedToken, withPostgres } from "@/released/snapshot";
-import { CHAIN_BEGIN, macOf } from "@/server/audit/audit-chain";
-import { readConfig } from "@/server/config";
-import { openApiDocument } from "@/server/http/openapi";
-import { seal, unseal } from "@/server/identity/secret-box";
-import { hashPassword } from "@/server/identity/sign-in";
-import { PASSWORD } from "@/server/testing/console-under-test";
+import type { Lab } from "@/lab/lab";
+import { openLab } from "@/lab/open-lab";
+import { command } from "@/lab/run-command";
+import { build } from "@/lab/stand/build";
+import { ConsoleClient } from "@/lab/stand/console-client";
+import { makeDiskCluster } from "@/lab/stand/disk-cluster";
+import { groups, makeApplications, makeWebGroup, onNodes, prepareServers } from "@/released/applications";
+import { recordAgents, recordedAgents } from "@/released/record-agents";
+import { recordNode } from "@/released/record-nodes";
+import { dataWithReplacedKeys } from "@/released/snapshot";
+import {
+  makeFarms,
+  runEverydayCommands,
+  standbyOf,
+  useApplications,
+  useThirdServer,
+} from "@/released/use-cluster";
+import { addBackups, addChannels, addPeopleAndTokens, addSchedules } from "@/released/use-console";
+import { type Recording, writeSnapshot } from "@/released/write-snapshot";
+import { ConsoleUnderTest, PASSWORD } from "@/server/testing/console-under-test";
 
-/**
- * `tsx released/take-snapshot.ts DATA released/COMMIT`, in a checkout of that commit: writes its snapshot, except agents.json.
- * DATA is a copy of a stopped console's data directory; its secrets are replaced in place.
- */
-const [dataDir = "", folder = ""] = process.argv.slice(2);
-const keep = async (file: string, text: string) => {
-  const packed = brotliCompressSync(text);
-  await writeFile(join(folder, `${file}.br`), packed);
-  console.log(`${file}: ${text.length} bytes, packed ${packed.length}`);
-};
+// `tsx released/take-snapshot.ts COMMIT`, in a checkout of that commit: uses its console on lab hosts, and writes released/COMMIT.
 
-async function replaceSecrets(client: pg.Client, keyOf: (file: string) => Promise<Buffer>): Promise<void> {
-  await client.query(`UPDATE "Account" SET "password" = $1 WHERE "password" IS NOT NULL`, [
-    await hashPassword(PASSWORD),
-  ]);
-  await client.query(`UPDATE "Session" SET "token" = 'replaced-' || "id"`);
-  await client.query(`UPDATE "ApiToken" SET "expiresAt" = '2099-01-01', "secretHash" = "id"`);
-  const hash = createHash("sha256").update(replacedToken).digest("hex");
-  await client.query(
-    `UPDATE "ApiToken" SET "secretHash" = $1 WHERE "id" = (SELECT min("id"::text)::uuid FROM "ApiToken")`,
-    [hash],
-  );
-  const devices = await client.query(`SELECT "id", "clusterId", "name", "secrets" FROM "FenceDevice"`);
-  for (const { id, clusterId, name, secrets } of devices.rows) {
-    if (!secrets) continue;
-    const context = `${clusterId}/${name}`;
-    const opened = JSON.parse(unseal(secrets, await keyOf("secrets-key"), context));
-    const replaced = Object.fromEntries(Object.keys(opened).map((parameter) => [parameter, "replaced"]));
-    await client.query(`UPDATE "FenceDevice" SET "secrets" = $2 WHERE "id" = $1`, [
-      id,
-      Buffer.from(seal(JSON.stringify(replaced), replacedKey("secrets-key"), context)),
-    ]);
-  }
-  await client.query(`SET session_replication_role = replica`);
-  const entries = await client.query(`SELECT * FROM "AuditEntry" ORDER BY "id"`);
-  const [before, after] = [await keyOf("audit-key"), replacedKey("audit-key")];
-  let [was, is] = [CHAIN_BEGIN.mac, CHAIN_BEGIN.mac];
-  for (const row of entries.rows) {
-    const entry = { ...row, at: row.at.getTime() };
-    if (macOf(before, was, entry) !== row.mac) throw new Error(`audit entry ${row.id} does not hold`);
-    was = row.mac;
-    is = macOf(after, is, entry);
-    await client.query(`UPDATE "AuditEntry" SET "mac" = $2 WHERE "id" = $1`, [row.id, is]);
-  }
+async function step<T>(title: string, work: () => Promise<T>): Promise<T> {
+  console.log(`${Math.round(process.uptime())} s: ${title}`);
+  return work();
 }
 
-await mkdir(folder, { recursive: true });
-await keep("openapi.json", JSON.stringify(openApiDocument("0.1.0")));
-await keep("settings.json", JSON.stringify({ environment: everySetting, config: readConfig(everySetting) }));
-await keep("commands.json", JSON.stringify(await commandsOf()));
-const keyOf = async (file: string) => Buffer.from(await readFile(join(dataDir, file), "utf8"), "base64");
-await withPostgres(dataDir, async (client) => {
-  await replaceSecrets(client, keyOf);
-  await keep("database.sql", await dumpDatabase(client));
-});
+async function record(lab: Lab, tested: ConsoleUnderTest, dataDir: string): Promise<Recording> {
+  const client = new ConsoleClient(tested.url);
+  await client.signIn("admin", PASSWORD);
+  await tested.confirmAll();
+  const secrets = [lab.powerSwitch.password, ...(await addPeopleAndTokens(client))];
+  const closeReceivers = await addChannels(client);
+  await addBackups(client);
+  await step("packages", async () => {
+    await prepareServers(lab, ["haproxy"]);
+    await onNodes(lab, (host) => host.run(["systemctl", "enable", "--now", "nginx"], { timeoutMs: 120_000 }));
+  });
+  const clusterId = await step("cluster", () => makeDiskCluster({ lab, client }, "office"));
+  const scene = { lab, client, clusterId };
+  await makeWebGroup(scene);
+  await addSchedules(scene, await standbyOf(scene, groups.folder));
+  await step("everyday commands", () => runEverydayCommands(scene));
+  await step("a third server", () => useThirdServer(scene));
+  await step("disk, folder and database", () => makeApplications(scene));
+  await step("failover", () => useApplications(scene));
+  await step("farms", () => makeFarms(scene));
+  const nodes = Object.fromEntries(await onNodes(lab, async (host) => [host.name, await recordNode(host)]));
+  await closeReceivers();
+  return { dataDir, agents: await recordedAgents(), nodes, secrets };
+}
+
+const [commit = ""] = process.argv.slice(2);
+if (!/^[0-9a-f]{7,40}$/.test(commit)) throw new Error("Usage: tsx released/take-snapshot.ts COMMIT");
+const folder = join("released", commit);
+if (existsSync(folder)) throw new Error(`${folder} exists. A snapshot is never replaced.`);
+const changed = await command(["git", "diff", "--name-only", commit, "--", ".", ":!released"]);
+if (changed) throw new Error(`Check out ${commit} first. These files differ from it:\n${changed}`);
+
+await build(console.log);
+recordAgents();
+const dataDir = await dataWithReplacedKeys();
+const lab = await step("hosts", () =>
+  openLab({ name: `snapshot-${process.pid}`, servers: 3, kernel: "uml" }),
+);
+let tested: ConsoleUnderTest | null = null;
+let recording: Recording;
+try {
+  tested = await ConsoleUnderTest.start({
+    UNDERSTUDY_DATA: dataDir,
+    UNDERSTUDY_AGENT_BIND: lab.gateway,
+    UNDERSTUDY_ADDRESS: lab.gateway,
+    UNDERSTUDY_CHECK_NETWORKS: `${lab.gateway}/24`,
+  });
+  recording = await record(lab, tested, dataDir);
+} finally {
+  await tested?.stop();
+  await lab.down();
+}
+// If the last step fails, this file saves another run on hosts.
+await writeFile(join(dataDir, "recording.json"), JSON.stringify(recording), { mode: 0o600 });
+await step(`writing ${folder} from ${dataDir}`, () => writeSnapshot(folder, recording));
+await rm(dataDir, { recursive: true });
+process.exit(0);

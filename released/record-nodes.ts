@@ -1,0 +1,40 @@
+import type { LabHost } from "@/lab/lab";
+import type { NodeRecord } from "@/released/snapshot";
+
+/** Where a release leaves files. `*` is any part of a name; folders are read with all their content. */
+const places = [
+  "/etc/corosync/corosync.conf",
+  "/etc/drbd.d",
+  "/etc/postgresql/*/main/conf.d",
+  "/etc/postgresql/*/main/pg_hba.conf",
+  "/etc/postgresql/*/main/start.conf",
+  "/etc/postgresql/*/main/understudy*",
+  "/etc/systemd/system/*/understudy*.conf",
+  "/etc/understudy",
+  "/root/.ssh",
+  "/run/understudy*",
+  "/var/lib/pacemaker/cib/cib.xml",
+  "/var/lib/understudy*",
+];
+
+/** Prints path → text. Leaves out binary files, such as Unison's archives, and those that vanish meanwhile. */
+const READ_FILES = `
+import glob, json, os, sys
+files = {}
+for place in (path for pattern in sys.argv[1:] for path in glob.glob(pattern)):
+    for path in [place, *(os.path.join(folder, name) for folder, _, names in os.walk(place) for name in names)]:
+        try:
+            if os.path.isfile(path):
+                files[path] = open(path, encoding="utf-8", newline="").read()
+        except (FileNotFoundError, UnicodeDecodeError):
+            pass
+print(json.dumps(files, sort_keys=True))`;
+
+/** What is on a node while its applications run, secrets included. */
+export async function recordNode(host: LabHost): Promise<NodeRecord> {
+  return {
+    files: JSON.parse(await host.run(["python3", "-c", READ_FILES, ...places])),
+    cib: await host.run(["cibadmin", "--query"]),
+    announcements: await host.run(["attrd_updater", "--query", "--all", "--name", "understudy-postgresql"]),
+  };
+}

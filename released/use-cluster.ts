@@ -1,0 +1,108 @@
+import type { ConsoleClient } from "@/lab/stand/console-client";
+import { diskNodes, waitSettled } from "@/lab/stand/disk-cluster";
+import { joinServers } from "@/lab/stand/join-servers";
+import { makeCluster } from "@/lab/stand/stand";
+import { groupAddress } from "@/lab/stand/web-cluster";
+import { FOLDER, groups, ownerOf, type Scene, waitAllProtected } from "@/released/applications";
+import { moveDrill } from "@/released/use-console";
+
+// Operations that fill a snapshot with history, and make the agents send each kind of message.
+
+type Request = Parameters<ConsoleClient["operate"]>[0];
+const reason = "recorded";
+
+/** A refusal is worth recording too, so it does not end the run. */
+async function attempt({ client }: Scene, request: Request): Promise<void> {
+  const outcome = await client.operate(request, { seconds: 240 }).then(
+    () => "succeeded",
+    (thrown: Error) => `refused: ${thrown.message}`,
+  );
+  console.log(`${request.type} ${outcome}`);
+}
+
+export const standbyOf = async (scene: Scene, group: string): Promise<string> =>
+  (await ownerOf(scene, group)) === "alpha" ? "bravo" : "alpha";
+
+export async function runEverydayCommands(scene: Scene): Promise<void> {
+  const { clusterId } = scene;
+  const node = await standbyOf(scene, groups.folder);
+  await attempt(scene, { type: "drill.run", clusterId, plan: moveDrill(scene, node) });
+  await attempt(scene, { type: "group.move", clusterId, group: groups.folder, node });
+  await attempt(scene, { type: "fencing.test", clusterId, device: "power-switch" });
+  await attempt(scene, { type: "resource.fail", clusterId, resource: "Web-Address", node });
+  await attempt(scene, { type: "resource.clean", clusterId, resource: "Web-Address" });
+  await attempt(scene, { type: "node.drain", clusterId, node });
+  await attempt(scene, { type: "node.resume", clusterId, node });
+  for (const on of [true, false]) await attempt(scene, { type: "cluster.maintenance", clusterId, on });
+  await attempt(scene, { type: "cluster.validate", clusterId });
+  await attempt(scene, { type: "cluster.replace-key", clusterId });
+}
+
+/** charlie is added and evicted, gets a cluster of its own that is destroyed, and is switched off. */
+export async function useThirdServer(scene: Scene): Promise<void> {
+  const { lab, client, clusterId } = scene;
+  const charlie = lab.host("charlie");
+  const serverId = (await joinServers(client, [charlie])).get("charlie") ?? "";
+  await attempt(scene, {
+    type: "cluster.add-node",
+    clusterId,
+    serverId,
+    plugs: { "power-switch": "charlie" },
+    interfaces: {
+      private: { adapter: "eth1", address: charlie.addresses.private },
+      public: { adapter: "eth0", address: charlie.addresses.public },
+    },
+  });
+  await attempt(scene, { type: "node.evict", clusterId, node: "charlie", confirmName: "charlie", reason });
+  await client.waitForState("charlie is free", 60, ({ servers }) => {
+    return servers[serverId]?.report?.existingCluster.corosyncConf === false;
+  });
+  const { id } = await makeCluster(scene, { name: "trial", hosts: ["charlie"] });
+  await attempt(scene, { type: "cluster.destroy", clusterId: id, confirmName: "trial", reason });
+  await charlie.crash();
+}
+
+/** Changes settings of disk and folder, and fences the database's primary, so that the nodes' records have a past. */
+export async function useApplications(scene: Scene): Promise<void> {
+  const { client, clusterId } = scene;
+  const resource = `${groups.disk}-Copy`;
+  const settings = { mode: "synchronous", copyLimitMib: 50, compareEveryDays: 7 } as const;
+  await attempt(scene, { type: "replicated-disk.configure", clusterId, resource, settings });
+  await attempt(scene, { type: "replicated-disk.compare", clusterId, resource });
+  await attempt(scene, {
+    type: "folder.watch",
+    clusterId,
+    group: groups.folder,
+    paths: ["/etc/nginx/nginx.conf"],
+  });
+  await client.call("compareFolder", { params: { id: clusterId }, body: { path: FOLDER } });
+  const node = await ownerOf(scene, groups.database);
+  await scene.lab.host(node).run(["sync"], { timeoutMs: 120_000 });
+  await attempt(scene, { type: "node.fence", clusterId, node, action: "reboot", confirmName: node, reason });
+  await client.waitForState("the database has failed over", 240, ({ clusters }) => {
+    return ![node, null, undefined].includes(clusters[clusterId]?.databases[0]?.primary);
+  });
+  await waitAllProtected(scene);
+  await waitSettled(scene, clusterId);
+}
+
+/** A farm of each mechanism, in front of nginx. */
+export async function makeFarms(scene: Scene): Promise<void> {
+  const farms = [
+    { name: "Site", mechanism: "shares", port: 80, serverPort: null },
+    { name: "Portal", mechanism: "haproxy", port: 8080, serverPort: 80 },
+  ] as const;
+  for (const [index, { name, mechanism, port, serverPort }] of farms.entries())
+    await attempt(scene, {
+      type: "farm.create",
+      clusterId: scene.clusterId,
+      name,
+      mechanism,
+      address: groupAddress(scene.lab, 10 + index),
+      settings: {
+        servers: diskNodes,
+        rules: [{ protocol: "tcp", from: port, to: port, serverPort }],
+        check: { kind: "http", port: 80 },
+      },
+    });
+}
