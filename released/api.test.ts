@@ -80,7 +80,10 @@ describe.each(releases)("what a client of %s relies on", (release) => {
       for (const { path, status, text } of answers) {
         const template = templateOf(Object.keys(released.paths), path.split("?")[0] ?? "");
         if (!template || status !== 200 || path.includes("format=csv")) continue;
-        const schema = withAdditions(answerOf(released.paths[template]?.get ?? { responses: {} }));
+        const described = released.paths[template]?.get ?? { responses: {} };
+        // Downloads and metrics need not be JSON.
+        if (described.responses["200"]?.content?.["text/plain"] && !/^[[{]/.test(text)) continue;
+        const schema = withAdditions(answerOf(described));
         const form =
           forms.get(template) ??
           z.fromJSONSchema({

@@ -1,4 +1,4 @@
-import { extraPackages, installPackages } from "@/lab/bench-packages";
+import { installOffered } from "@/lab/install-offered";
 import type { Lab, LabHost } from "@/lab/lab";
 import { diskNodes, makeReplicatedDisk, makeVolumes } from "@/lab/stand/disk-cluster";
 import type { Stand } from "@/lab/stand/stand";
@@ -28,11 +28,8 @@ export const onNodes = <T>(lab: Lab, work: (host: LabHost) => Promise<T>): Promi
 
 /** Call it before the cluster exists: an installation delays Corosync. */
 export async function prepareServers(lab: Lab, morePackages: string[] = []): Promise<void> {
-  const files: string[] = [];
-  for (const name of ["postgresql", "unison", ...morePackages])
-    files.push(...(await extraPackages([name], console.log)));
   await onNodes(lab, async (host) => {
-    await installPackages(host, files);
+    await installOffered(host, ["postgresql", "unison", ...morePackages]);
     await host.run(["systemctl", "disable", "postgresql"], slow);
     await host.run(["systemctl", "enable", "--now", "ssh"], slow);
     await makeVolumes(host, { data: 128 });

@@ -11,8 +11,9 @@ import { groups, makeApplications, makeWebGroup, onNodes, prepareServers } from 
 import { recordAgents, recordedAgents } from "@/released/record-agents";
 import { recordNode } from "@/released/record-nodes";
 import { dataWithReplacedKeys } from "@/released/snapshot";
+import { step } from "@/released/step";
 import {
-  makeFarms,
+  makeFarm,
   runEverydayCommands,
   standbyOf,
   useApplications,
@@ -23,11 +24,6 @@ import { type Recording, writeSnapshot } from "@/released/write-snapshot";
 import { ConsoleUnderTest, PASSWORD } from "@/server/testing/console-under-test";
 
 // `tsx released/take-snapshot.ts COMMIT`, in a checkout of that commit: uses its console on lab hosts, and writes released/COMMIT.
-
-async function step<T>(title: string, work: () => Promise<T>): Promise<T> {
-  console.log(`${Math.round(process.uptime())} s: ${title}`);
-  return work();
-}
 
 async function record(lab: Lab, tested: ConsoleUnderTest, dataDir: string): Promise<Recording> {
   const client = new ConsoleClient(tested.url);
@@ -48,7 +44,7 @@ async function record(lab: Lab, tested: ConsoleUnderTest, dataDir: string): Prom
   await step("a third server", () => useThirdServer(scene));
   await step("disk, folder and database", () => makeApplications(scene));
   await step("failover", () => useApplications(scene));
-  await step("farms", () => makeFarms(scene));
+  await step("farm", () => makeFarm(scene));
   const nodes = Object.fromEntries(await onNodes(lab, async (host) => [host.name, await recordNode(host)]));
   await closeReceivers();
   return { dataDir, agents: await recordedAgents(), nodes, secrets };

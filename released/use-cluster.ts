@@ -86,23 +86,21 @@ export async function useApplications(scene: Scene): Promise<void> {
   await waitSettled(scene, clusterId);
 }
 
-/** A farm of each mechanism, in front of nginx. */
-export async function makeFarms(scene: Scene): Promise<void> {
-  const farms = [
-    { name: "Site", mechanism: "shares", port: 80, serverPort: null },
-    { name: "Portal", mechanism: "haproxy", port: 8080, serverPort: 80 },
-  ] as const;
-  for (const [index, { name, mechanism, port, serverPort }] of farms.entries())
-    await attempt(scene, {
+/** HAProxy in front of nginx. Shares need an nftables hook that these hosts' kernel lacks. */
+export async function makeFarm({ lab, client, clusterId }: Scene): Promise<void> {
+  await client.operate(
+    {
       type: "farm.create",
-      clusterId: scene.clusterId,
-      name,
-      mechanism,
-      address: groupAddress(scene.lab, 10 + index),
+      clusterId,
+      name: "Portal",
+      mechanism: "haproxy",
+      address: groupAddress(lab, 11),
       settings: {
         servers: diskNodes,
-        rules: [{ protocol: "tcp", from: port, to: port, serverPort }],
+        rules: [{ protocol: "tcp", from: 8080, to: 8080, serverPort: 80 }],
         check: { kind: "http", port: 80 },
       },
-    });
+    },
+    { seconds: 240 },
+  );
 }
