@@ -16,6 +16,8 @@ export interface ConsoleOptions {
   agentPort?: number;
   /** Environment variables besides those of every stand. */
   settings?: Record<string, string>;
+  /** The built console; default: that of this checkout. */
+  program?: string;
 }
 
 /** The built console (`dist/server.mjs`) as a child process: started, killed and started again at will. */
@@ -41,6 +43,7 @@ export class ConsoleProcess {
         port: options.port ?? (await freePort()),
         agentPort: options.agentPort ?? (await freePort()),
         settings: options.settings ?? {},
+        program: options.program ?? "dist/server.mjs",
       },
       password,
     );
@@ -83,7 +86,7 @@ export class ConsoleProcess {
       );
     }
     const log = createWriteStream(this.logFile, { flags: "a", mode: 0o600 });
-    const [program = "", ...args] = [...endsWithMaker, process.execPath, "dist/server.mjs"];
+    const [program = "", ...args] = [...endsWithMaker, process.execPath, this.options.program];
     const child = spawn(program, args, {
       env: {
         PATH: process.env.PATH ?? "/usr/sbin:/usr/bin:/sbin:/bin",
