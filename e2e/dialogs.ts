@@ -247,6 +247,7 @@ export const triedElsewhere: Record<string, string> = {
   "database-mode": "features/database-replication/databases.hosts.test.ts › asynchronously, a switch-over",
   "promote-database": "features/database-replication/databases.hosts.test.ts › a stale standby",
   "release-database-log": "features/database-replication/databases.hosts.test.ts › a stale standby",
+  "add-standby": "features/database-replication/second-month.hosts.test.ts › a third node",
   "copy-database": "features/database-replication/databases.hosts.test.ts › a standby is rebuilt",
   "delete-database": "features/database-replication/databases.hosts.test.ts › removing the replication",
   "new-replicated-disk":

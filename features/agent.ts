@@ -12,6 +12,7 @@ import { followConsole } from "@/features/console-pair/agent/follow-console";
 import { databaseExecutors } from "@/features/database-replication/agent/database-tasks";
 import { databaseFollower } from "@/features/database-replication/agent/follow-cluster";
 import { readDatabases } from "@/features/database-replication/agent/read-databases";
+import { readDatabaseRecords } from "@/features/database-replication/agent/read-records";
 import { diskWitnessExecutors } from "@/features/disk-witness/agent/disk-tasks";
 import { disableSbd, readSbd, sbdService, sbdUnit } from "@/features/disk-witness/agent/sbd-service";
 import { faultTasks } from "@/features/drills/agent/fault-tasks";
@@ -100,6 +101,7 @@ export const featureReaders = {
   syncedFolders: { units: [], read: readSyncedFolders },
   watchedPaths: { units: [], read: readWatchedPaths },
   databases: { units: [], read: readDatabases },
+  databaseRecords: { units: [], read: () => readDatabaseRecords() },
   farms: { units: [], read: readFarms },
 } as const;
 

@@ -3,7 +3,6 @@ import { type EditCheck, type FeatureEditors, withDecisions } from "@/compiler/e
 import { templateClaims } from "@/features/application-templates/compiler/template-claims";
 import { checkCloudEdits } from "@/features/cloud/compiler/cloud-edits";
 import { databaseClaims } from "@/features/database-replication/compiler/database-claims";
-import { databasesOnNodes } from "@/features/database-replication/compiler/follow-nodes";
 import { checkOtherEdits, requireNoDiskWitness } from "@/features/disk-witness/compiler/disk-witness-checks";
 import { withDiskWitness } from "@/features/disk-witness/compiler/edit-disk-witness";
 import { targetClaims } from "@/features/iscsi-target/compiler/target-claims";
@@ -55,7 +54,6 @@ export const claimFinders: Record<ApplicationKind, FindClaims> = {
 
 /** Each adapts its applications in `after` to the nodes and addresses there. Runs in every change, so it must be idempotent. */
 export const nodeFollowers: readonly ((before: Definition, after: Definition) => Definition)[] = [
-  databasesOnNodes,
   disksOnNodes,
   foldersOnNodes,
   farmsOnNodes,

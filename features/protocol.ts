@@ -55,6 +55,7 @@ import {
   databaseAttention,
   databaseCancellations,
   databaseOperations,
+  databasePackages,
   databaseRemedies,
   databaseReport,
   databaseState,
@@ -383,6 +384,7 @@ export const featurePackages = [
   ...snapshotPackages,
   ...folderPackages,
   ...farmPackages,
+  ...databasePackages,
 ] as const;
 
 /** What administrators decide: fields of a definition. */

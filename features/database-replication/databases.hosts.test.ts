@@ -190,9 +190,10 @@ it("a stale standby is promoted only by a person who accepts the loss", async ()
       /read-only/,
     ),
   );
-  await onEach("Force Promotion…", "Promote Node", () =>
-    screen.dialog.getByLabel(/all writes after/).check(),
-  );
+  await onEach("Force Promotion…", `Use the Copy of ${standby.name}`, async () => {
+    await screen.dialog.getByRole("radio", { name: standby.name }).check();
+    await screen.dialog.getByRole("checkbox").check();
+  });
   await scene.each(async (client) => expect((await client.takeLoss()).rows).toBeGreaterThan(0));
   await primary.run(["sh", "-c", "systemctl unmask corosync; systemctl start pacemaker"]);
   expect((await scene.settled()).primary).toBe(standby);
@@ -282,7 +283,6 @@ it.each([
 it("removing the replication leaves an ordinary database on each node", async () => {
   await scene.shown("protected");
   await onEach("Remove Database Replication…", "Remove Replication");
-  await scene.onNodes(["systemctl", "daemon-reload"]);
   await scene.onNodes(["systemctl", "restart", ...engines]);
   await scene.expectNoTraces();
   for (const node of scene.nodes)

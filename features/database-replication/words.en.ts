@@ -5,6 +5,7 @@ export const databases = {
     "switch-database": "Switch Over Database…",
     "database-mode": "Change Replication Mode…",
     "promote-database": "Force Promotion…",
+    "add-standby": "Add Standby…",
     "copy-database": "Rebuild Standby…",
     "release-database-log": "Release Retained Log…",
     "delete-database": "Remove Database Replication…",
@@ -36,6 +37,7 @@ export const databases = {
     title: "{name}: {engine}, {mode}",
     node: "Node",
     role: "Role",
+    data: "Data",
     lag: "Lag",
     postgresqlLog: "WAL held by its slot",
     mariadbLog: "Binary log on the primary",
@@ -69,7 +71,8 @@ export const databases = {
     name: "Group name",
     engine: "Engine",
     source: "First primary",
-    sourceHint: "Its data is kept. The others must be empty.",
+    sourceHint: "Its data is copied to the other nodes.",
+    setAside: "Set aside databases that the other nodes have. Their folders are renamed, not deleted.",
     network: "Replication network",
     address: "Address for clients",
     readAddress: "Read-only address (optional)",
@@ -82,12 +85,17 @@ export const databases = {
     none: "No standby is up to date.",
   },
   promote: {
-    title: "Force Promotion",
-    action: "Promote Node",
-    text: "If the last primary can be started, start it instead: then nothing is lost. After a forced promotion, the other nodes set their data aside and copy this node.",
-    none: "This needs a running standby and a database without a primary.",
-    accept: "I accept that all writes after {at} may be lost.",
-    acceptUnknown: "I accept that all writes since the set-up may be lost.",
+    text: "The database has no primary. The node that you choose is promoted. The other nodes set their data aside and copy it.",
+  },
+  add: {
+    title: "Add Standby",
+    action: "Add Standby",
+    text: "The node takes a copy of the primary in the background, and can take over when it is complete. The primary keeps serving.",
+    effects:
+      "{engine} is installed on {node} if it is missing. A database that {node} already has is stopped and set aside; its folder is renamed, not deleted.",
+    none: "Every node has a copy. Add a node to the cluster first.",
+    twoCopies: "MariaDB already has its two copies. Evict or replace one of their nodes first.",
+    noPrimary: "This needs a running primary.",
   },
   copy: {
     title: "Rebuild Standby",
@@ -104,12 +112,16 @@ export const databases = {
     title: "Remove Database Replication",
     action: "Remove Replication",
     text: "{name} stops, and its addresses are removed. Each node keeps its data as an ordinary, stopped database.",
+    newest: "{node} has the newest data.",
+    newestUnknown: "It is unknown which node has the newest data. Compare the copies before you delete one.",
   },
 };
 
 export const databasePhrases = {
   "revised.database-created": "created replicated database {name}",
   "revised.database-deleted": "deleted replicated database {name}",
+  "commands.none-standby":
+    "No command of pcs or crm does this: the node needs the settings and the password of the replication.",
   "step.inspect-database": "Check {engine} on {node}",
   "step.prepare-database": "Configure replication on {node}",
   "step.copy-database": "Copy the database to {node}",
@@ -118,10 +130,38 @@ export const databasePhrases = {
   "step.database-copy": "Start a new copy on {node}",
   "step.database-release-log": "Release the log on {node}",
   "step.database-release": "Remove replication from {node}",
+  "step.install-database": "Install {engine} on {node}",
+  "step.database-erase": "Erase the database on {node}",
+  "step.database-keep": "Keep the data of {database}",
+  "step.database-pause": "Let commits of {database} stop waiting for standbys in maintenance",
+  "finding.database-copied": "{node} is up to date and can take over.",
+  "finding.database-copying":
+    "The copy continues on {node} in the background. The Storage page shows its state.",
+  "finding.database-paused":
+    "You can stop or restart a standby that is in maintenance. It cannot take over {database} until maintenance ends.",
+  "finding.database-still-waits":
+    "Commits of {database} still wait for its standbys, and hang if one stops. Keep the standbys running, or end maintenance and update the agents.",
+  "finding.database-newest": "{node} has the newest data.",
+  "finding.database-newest-unknown":
+    "It is unknown which node has the newest data. Compare the copies before you delete one.",
+  "evidence.database-lsn": "WAL position {lsn}, timeline {timeline}",
+  "evidence.database-gtid": "GTID position {gtid}",
+  "evidence.database-succeeded": "It was the primary when it stopped, but {nodes} may have taken over since",
   "reason.database-alone": "{database} has no standby that can take over.",
+  "reason.database-unconfirmed":
+    "No standby of {database} is known to be up to date, because a report is missing.",
+  "reason.database-no-copy": "{node} has no copy of {database}.",
   "reason.database-behind": "{node} lacks the newest data of {database}.",
   "attention.database-no-primary":
-    "{database} has no primary, because no running node is known to have all data. Start the missing nodes.",
+    "{database} has no primary, because no node is known to have all data. Choose the copy to keep.",
+  "attention.database-awaits-newest":
+    "{database} has no primary. It waits for {node}, which has the newest data. Start {node}.",
+  "attention.database-awaits": "{database} has no primary. Start {nodes}, which may have the newest data.",
+  "attention.database-unconfirmed":
+    "{database} has no primary. {node} has the newest data, but the other nodes have not confirmed it. Start them, or promote {node}.",
+  "attention.database-paused": "A standby cannot take over during maintenance.",
+  "attention.database-waits": "Commits wait until {node} answers or is fenced.",
+  "attention.database-copying": "{node} is catching up with the primary.",
   "attention.database-rejoin-failed": "{node} could not rejoin: {error}",
   "attention.database-log-large":
     "The primary of {database} keeps {held} MB of log for standbys, and has {free} MB free.",
@@ -147,8 +187,6 @@ export const databasePhrases = {
   "replication.address-taken": "Another machine uses {address}. Choose a free address.",
   "replication.not-ready":
     "{database} is configured, but not ready after {seconds} s. The Storage page shows its state.",
-  "replication.fixed-nodes":
-    "{database} is replicated between a fixed set of nodes. Remove the replication, add the node, then set it up again.",
   "replication.node-count":
     "PostgreSQL replication needs two or more nodes. MariaDB replication needs exactly two.",
   "replication.no-fencing":
@@ -160,7 +198,26 @@ export const databasePhrases = {
   "replication.versions-differ":
     "{node} has version {version}, and {source} has {wanted}. Install the same version on all nodes.",
   "replication.has-data":
-    "The database on {node} is in use: it contains {contents}. Choose this node as the first primary, or empty its database.",
+    "The database on {node} is in use: it contains {contents}. Make the node with the newest data the first primary, and choose to set the other databases aside.",
+  "replication.has-newer-data":
+    "{node} has a newer copy of this database than {source}. Make {node} the first primary, or choose to set its database aside.",
+  "replication.not-primary": "{node} is no longer the primary. Try again when the failover has ended.",
+  "replication.has-copy":
+    "{node} already has a copy of the replicated {engine}. To replace it, use Rebuild Standby.",
+  "replication.other-version":
+    "{node} has another version of {engine} than the primary. Install version {detail} there.",
+  "replication.other-settings":
+    "These settings of {engine} on {node} differ from the primary: {detail}. Make them equal first.",
+  "replication.too-small": "{node} has no room for a copy. It needs {detail} MB of free space.",
+  "replication.two-copies":
+    "{database} already has two copies, which is the limit for MariaDB. Evict or replace one of their nodes first.",
+  "replication.standby-away": "{node} is not up, so it cannot take a copy. Start or resume it first.",
+  "replication.network-gone":
+    "The database replicates over a network that the cluster no longer has. Add that network again first.",
+  "replication.old-agent":
+    "The agent on {node} is too old to keep {database} safe in this change. Update the agent first.",
+  "replication.erase-away":
+    "{node} does not answer, so its copy cannot be erased. Start or evict it, or keep the data.",
   "replication.no-room": "{node} has no room for a copy: it needs {needed} MB and has {free} MB free.",
   "replication.settings-differ":
     "These settings differ between {source} and {node}: {names}. Make them equal first.",
@@ -171,6 +228,7 @@ export const databasePhrases = {
 
 export const databaseOperationTypes = {
   "database/create": "Set up database replication",
+  "database/add-standby": "Add standby",
   "database/delete": "Remove database replication",
   "database/promote": "Force promotion",
   "database/copy": "Rebuild standby",
@@ -179,6 +237,7 @@ export const databaseOperationTypes = {
 
 export const databaseRemedies = {
   "promote-database": databases.verbs["promote-database"],
+  "add-standby": databases.verbs["add-standby"],
   "copy-database": databases.verbs["copy-database"],
   "release-database-log": databases.verbs["release-database-log"],
 };

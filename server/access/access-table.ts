@@ -264,6 +264,7 @@ export const operationRules: { readonly [T in OperationType]: OperationRule<T> }
   "iscsi.disconnect": definer,
   "shared-disk.create": definer,
   "database.create": definer,
+  "database.add-standby": definer,
   "database.delete": definer,
   "database.promote": { ...definer, dangerous: always },
   "database.copy": definer,

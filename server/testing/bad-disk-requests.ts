@@ -156,6 +156,7 @@ export function badDiskRequests(
     },
     "database.delete": ofDisk(),
     "database.release-log": ofDisk(),
+    "database.add-standby": ofDisk(n, nodes),
     "database.copy": ofDisk(n, nodes),
     "database.promote": ofDisk(
       { ...n, acceptLoss: true, reason: "Burnt" },

@@ -2,6 +2,7 @@ import { groupsOf } from "@/compiler/editing/cluster-objects";
 import { applyElementEdit } from "@/compiler/editing/configuration-elements";
 import { relationsOf } from "@/compiler/editing/dependency-relations";
 import { withGroup } from "@/compiler/editing/edit-groups";
+import { valuesOf } from "@/compiler/editing/name-values";
 import {
   DATABASE_AGENT,
   type Engine,
@@ -9,6 +10,7 @@ import {
   type Mode,
   type ReplicatedDatabase,
 } from "@/features/database-replication/protocol";
+import type { Resource } from "@/protocol/cib-model/resources";
 import type { SectionName } from "@/protocol/configuration-element";
 import type { Definition, GroupDefinition } from "@/protocol/definition";
 
@@ -49,6 +51,18 @@ export const databasesOf = (definition: Definition): DefinedDatabase[] =>
       ];
     }),
   );
+
+/** For agents, which know the configuration but no definition. */
+export const hasDatabase = ({ resources = [] }: Definition["configuration"], engine: Engine): boolean =>
+  resources.some(function isDatabase(resource: Resource): boolean {
+    if (resource.element === "clone") return resource.member !== undefined && isDatabase(resource.member);
+    if (resource.element === "group") return resource.members.some(isDatabase);
+    return (
+      resource.element === "primitive" &&
+      `${resource.class}:${resource.provider}:${resource.type}` === DATABASE_AGENT &&
+      valuesOf(resource.instanceAttributes).engine === engine
+    );
+  });
 
 const addressGroup = (name: string, resource: string, ip: string, subnet: string): GroupDefinition => ({
   name,

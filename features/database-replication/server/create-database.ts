@@ -53,7 +53,7 @@ export async function createDatabase(
       ),
     ),
   );
-  requireCopyable(found, source.name);
+  requireCopyable(found, source.name, request.setAside);
   const adapter = interfaces.find(({ node }) => node === source.name)?.adapter;
   for (const address of addresses)
     if (adapter && (await run.task(source, "address.check", { address, adapter })).taken)

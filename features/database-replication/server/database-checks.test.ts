@@ -9,20 +9,33 @@ const empty: Inspection = {
   freeBytes: 2 ** 32,
   settings: { port: "a" },
 };
-const check = (standby: Partial<Inspection>) => () =>
-  requireCopyable(
-    new Map([
-      ["alpha", { ...empty, contents: ["shop"] }],
-      ["bravo", { ...empty, ...standby }],
-    ]),
-    "alpha",
-  );
+const check =
+  (standby: Partial<Inspection>, setAside = false) =>
+  () =>
+    requireCopyable(
+      new Map([
+        ["alpha", { ...empty, contents: ["shop"], origin: { id: "1", transactions: 900 } }],
+        ["bravo", { ...empty, ...standby }],
+      ]),
+      "alpha",
+      setAside,
+    );
 
 it("accepts an empty standby of a source with data", () => expect(check({})).not.toThrow());
+
+it("accepts a former standby's copy, and any other database on request (L8)", () => {
+  expect(check({ contents: ["shop"], origin: { id: "1", transactions: 900 } })).not.toThrow();
+  expect(check({ contents: ["blog"] }, true)).not.toThrow();
+});
 
 it.each<[Partial<Inspection>, string]>([
   [{ version: "17" }, "bravo has version 17, and alpha has 15"],
   [{ contents: ["blog"] }, "it contains blog"],
+  [{ contents: ["shop"], origin: { id: "2", transactions: 5 } }, "it contains shop"],
+  [
+    { contents: ["shop"], origin: { id: "1", transactions: 901 } },
+    "bravo has a newer copy of this database than alpha",
+  ],
   [{ freeBytes: 2 ** 30 }, "it needs 2048 MB and has 1024 MB free"],
   [{ settings: { port: "b" } }, "differ between alpha and bravo: port"],
 ])("refuses a standby with %j", (standby, sentence) => expect(check(standby)).toThrow(sentence));

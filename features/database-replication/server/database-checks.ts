@@ -6,9 +6,11 @@ import {
   engineNames,
   type Inspection,
 } from "@/features/database-replication/protocol";
+import { FOLLOWS_SINCE } from "@/protocol/agent-protocol";
 import type { Definition, NetworkDefinition } from "@/protocol/definition";
 import { problemError } from "@/protocol/phrase";
 import { isHostAddress } from "@/protocol/subnet";
+import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
 
 /** Room for a copy, and for the dump or the log that goes with it. */
 const ROOM_FACTOR = 2;
@@ -30,6 +32,16 @@ export function requireSuitableCluster(definition: Definition, engine: Engine): 
       code: "replication.in-cluster",
       params: { engine: engineNames[engine], resource: user.name },
     });
+}
+
+/** Older agents keep the members that the set-up gave them. */
+export function requireCurrentAgents(
+  run: OperationRun,
+  nodes: readonly Participant[],
+  database: string,
+): void {
+  const old = nodes.find((node) => run.isOlderThan(node, FOLLOWS_SINCE));
+  if (old) throw problemError({ code: "replication.old-agent", params: { node: old.name, database } });
 }
 
 export function replicationAddresses(
@@ -58,17 +70,28 @@ export function clientNetwork(definition: Definition, addresses: readonly string
   return network;
 }
 
-/** Refuses standbys that cannot take a copy of the source, or whose own data it would replace. */
-export function requireCopyable(found: ReadonlyMap<string, Inspection>, source: string): void {
+/**
+ * Refuses standbys that cannot take a copy of the source, or whose own data it would set aside unasked. A former copy of the
+ * source needs no consent, unless it has more transactions (L8).
+ */
+export function requireCopyable(
+  found: ReadonlyMap<string, Inspection>,
+  source: string,
+  setAside = false,
+): void {
   const original = found.get(source);
-  for (const [node, { version, contents, freeBytes, settings }] of found) {
+  for (const [node, { version, contents, freeBytes, settings, origin }] of found) {
     if (!original || node === source) continue;
     if (version !== original.version)
       throw problemError({
         code: "replication.versions-differ",
         params: { node, version, source, wanted: original.version },
       });
-    if (contents.length > 0)
+    const ahead =
+      origin && origin.id === original.origin?.id ? origin.transactions - original.origin.transactions : null;
+    if (!setAside && ahead !== null && ahead > 0)
+      throw problemError({ code: "replication.has-newer-data", params: { node, source } });
+    if (!setAside && ahead === null && contents.length > 0)
       throw problemError({ code: "replication.has-data", params: { node, contents: contents.join(", ") } });
     const needed = original.bytes * ROOM_FACTOR;
     if (freeBytes < needed)

@@ -35,9 +35,18 @@ it.each<[string, Partial<Witnessed>, Partial<Witnessed>, string, number | null]>
   ],
   ["the standby has given up", {}, stale, "alone", null],
   ["the standby stopped after its last report", {}, { role: null }, "alone", null],
+  [
+    "the primary grants nothing, and the standby is silent",
+    { report: { ...primary, standbys: [] } },
+    { report: null },
+    "alone",
+    null,
+  ],
+  ["a granted standby is silent", {}, { report: null }, "unknown", null],
   ["the primary is silent", { report: null }, {}, "unknown", null],
   ["a promotion is due", { role: null }, {}, "unknown", null],
   ["only a stale standby runs", { role: null }, stale, "no-primary", null],
+  ["only a node without a copy runs", { role: null }, { report: null, record: null }, "no-primary", null],
   ["nothing runs", { role: null }, { role: null }, "offline", null],
 ])("concludes the protection when %s", (_when, alpha, bravo, state, lossSeconds) => {
   expect(

@@ -1,64 +1,84 @@
 import { type DefinedDatabase, databasesOf } from "@/features/database-replication/compiler/with-database";
 import {
   ASYNCHRONOUS_LOSS_SECONDS,
+  type CopyRecord,
   type CopyReport,
   type ReplicatedDatabase,
 } from "@/features/database-replication/protocol";
+import { dataSetOf } from "@/features/database-replication/server/copy-standings";
 import { phrase } from "@/protocol/phrase";
+import type { Evidence, NodeEvidence } from "@/server/clusters/evidence";
 import type { StatePart } from "@/server/clusters/state-parts";
 
-/** `role`: according to Pacemaker; null: the database does not run there. */
+/** `role`: according to Pacemaker; null: the database does not run there. `record`: null: it has no copy. */
 export interface Witnessed {
   node: string;
   role: "primary" | "standby" | "unknown" | null;
   report: CopyReport | null;
+  record?: CopyRecord | null;
 }
 
-export const databasesPart: StatePart<ReplicatedDatabase[]> = (definition, { nodes, chosen }) => {
-  const state = databasesOf(definition).map((database) =>
-    concludeDatabase(
+export const databasesPart: StatePart<ReplicatedDatabase[]> = (definition, { nodes, chosen }, moment) => {
+  const state = databasesOf(definition).map((database) => {
+    const before = moment?.previous?.databases.find(({ engine }) => engine === database.engine);
+    return concludeDatabase(
       database,
-      nodes.map(({ host, definition: { name: node } }): Witnessed => {
-        const report = host?.databases?.find(({ engine }) => engine === database.engine) ?? null;
-        if (!chosen) return { node, report, role: "unknown" };
-        const instance = chosen.pacemaker.resources.find(
-          (each) => each.name === database.name && each.nodes.includes(node),
-        );
-        return {
-          node,
-          report,
-          role: instance ? (instance.role === "promoted" ? "primary" : "standby") : null,
-        };
-      }),
-    ),
+      nodes.map((node) => witnessed(database, node, chosen, before)),
+    );
+  });
+  const present = nodes.filter(({ live }) => live).map((node) => node.definition.name);
+  // Beside a primary, a standby that is not known to be current is no protection (L3).
+  const exposed = state.find(
+    (each) => each.state === "no-primary" || (each.primary && each.state !== "protected"),
   );
-  const exposed = state.find((each) => each.state === "alone" || each.state === "no-primary");
+  const reason = exposed?.state === "unknown" ? "reason.database-unconfirmed" : "reason.database-alone";
   return {
     state,
-    degraded: exposed ? phrase("reason.database-alone", { database: exposed.name }) : null,
+    degraded: exposed ? phrase(reason, { database: exposed.name }) : null,
     nextFailureCosts: exposed !== undefined,
+    dataSets: state.map((database) => dataSetOf(database, present)),
     dataGaps: state
-      .filter((each) => each.state === "alone" || each.state === "protected")
+      .filter(({ primary }) => primary !== null)
       .flatMap(({ name: database, groups, copies, primary }) =>
         copies
           .filter(({ node, canTakeOver }) => node !== primary && !canTakeOver)
-          .flatMap(({ node }) =>
+          .flatMap(({ node, record }) =>
             groups.map((group) => ({
               group,
               node,
-              reason: phrase("reason.database-behind", { node, database }),
+              reason: phrase(record === null ? "reason.database-no-copy" : "reason.database-behind", {
+                node,
+                database,
+              }),
             })),
           ),
       ),
   };
 };
 
-/** A standby counts only if Pacemaker, the primary and the standby itself agree. */
+function witnessed(
+  { name, engine }: DefinedDatabase,
+  { host, live, definition: { name: node } }: NodeEvidence,
+  chosen: Evidence["chosen"],
+  before: ReplicatedDatabase | undefined,
+): Witnessed {
+  const report = host?.databases?.find((each) => each.engine === engine) ?? null;
+  const record = live
+    ? host?.databaseRecords && (host.databaseRecords.find((each) => each.engine === engine) ?? null)
+    : before?.copies.find((each) => each.node === node)?.record;
+  if (!chosen) return { node, report, record, role: "unknown" };
+  const instance = chosen.pacemaker.resources.find((each) => each.name === name && each.nodes.includes(node));
+  if (instance?.role === "promoted") return { node, report, record, role: "primary" };
+  return { node, report, record, role: instance ? "standby" : null };
+}
+
+/** A standby counts only if Pacemaker, the primary and the standby itself agree. One objection is enough. */
 export function concludeDatabase(database: DefinedDatabase, nodes: readonly Witnessed[]): ReplicatedDatabase {
   const primary = nodes.find(({ role }) => role === "primary");
   const leading = primary?.report?.role === "primary" ? primary.report : null;
-  const copies = nodes.map(({ node, role, report }) => {
-    const seen = leading?.standbys.find((each) => each.node === node);
+  const seenOf = (node: string) => leading?.standbys.find((each) => each.node === node);
+  const copies = nodes.map(({ node, role, report, record }) => {
+    const seen = seenOf(node);
     const isOutdated = role === null || (role === "primary") !== (report?.role === "primary");
     return {
       node,
@@ -67,14 +87,19 @@ export function concludeDatabase(database: DefinedDatabase, nodes: readonly Witn
       lagSeconds: seen?.lagSeconds ?? null,
       lagBytes: seen?.lagBytes ?? null,
       logBytes: seen?.logBytes ?? null,
+      ...(record !== undefined && { record }),
     };
   });
   const stateOf = (): ReplicatedDatabase["state"] => {
     if (copies.some(({ canTakeOver }) => canTakeOver)) return "protected";
     if (nodes.every(({ role }) => role === null)) return "offline";
-    if (nodes.some(({ role, report }) => role === "unknown" || (role && !report))) return "unknown";
-    if (primary) return leading ? "alone" : "unknown";
-    return nodes.some(({ role, report }) => role && report?.isEligible) ? "unknown" : "no-primary";
+    // The instance on a node without a copy runs no database.
+    const running = nodes.filter(({ role, record }) => role !== null && record !== null);
+    if (leading)
+      return running.some(({ node, report }) => !report && seenOf(node)?.isGranted) ? "unknown" : "alone";
+    if (primary || running.some(({ report }) => report?.isEligible)) return "unknown";
+    if (nodes.some(({ role }) => role === "unknown")) return "unknown";
+    return running.length === 0 || running.some(({ report }) => report) ? "no-primary" : "unknown";
   };
   const state = stateOf();
   const loss = database.mode === "synchronous" && leading?.isSynchronous ? 0 : ASYNCHRONOUS_LOSS_SECONDS;

@@ -1,31 +1,93 @@
+import { hasRoomForCopy, type ReplicatedDatabase } from "@/features/database-replication/protocol";
+import { findDataSet } from "@/features/database-replication/server/copy-standings";
+import type { DataCopy } from "@/protocol/application";
 import { phrase } from "@/protocol/phrase";
-import type { FindTrouble } from "@/server/attention/situation";
+import type { Phrase } from "@/protocol/problem";
+import { nodeRemedies } from "@/server/attention/node-remedies";
+import type { FindTrouble, Situation, Trouble } from "@/server/attention/situation";
 
 /** Share of the primary's free space above which its log is worth a warning. */
 const LARGE_LOG = 0.2;
 
-export const databaseNotProtected: FindTrouble = ({ cluster }) =>
-  cluster.databases.flatMap(({ name: database, state, copies }) => {
+export const databaseNotProtected: FindTrouble = (situation) =>
+  situation.cluster.databases.flatMap((each) => {
+    const { name: database, state, copies } = each;
     if (state !== "alone" && state !== "no-primary") return [];
-    const isDown = state === "no-primary";
-    const causes = copies.flatMap(({ node, report }) =>
+    const failures = copies.flatMap(({ node, report }) =>
       report?.error ? [phrase("attention.database-rejoin-failed", { node, error: report.error })] : [],
     );
+    const { causes, ...advice } = (state === "alone" ? withoutStandby : withoutPrimary)(each, situation);
     return [
       {
         kind: "database-not-protected",
         about: { kind: "resource", name: database },
-        level: isDown ? "down" : "at-risk",
-        phrase: phrase(isDown ? "attention.database-no-primary" : "reason.database-alone", { database }),
-        causes,
         since: null,
-        remedies:
-          isDown || causes.length > 0
-            ? [{ do: isDown ? "promote-database" : "copy-database", resource: database }]
-            : [],
+        causes: [...causes, ...failures],
+        ...advice,
       },
     ];
   });
+
+type Advice = Pick<Trouble, "level" | "phrase" | "causes" | "remedies">;
+
+function withoutStandby(each: ReplicatedDatabase, situation: Situation): Advice {
+  const { name: database, copies, primary } = each;
+  const { nodes } = situation.cluster;
+  const empty = hasRoomForCopy(each)
+    ? copies.filter(({ node, record }) => record === null && nodes[node]?.state === "up")
+    : [];
+  const standbys = copies.filter(({ node, record }) => node !== primary && record !== null);
+  const waitsFor = copies.find(({ node }) => node === primary)?.report?.waitsFor ?? [];
+  const offer = (remedy: "add-standby" | "copy-database", isUseful: boolean) =>
+    isUseful ? [{ do: remedy, resource: database }] : [];
+  return {
+    level: "at-risk",
+    phrase: phrase("reason.database-alone", { database }),
+    causes: [
+      ...(copies.some(({ report }) => report?.isPaused) ? [phrase("attention.database-paused")] : []),
+      ...standbys
+        .filter(({ node, lagSeconds }) => lagSeconds === null && waitsFor.includes(node))
+        .map(({ node }) => phrase("attention.database-waits", { node })),
+      ...standbys
+        .filter(({ report }) => report?.role === "rejoining" && !report.error)
+        .map(({ node }) => phrase("attention.database-copying", { node })),
+      ...empty.map(({ node }) => phrase("reason.database-no-copy", { node, database })),
+    ],
+    remedies: [
+      ...offer("add-standby", empty.length > 0),
+      ...offer(
+        "copy-database",
+        standbys.some(({ report }) => report?.error),
+      ),
+    ],
+  };
+}
+
+function withoutPrimary({ name: database }: ReplicatedDatabase, situation: Situation): Advice {
+  const { applications, nodes } = situation.cluster;
+  const copies = findDataSet(applications, database)?.copies ?? [];
+  const newest = copies.find(({ standing }) => standing === "newest");
+  const isAway = ({ place }: DataCopy) => nodes[place]?.state !== "up";
+  const awaited =
+    newest && isAway(newest) ? [newest] : copies.filter((copy) => isAway(copy) && copy.standing !== "absent");
+  const names = awaited.map(({ place }) => place).join(", ");
+  const sentence = (): Phrase => {
+    if (newest && isAway(newest))
+      return phrase("attention.database-awaits-newest", { database, node: names });
+    if (newest) return phrase("attention.database-unconfirmed", { database, node: newest.place });
+    if (names) return phrase("attention.database-awaits", { database, nodes: names });
+    return phrase("attention.database-no-primary", { database });
+  };
+  return {
+    level: "down",
+    phrase: sentence(),
+    causes: [],
+    remedies: [
+      ...awaited.flatMap(({ place }) => (nodes[place] ? nodeRemedies(nodes[place], situation) : [])),
+      { do: "promote-database", resource: database },
+    ],
+  };
+}
 
 export const databaseLogLarge: FindTrouble = ({ cluster }) =>
   cluster.databases.flatMap(({ name: database, primary, copies, groups }) => {

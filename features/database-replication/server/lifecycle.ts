@@ -1,12 +1,169 @@
-import type { FeatureLifecycle } from "@/server/operations/engine/commander";
+import { databasesOf } from "@/features/database-replication/compiler/with-database";
+import { type Engine, engineSchema } from "@/features/database-replication/protocol";
+import { findDataSet } from "@/features/database-replication/server/copy-standings";
+import { requireCurrentAgents } from "@/features/database-replication/server/database-checks";
+import { becomes } from "@/features/database-replication/server/wait-for-state";
+import { FOLLOWS_SINCE } from "@/protocol/agent-protocol";
+import { newestCopyOf } from "@/protocol/application";
+import type { Definition } from "@/protocol/definition";
+import { phrase, problemError } from "@/protocol/phrase";
+import { nodeAddressesOf } from "@/server/applications/follow-task";
+import {
+  type ClusterParts,
+  type FeatureLifecycle,
+  participantsOf,
+} from "@/server/operations/engine/commander";
+import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
+import { settleAll } from "@/server/operations/engine/settle-all";
+
+type Hook<Name extends keyof FeatureLifecycle> = Exclude<FeatureLifecycle[Name], { nothing: string }>;
+
+/** The nodes notice maintenance after 5 s, and then need two rounds to agree. */
+const PAUSE_SECONDS = 40;
+
+/** The nodes do the work when they follow the cluster (agent/follow-cluster.ts), which older agents cannot. */
+function requireFollowers(
+  run: OperationRun,
+  definition: Definition,
+  nodes = participantsOf(definition),
+): void {
+  for (const { name } of databasesOf(definition)) requireCurrentAgents(run, nodes, name);
+}
+
+const release = (run: OperationRun, on: Participant, engine: Engine) =>
+  run.step(phrase("step.database-release", { node: on.name }), { node: on.name }, () =>
+    run.task(on, "database.request", { engine, node: on.name, action: "release" }, 600),
+  );
+
+const addNode: Hook<"addNode"> = async (run, _parts, { before, node }) => {
+  requireFollowers(run, before, [node]);
+  // A server that was evicted while it was off still has the settings of a member.
+  for (const { engine } of databasesOf(before))
+    await run.task(node, "database.remove", { engine, node: node.name, action: "retire" }, 600);
+  return undefined;
+};
+
+const evictNode: Hook<"evictNode"> = async (run, parts, { clusterId, before, node }) => {
+  const concerned = parts
+    .stateOf(clusterId)
+    ?.databases.filter(({ copies }) =>
+      copies.some((each) => each.node === node.name && each.record !== null),
+    );
+  if (concerned?.length !== 0) requireFollowers(run, before);
+  return undefined;
+};
+
+const replaceServer: Hook<"replaceServer"> = async (run, _parts, { before, node, isNewMachine }) => {
+  if (isNewMachine) requireFollowers(run, before, [node]);
+  return undefined;
+};
+
+const changeAddresses: Hook<"changeAddresses"> = async (run, _parts, { before, after }) => {
+  const next = nodeAddressesOf(after);
+  const isMoved = nodeAddressesOf(before).some(({ name, addresses }) => {
+    const now = next.find((each) => each.name === name)?.addresses ?? {};
+    return Object.entries(addresses).some(([network, address]) => (now[network] ?? address) !== address);
+  });
+  if (isMoved) requireFollowers(run, after);
+  return undefined;
+};
+
+/** The nodes withdraw their grants by themselves (database_watch.py). The operation ends when it is safe to stop a standby. */
+const maintenance: Hook<"maintenance"> = async (run, parts, { clusterId, before, on, groups, node }) => {
+  if (!on) return undefined;
+  const nodes = participantsOf(before).filter(({ name }) => node === null || name === node);
+  const databases = databasesOf(before).filter(({ groups: [clone = ""] }) => groups.includes(clone));
+  // An older resource agent keeps its grant, and a later failover would lose any amount.
+  for (const { name, mode } of databases) if (mode === "asynchronous") requireCurrentAgents(run, nodes, name);
+  const old = nodes.find((each) => run.isOlderThan(each, FOLLOWS_SINCE));
+  const isPaused = (name: string | null) => nodes.some((each) => each.name === name);
+  const released = (database: string) =>
+    becomes(
+      () => parts.stateOf(clusterId),
+      database,
+      PAUSE_SECONDS,
+      ({ primary, copies }) => {
+        const awaited = copies.find((each) => each.node === primary)?.report?.waitsFor;
+        return primary === null || awaited?.every((peer) => !isPaused(peer) && !isPaused(primary)) === true;
+      },
+    );
+  return async () => {
+    for (const { name: database } of databases)
+      await run.check(phrase("step.database-pause", { database }), {}, async () =>
+        !old && (await released(database))
+          ? { state: "succeeded", finding: phrase("finding.database-paused", { database }) }
+          : { state: "warning", finding: phrase("finding.database-still-waits", { database }) },
+      );
+  };
+};
+
+/** A node that leaves makes its copy read-only. Here no other primary remains, so the copies become writable again. */
+const destroy: Hook<"destroy"> = async (run, parts, { clusterId, before }) => {
+  const databases = databasesOf(before).map(({ name, engine }) => ({
+    engine,
+    tell: tellNewest(run, parts, clusterId, name),
+  }));
+  const nodes = participantsOf(before).filter((node) => run.isConnected(node));
+  return async () => {
+    for (const { engine, tell } of databases) {
+      // The cluster is gone already. A node's failure is shown as its step.
+      await Promise.allSettled(nodes.map((on) => release(run, on, engine)));
+      await tell();
+    }
+  };
+};
+
+const deleteApplication: Hook<"deleteApplication"> = async (run, parts, event) => {
+  const { clusterId, before, claim, eraseData } = event;
+  const engine = engineSchema.parse(claim.id);
+  const database = claim.data ?? claim.id;
+  const nodes = participantsOf(before);
+  if (eraseData) {
+    const away = nodes.find((node) => !run.isConnected(node));
+    if (away) throw problemError({ code: "replication.erase-away", params: { node: away.name } });
+    requireCurrentAgents(run, nodes, database);
+    return async () => {
+      await settleAll(
+        nodes.map((on) =>
+          run.step(phrase("step.database-erase", { node: on.name }), { node: on.name }, () =>
+            run.task(on, "database.remove", { engine, node: on.name, action: "erase" }, 1800),
+          ),
+        ),
+      );
+    };
+  }
+  const tell = tellNewest(run, parts, clusterId, database);
+  return async () => {
+    // Nodes that are off remove their settings when they return.
+    await settleAll(nodes.filter((on) => run.isConnected(on)).map((on) => release(run, on, engine)));
+    await tell();
+  };
+};
+
+/** Reads the standings now, because the nodes' records go with the replication. Returns the step that shows them. */
+function tellNewest(
+  run: OperationRun,
+  parts: ClusterParts,
+  clusterId: string,
+  database: string,
+): () => Promise<void> {
+  const dataSet = findDataSet(parts.stateOf(clusterId)?.applications ?? {}, database);
+  const node = dataSet && newestCopyOf(dataSet)?.place;
+  return () =>
+    run.check(phrase("step.database-keep", { database }), {}, async () =>
+      node
+        ? { state: "succeeded", finding: phrase("finding.database-newest", { node }) }
+        : { state: "warning", finding: phrase("finding.database-newest-unknown") },
+    );
+}
 
 export const databaseLifecycle: FeatureLifecycle = {
-  addNode: { nothing: "UNWRITTEN" },
-  evictNode: { nothing: "UNWRITTEN" },
-  replaceServer: { nothing: "UNWRITTEN" },
-  changeAddresses: { nothing: "UNWRITTEN" },
-  maintenance: { nothing: "UNWRITTEN" },
-  destroy: { nothing: "UNWRITTEN" },
-  release: { nothing: "UNWRITTEN" },
-  deleteApplication: { nothing: "UNWRITTEN" },
+  addNode,
+  evictNode,
+  replaceServer,
+  changeAddresses,
+  maintenance,
+  destroy,
+  release: { nothing: "The resource agent needs neither the console nor the running agent." },
+  deleteApplication,
 };

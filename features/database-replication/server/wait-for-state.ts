@@ -6,6 +6,21 @@ import type { OperationRun } from "@/server/operations/engine/operation-run";
 
 const SECONDS = 120;
 
+/** Whether the console shows this of the database before the time is over. */
+export async function becomes(
+  cluster: () => ClusterState | null,
+  database: string,
+  seconds: number,
+  isWanted: (database: ReplicatedDatabase) => boolean,
+): Promise<boolean> {
+  const deadline = performance.now() + seconds * 1000;
+  while (!cluster()?.databases.some((each) => each.name === database && isWanted(each))) {
+    if (performance.now() > deadline) return false;
+    await pause(250);
+  }
+  return true;
+}
+
 /** Pacemaker is idle while the nodes agree on a primary, so waiting for its transition would end too early. */
 export const waitForState = (
   run: OperationRun,
@@ -14,10 +29,6 @@ export const waitForState = (
   wanted: readonly ReplicatedDatabase["state"][],
 ): Promise<void> =>
   run.step(phrase("step.wait-database", { database }), {}, async () => {
-    const deadline = performance.now() + SECONDS * 1000;
-    while (!cluster()?.databases.some(({ name, state }) => name === database && wanted.includes(state))) {
-      if (performance.now() > deadline)
-        throw problemError({ code: "replication.not-ready", params: { database, seconds: SECONDS } });
-      await pause(250);
-    }
+    if (!(await becomes(cluster, database, SECONDS, ({ state }) => wanted.includes(state))))
+      throw problemError({ code: "replication.not-ready", params: { database, seconds: SECONDS } });
   });

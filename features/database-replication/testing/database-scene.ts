@@ -50,7 +50,7 @@ export class DatabaseScene {
 
   async install(): Promise<void> {
     await Promise.all(
-      this.stand.lab.hosts.map(async (host) => {
+      [...this.nodes, this.stand.lab.host("charlie")].map(async (host) => {
         await host.resizeDisk(3 * 2 ** 30);
         for (const engine of engines) {
           const name = facts[engine].packages[host.name === "charlie" ? "client" : "server"];
@@ -62,6 +62,31 @@ export class DatabaseScene {
     await this.onNodes(["systemctl", "start", ...engines]);
     await this.each((client) => client.seed(this.nodes[0]));
     this.clusterId = (await makeCluster(this.stand, { name: "databases", hosts: ["alpha", "bravo"] })).id;
+  }
+
+  /** With alpha as the first primary. */
+  async setUp(options: { setAside?: boolean } = {}): Promise<void> {
+    const { clusterId } = this;
+    for (const { name, engine, address, readAddress } of this.clients)
+      await this.stand.client.operate(
+        {
+          type: "database.create",
+          clusterId,
+          name,
+          engine,
+          address,
+          readAddress,
+          source: "alpha",
+          network: "private",
+          ...options,
+        },
+        { seconds: 300 },
+      );
+  }
+
+  /** Runs SQL in the clients' database on a node, whose service may be an ordinary one. */
+  askOn(node: LabHost, engine: Engine, sql: string): Promise<string> {
+    return asAdministrator(node, engine, `${engine === "mariadb" ? "use shop;" : "\\c shop"}\n${sql}`);
   }
 
   clientOf(engine: Engine): DatabaseClient {

@@ -1,20 +1,24 @@
 "use client";
 import { useState } from "react";
 import { useTranslations } from "use-intl";
+import { ChooseCopy } from "@/components/applications/choose-copy";
+import { useDataSet } from "@/components/applications/use-data-set";
 import { useCluster } from "@/components/console/use-console";
 import { OperationForm } from "@/components/dialogs/operation-form";
-import { ReasonForm } from "@/components/dialogs/reason-form";
-import { useInstant } from "@/components/i18n/use-instant";
 import { Choice } from "@/components/ui/choice";
-import { Checkbox } from "@/components/ui/field";
-import { ASYNCHRONOUS_LOSS_SECONDS, type ReplicatedDatabase } from "@/features/database-replication/protocol";
+import {
+  type DatabaseCopy,
+  engineNames,
+  hasRoomForCopy,
+  type ReplicatedDatabase,
+} from "@/features/database-replication/protocol";
 import { ModeChoice } from "@/features/database-replication/ui/database-fields";
+import { newestCopyOf } from "@/protocol/application";
 
 interface Props {
   clusterId: string;
   resource: string;
 }
-type Copy = ReplicatedDatabase["copies"][number];
 
 const useDatabase = ({ clusterId, resource }: Props) =>
   useCluster(clusterId)?.databases.find(({ name }) => name === resource);
@@ -23,7 +27,7 @@ const useDatabase = ({ clusterId, resource }: Props) =>
 function useCopyChoice(
   props: Props,
   none: string,
-  suits: (copy: Copy, database: ReplicatedDatabase) => boolean,
+  suits: (copy: DatabaseCopy, database: ReplicatedDatabase) => boolean,
 ) {
   const t = useTranslations("databases.panel");
   const database = useDatabase(props);
@@ -75,38 +79,41 @@ export function ChangeMode({ clusterId, resource }: Props) {
 
 export function ForcePromotion(props: Props) {
   const t = useTranslations("databases.promote");
-  const instant = useInstant();
-  const [acceptedFor, accept] = useState<string | null>(null);
+  const found = useDataSet(props.clusterId, "database", props.resource);
+  if (!found) return null;
+  return (
+    <ChooseCopy
+      clusterId={props.clusterId}
+      application={found.application.name}
+      dataSet={found.dataSet}
+      intro={t("text")}
+      draft={(node, reason) => ({ type: "database.promote", ...props, node, acceptLoss: true, reason })}
+    />
+  );
+}
+
+export function AddStandby(props: Props) {
+  const t = useTranslations("databases.add");
+  const database = useDatabase(props);
   const { copy, field } = useCopyChoice(
     props,
-    t("none"),
-    ({ report }, { state }) => state === "no-primary" && report?.role === "standby",
+    t(database?.primary ? (hasRoomForCopy(database) ? "none" : "twoCopies") : "noPrimary"),
+    ({ record }, each) => record === null && each.primary !== null && hasRoomForCopy(each),
   );
-  const currentAt = copy?.report?.currentAt;
   return (
-    <ReasonForm
+    <OperationForm
       title={t("title")}
       action={t("action")}
-      draft={(reason) =>
-        copy?.node === acceptedFor
-          ? { type: "database.promote", ...props, node: copy.node, acceptLoss: true, reason }
-          : null
-      }
+      draft={copy ? { type: "database.add-standby", ...props, node: copy.node } : null}
     >
       <p>{t("text")}</p>
       {field}
-      {copy ? (
-        <Checkbox
-          label={
-            currentAt
-              ? t("accept", { at: instant(currentAt - ASYNCHRONOUS_LOSS_SECONDS * 1000) })
-              : t("acceptUnknown")
-          }
-          checked={copy.node === acceptedFor}
-          onChange={(event) => accept(event.target.checked ? copy.node : null)}
-        />
+      {copy && database ? (
+        <p className="text-ink-soft">
+          {t("effects", { node: copy.node, engine: engineNames[database.engine] })}
+        </p>
       ) : null}
-    </ReasonForm>
+    </OperationForm>
   );
 }
 
@@ -146,6 +153,8 @@ export function ReleaseLog(props: Props) {
 
 export function RemoveReplication(props: Props) {
   const t = useTranslations("databases.delete");
+  const found = useDataSet(props.clusterId, "database", props.resource);
+  const newest = found && newestCopyOf(found.dataSet);
   return (
     <OperationForm
       title={t("title")}
@@ -154,6 +163,7 @@ export function RemoveReplication(props: Props) {
       draft={{ type: "database.delete", ...props }}
     >
       <p>{t("text", { name: props.resource })}</p>
+      <p>{newest ? t("newest", { node: newest.place }) : t("newestUnknown")}</p>
     </OperationForm>
   );
 }

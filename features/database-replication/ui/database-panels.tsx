@@ -1,12 +1,14 @@
 "use client";
 import { useLocale, useTranslations } from "use-intl";
+import { StandingBadge } from "@/components/applications/copy-facts";
 import { useInstant } from "@/components/i18n/use-instant";
 import { Badge } from "@/components/ui/badge";
 import { Panel } from "@/components/ui/panel";
 import { PlainTable } from "@/components/ui/plain-table";
 import { sizeText } from "@/components/ui/size-text";
 import { VerbButton } from "@/components/verbs/verb-button";
-import { engineNames, type ReplicatedDatabase } from "@/features/database-replication/protocol";
+import { type DatabaseCopy, engineNames } from "@/features/database-replication/protocol";
+import type { DataCopy } from "@/protocol/application";
 import type { ClusterState } from "@/protocol/console-state";
 
 const tones = {
@@ -17,11 +19,15 @@ const tones = {
   unknown: "unknown",
 } as const;
 const verbs = ["database-mode", "copy-database", "release-database-log", "delete-database"] as const;
-type Copy = ReplicatedDatabase["copies"][number];
+const onResource: readonly string[] = ["promote-database", "add-standby", "copy-database"];
 
 /** On the Storage page: each replicated database with its nodes and commands. */
 export function DatabasePanels({ cluster }: { cluster: ClusterState }) {
   const t = useTranslations("databases");
+  const dataSetOf = (name: string) =>
+    Object.values(cluster.applications)
+      .flatMap(({ dataSets }) => dataSets)
+      .find(({ resource }) => resource === name);
   return cluster.databases.map(({ name, engine, mode, state, lossSeconds, copies, groups }) => (
     <Panel
       key={name}
@@ -30,12 +36,16 @@ export function DatabasePanels({ cluster }: { cluster: ClusterState }) {
     >
       <p>{lossSeconds ? t("meaning.limited", { seconds: lossSeconds }) : t(`meaning.${state}`)}</p>
       <PlainTable
-        headings={(["node", "role", "lag", `${engine}Log`, `${engine}Timeline`, "at"] as const).map((key) =>
-          t(`panel.${key}`),
+        headings={(["node", "role", "data", "lag", `${engine}Log`, `${engine}Timeline`, "at"] as const).map(
+          (key) => t(`panel.${key}`),
         )}
       >
         {copies.map((copy) => (
-          <CopyRow key={copy.node} {...copy} />
+          <CopyRow
+            key={copy.node}
+            {...copy}
+            dataCopy={dataSetOf(name)?.copies.find(({ place }) => place === copy.node)}
+          />
         ))}
       </PlainTable>
       <ul className="break-words text-ink-soft">
@@ -44,12 +54,18 @@ export function DatabasePanels({ cluster }: { cluster: ClusterState }) {
         ))}
       </ul>
       <div className="flex flex-wrap gap-2">
-        {([state === "no-primary" ? "promote-database" : "switch-database", ...verbs] as const).map((id) => (
+        {(
+          [
+            state === "no-primary" ? "promote-database" : "switch-database",
+            ...(copies.some(({ record }) => record === null) ? (["add-standby"] as const) : []),
+            ...verbs,
+          ] as const
+        ).map((id) => (
           <VerbButton
             key={id}
             id={id}
             on={
-              id === "promote-database" || id === "copy-database"
+              onResource.includes(id)
                 ? { kind: "resource", clusterId: cluster.id, name }
                 : { kind: "group", clusterId: cluster.id, name: groups[0] ?? name }
             }
@@ -60,14 +76,18 @@ export function DatabasePanels({ cluster }: { cluster: ClusterState }) {
   ));
 }
 
-function CopyRow({ node, report, canTakeOver, lagSeconds, lagBytes, logBytes }: Copy) {
+function CopyRow(props: DatabaseCopy & { dataCopy: DataCopy | undefined }) {
+  const { node, report, record, canTakeOver, lagSeconds, lagBytes, logBytes, dataCopy } = props;
   const t = useTranslations("databases");
   const locale = useLocale();
   const instant = useInstant();
   return (
     <tr className="border-line border-t *:py-1 *:pr-4">
       <td>{node}</td>
-      <td>{t(`role.${canTakeOver ? "ready" : (report?.role ?? "silent")}`)}</td>
+      <td>{record === null ? "–" : t(`role.${canTakeOver ? "ready" : (report?.role ?? "silent")}`)}</td>
+      <td>
+        <StandingBadge standing={dataCopy?.standing ?? "unknown"} />
+      </td>
       <td>
         {lagSeconds === null || lagBytes === null
           ? "–"
@@ -80,7 +100,7 @@ function CopyRow({ node, report, canTakeOver, lagSeconds, lagBytes, logBytes }: 
   );
 }
 
-function CopyNotes({ node, report }: Copy) {
+function CopyNotes({ node, report }: DatabaseCopy) {
   const t = useTranslations("databases.notes");
   const instant = useInstant();
   if (!report) return null;

@@ -61,6 +61,13 @@ export const databaseVerbs: readonly Verb[] = [
     ...onDatabase(lazyDialog("promote-database", () => dialogs().then((m) => m.ForcePromotion))),
   },
   {
+    id: "add-standby",
+    label: "databases.verbs.add-standby",
+    asks: "database.add-standby",
+    section: "state",
+    ...onDatabase(lazyDialog("add-standby", () => dialogs().then((m) => m.AddStandby))),
+  },
+  {
     id: "copy-database",
     label: "databases.verbs.copy-database",
     asks: "database.copy",

@@ -6,6 +6,7 @@ import { OperationForm } from "@/components/dialogs/operation-form";
 import { TextField } from "@/components/forms/text-field";
 import { useNameError } from "@/components/forms/use-name-error";
 import { Choice } from "@/components/ui/choice";
+import { Checkbox } from "@/components/ui/field";
 import { VerbButton } from "@/components/verbs/verb-button";
 import { type Engine, engineNames, engineSchema, type Mode } from "@/features/database-replication/protocol";
 import { ModeChoice } from "@/features/database-replication/ui/database-fields";
@@ -25,11 +26,21 @@ export function NewDatabase({ clusterId }: { clusterId: string }) {
   const [network, setNetwork] = useState(networks[0] ?? "");
   const [address, setAddress] = useState("");
   const [readAddress, setReadAddress] = useState("");
+  const [setAside, setSetAside] = useState(false);
   const nameError = useNameError()(name, Object.keys({ ...cluster?.groups, ...cluster?.resources }));
   const errorOf = (text: string) =>
     text === "" || ipAddressSchema.safeParse(text).success ? undefined : t("addressInvalid");
   const isComplete = name && address && !nameError && !errorOf(address) && !errorOf(readAddress);
-  const answers = { name, engine, mode, source, network, address, readAddress: readAddress || null };
+  const answers = {
+    name,
+    engine,
+    mode,
+    source,
+    network,
+    address,
+    readAddress: readAddress || null,
+    setAside,
+  };
   return (
     <OperationForm
       title={t("title")}
@@ -79,6 +90,11 @@ export function NewDatabase({ clusterId }: { clusterId: string }) {
           onChange={(text) => setReadAddress(text.trim())}
         />
       </div>
+      <Checkbox
+        label={t("setAside")}
+        checked={setAside}
+        onChange={({ target }) => setSetAside(target.checked)}
+      />
       <ModeChoice value={mode} onChange={setMode} />
     </OperationForm>
   );

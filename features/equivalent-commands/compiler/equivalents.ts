@@ -59,6 +59,7 @@ const equivalents: { [Type in OperationType]: NonNullable<Actions[Type]> | typeo
   "cluster.release": "commands.none-console",
   "cluster.put-back": "commands.none-restore",
   "node.replace-server": "commands.none-replace",
+  "database.add-standby": "commands.none-standby",
   "packages.install": "commands.none-packages",
   "cluster.update-servers": "commands.none-update",
   "node.restart-server": "commands.none-restart",

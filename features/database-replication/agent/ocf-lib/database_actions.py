@@ -9,31 +9,48 @@ from contextlib import suppress
 from pathlib import Path
 
 from database_host import Failure, Json, succeeds
+from database_members import enforce_access, review_members
+from database_lifecycle import REQUESTS as LIFECYCLE_REQUESTS
 from database_node import ENGINES, RUNTIME, Node
 from database_primary import is_synchronous, lead, promote
-from database_setup import REQUESTS
+from database_setup import REQUESTS as SETUP_REQUESTS
 from database_standby import cancel_rejoin, rejoin, rejoin_pid, stand_by
+from database_watch import is_overdue, note_action, record_of, watch
 
-SUCCESS, ERROR, UNIMPLEMENTED, NOT_INSTALLED, NOT_CONFIGURED, NOT_RUNNING, PROMOTED, FAILED_PROMOTED = 0, 1, 3, 5, 6, 7, 8, 9
+SUCCESS, ERROR, UNIMPLEMENTED, NOT_CONFIGURED, NOT_RUNNING, PROMOTED, FAILED_PROMOTED = 0, 1, 3, 6, 7, 8, 9
 
 
-def report(node: Node, role: str, status: Json, standbys: list[Json]) -> None:
+def report(node: Node, role: str, status: Json, standbys: list[Json], is_paused: bool) -> None:
     now, kept = int(time.time() * 1000), node.history.get("keptIn")
+    is_idle = role == "standby" and not status["streams"]
     node.report.save(
         engine=node.kind, at=now, role=role, isEligible=node.own["eligible"], isSynchronous=is_synchronous(),
         timeline=status.get("timeline"), conflicts=status.get("conflicts", 0), standbys=standbys,
         currentAt=now if role == "primary" else node.report.get("currentAt") or node.history.get("currentAt"),
         freeBytes=shutil.disk_usage(node.engine.data.parent).free, rejoin=node.history.get("rejoin"),
-        keptIn=kept if kept and Path(kept).exists() else None, error=node.history.get("error"))
+        keptIn=kept if kept and Path(kept).exists() else None, error=node.history.get("error"),
+        position=status.get("progress"), writtenAt=written_at(node) if is_idle else None, isPaused=is_paused,
+        waitsFor=list(node.memory.get("bound", {})) if role == "primary" else [])
 
 
-def monitor(node: Node) -> int:
+def written_at(node: Node) -> int | None:
+    """A start touches the log too, so its time only counts while clients or the primary write to it."""
+    return node.engine.log_time() if node.history.get("isInUse") else node.history.get("writtenAt")
+
+
+def note_last_write(node: Node) -> None:
+    if node.history.get("isInUse"):
+        with suppress(OSError):
+            node.history.save(writtenAt=written_at(node), isInUse=False)
+
+
+def monitor(node: Node, is_paused: bool = False) -> int:
     is_rejoining = bool(rejoin_pid(node))
     # Read again: a rejoin may have ended just now.
     node = Node(node.kind)
     if node.memory and (is_rejoining or node.history.get("isIncomplete")):
-        stand_by(node, False, is_rejoining)
-        report(node, "rejoining", {}, [])
+        stand_by(node, False, is_rejoining, is_paused)
+        report(node, "rejoining", {}, [], is_paused)
         return SUCCESS
     if not node.engine.pid():
         announce_stopped(node)
@@ -44,11 +61,19 @@ def monitor(node: Node) -> int:
         print("ocf-exit-reason:the database was made writable outside the cluster", file=sys.stderr)
         return FAILED_PROMOTED
     node.memory.save(resource=os.environ["OCF_RESOURCE_INSTANCE"])
+    # Housekeeping never fails a running database. The next monitor repeats it.
+    with suppress(Failure, OSError):
+        if (status["isPrimary"] or status["streams"]) and not node.history.get("isInUse"):
+            node.history.save(isInUse=True)
+        if status["isPrimary"]:
+            review_members(node)
     if status["isPrimary"]:
-        report(node, "primary", status, lead(node, status["position"], now))
+        report(node, "primary", status, lead(node, status["position"], now, is_paused), is_paused)
     else:
-        stand_by(node, status["streams"], False)
-        report(node, "standby", status, [])
+        stand_by(node, status["streams"], False, is_paused)
+        report(node, "standby", status, [], is_paused)
+    with suppress(Failure, OSError):
+        enforce_access(node, status["isPrimary"])
     if os.environ.get("OCF_RESKEY_CRM_meta_interval") == "0":
         node.set_scores()
     return PROMOTED if status["isPrimary"] else SUCCESS
@@ -62,6 +87,7 @@ def announce_stopped(node: Node) -> None:
 def start(node: Node) -> None:
     """Always read-only, also after a crash as the primary."""
     if not node.history.get("isIncomplete") and not node.engine.pid():
+        note_last_write(node)
         try:
             node.engine.start(node.primary is not None)
         except (Failure, OSError):
@@ -76,9 +102,11 @@ def start(node: Node) -> None:
 def stop(node: Node) -> None:
     cancel_rejoin(node)
     node.engine.stop()
+    note_last_write(node)
     if node.report.get("currentAt"):
         with suppress(OSError):
             node.history.save(currentAt=node.report["currentAt"])
+    record_of(node.kind).delete()
     node.memory.delete()
     node.report.delete()
     succeeds(lambda: announce_stopped(node))
@@ -97,7 +125,27 @@ def notify(node: Node) -> None:
         succeeds(lambda: monitor(node))
 
 
-ACTIONS = {"start": start, "stop": stop, "monitor": monitor, "promote": promote, "demote": demote, "notify": notify}
+def stand_in(node: Node) -> None:
+    # Pacemaker also cancels monitors while roles change, and then a standby must keep its grant.
+    if is_overdue(record_of(node.kind)) and node.is_in_maintenance:
+        monitor(node, is_paused=True)
+
+
+def without_copy(node: Node, action: str) -> int:
+    """A new or replaced node runs no database. It says so, because the others wait for a node that is silent."""
+    if action == "promote":
+        raise Failure("this node has no copy of the database")
+    if action == "start":
+        node.memory.save(retryAt=0)
+    if action == "stop":
+        node.memory.delete()
+    succeeds(lambda: node.announce(role="stopped", eligible=False, session=None))
+    return NOT_RUNNING if action == "monitor" and not node.memory else SUCCESS
+
+
+REQUESTS = {**SETUP_REQUESTS, **LIFECYCLE_REQUESTS}
+ACTIONS = {"start": start, "stop": stop, "monitor": monitor, "promote": promote, "demote": demote, "notify": notify,
+           "stand-in": stand_in}
 
 
 def main(action: str) -> int:
@@ -110,6 +158,9 @@ def main(action: str) -> int:
     if action in ("rejoin", "rejoin-by-copy"):
         rejoin(Node(kind), action == "rejoin-by-copy")
         return SUCCESS
+    if action == "watch":
+        watch(kind)
+        return SUCCESS
     if action not in ACTIONS and action not in REQUESTS:
         return UNIMPLEMENTED
     RUNTIME.mkdir(mode=0o700, exist_ok=True)
@@ -121,8 +172,11 @@ def main(action: str) -> int:
                 print(json.dumps(REQUESTS[action](node, json.load(sys.stdin))))
                 return SUCCESS
             if not node.settings:
-                return {"monitor": NOT_RUNNING, "stop": SUCCESS}.get(action, NOT_INSTALLED)
-            return ACTIONS[action](node) or SUCCESS
+                return without_copy(node, action)
+            outcome = ACTIONS[action](node) or SUCCESS
+            if action != "stand-in" and node.memory:
+                note_action(kind)
+            return outcome
         except (Failure, OSError) as failure:
             if action in REQUESTS:
                 print(json.dumps({"fault": "failed", "detail": str(failure)}))

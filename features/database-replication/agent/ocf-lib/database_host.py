@@ -3,9 +3,11 @@ import json
 import os
 import pwd
 import subprocess
+import sys
 import time
+from contextlib import suppress
 from pathlib import Path
-from typing import Any, Callable
+from typing import Any, Callable, Iterable
 
 Json = dict[str, Any]
 ACCOUNT = "understudy_replication"
@@ -14,6 +16,15 @@ ENVIRONMENT = {"PATH": "/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL": "C.UTF-8"}
 
 class Failure(Exception):
     """A command or a step failed. The message is for the administrator."""
+
+
+def refusal(fault: str, detail: object = "") -> Json:
+    return {"fault": fault, "detail": str(detail)}
+
+
+def number_of(settings: Json, node: str) -> int:
+    """Until the members change for the first time, it is the node's place in their list."""
+    return settings["numbers"][node] if "numbers" in settings else list(settings["nodes"]).index(node)
 
 
 def run(*argv: object, text: str | None = None, user: str | None = None, timeout: float | None = 20,
@@ -28,6 +39,25 @@ def run(*argv: object, text: str | None = None, user: str | None = None, timeout
     if done.returncode != 0:
         raise Failure(" ".join(done.stderr.split())[-500:] or f"{argv[0]} ended with {done.returncode}")
     return (done.stdout or "").strip()
+
+
+def spawn(action: str) -> int:
+    """Runs another action of the resource agent in the background, beyond the deadline of this one."""
+    return subprocess.Popen([sys.argv[0], action], start_new_session=True, stdin=subprocess.DEVNULL,
+                            stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL).pid
+
+
+def is_port_taken(port: int, own_pid: int | None) -> bool:
+    return any(f"pid={own_pid}," not in line for line in run("ss", "-Hlntp", f"sport = :{port}").splitlines())
+
+
+def last_change(files: Iterable[Path]) -> int | None:
+    """Milliseconds since 1970."""
+    times = []
+    for file in files:
+        with suppress(FileNotFoundError):
+            times.append(int(file.stat().st_mtime * 1000))
+    return max(times, default=None)
 
 
 def succeeds(work: Callable[[], object]) -> bool:
@@ -63,11 +93,18 @@ def write(path: Path, text: str, owner: str = "root") -> None:
     os.close(folder)
 
 
+def is_running(pid: int, program: str) -> bool:
+    try:
+        return program in Path(f"/proc/{pid}/cmdline").read_text(errors="replace")
+    except OSError:
+        return False
+
+
 def live_pid(pid_file: Path, program: str) -> int | None:
     """After a power cut, the number in the file can belong to another program."""
     try:
         pid = int(pid_file.read_text().split()[0])
-        return pid if program in Path(f"/proc/{pid}/cmdline").read_text(errors="replace") else None
+        return pid if is_running(pid, program) else None
     except (OSError, ValueError, IndexError):
         return None
 

@@ -6,11 +6,14 @@ import subprocess
 import tempfile
 from contextlib import suppress
 from pathlib import Path
+from typing import Collection
 
-from database_host import ACCOUNT, ENVIRONMENT, Failure, Json, live_pid, run, succeeds, wait_until, write
+from database_host import (ACCOUNT, ENVIRONMENT, Failure, Json, last_change, live_pid, number_of, run, succeeds,
+                           wait_until, write)
 
 SERVER = Path("/usr/sbin/mariadbd")
 OPTIONS = Path("/etc/mysql/mariadb.conf.d/99-understudy.cnf")
+RETIRED = Path("/etc/mysql/mariadb.conf.d/99-left-cluster.cnf")
 LOGIN = Path("/etc/mysql/understudy-replication.cnf")
 
 
@@ -24,6 +27,9 @@ def sequences(state: str) -> dict[str, int]:
 
 
 class MariaDB:
+    # It waits for only one standby.
+    MAX_COPIES = 2
+
     def __init__(self, settings: Json) -> None:
         self.settings = settings
         self.data = Path(settings["data"])
@@ -66,6 +72,9 @@ class MariaDB:
             server.kill()
             raise Failure("MariaDB does not start: see journalctl -t mariadbd")
 
+    def launch_unreachable(self) -> None:
+        self.launch("--skip-networking")
+
     def start(self, is_superseded: bool) -> None:
         # With these options, crash recovery drops the last transactions, which saves a new copy. Some of them were
         # acknowledged, so it is safe only if another node has taken over.
@@ -88,7 +97,11 @@ class MariaDB:
                        f"{value.format('position')}; show slave status")
         return {"isPrimary": row["ro"] in ("0", "OFF"), "streams": self.streams(row), "timeline": row["gtid"],
                 "position": position_of(row["file"], row["position"]),
+                "progress": sum(sequences(row["gtid"]).values()),
                 "conflicts": int(row.get("Last_SQL_Errno", "0") != "0")}
+
+    def log_time(self) -> int | None:
+        return last_change(self.data.glob("understudy-bin.*[0-9]"))
 
     @staticmethod
     def streams(row: dict[str, str]) -> bool:
@@ -127,8 +140,11 @@ class MariaDB:
         self.sql(f"do sleep(2); purge binary logs to '{self.row('show master status')['File']}'")
 
     def greet(self, primary: str) -> int:
-        """Returns the room that a copy needs: the dump and the tables."""
-        return 2 * int(self.sql("select sum(data_length + index_length) from information_schema.tables", primary))
+        return self.size(primary)
+
+    def size(self, node: str | None) -> int:
+        """The room that a copy needs: the dump and the tables."""
+        return 2 * int(self.sql("select sum(data_length + index_length) from information_schema.tables", node))
 
     def rewind(self, primary: str) -> bool:
         """MariaDB cannot rewind, so this only checks that there is no need."""
@@ -150,7 +166,7 @@ class MariaDB:
             run("mariadb-dump", *self.source(primary), "--all-databases", "--single-transaction", "--master-data",
                 "--gtid", "--routines", "--events", "--hex-blob", "--max-allowed-packet=1G", "--flush-privileges",
                 stdout=dump, timeout=None)
-            run("mariadb-install-db", "--user=mysql", "--skip-test-db", "--skip-name-resolve", timeout=None)
+            self.make_empty()
             self.launch()
             self.sql("reset master")
             dump.seek(0)
@@ -163,17 +179,38 @@ class MariaDB:
                    if number < ends.get(origin.split("-")[0], 0)]
         self.sql(f"reset master; set global gtid_binlog_state = '{','.join([*earlier, last])}'")
 
+    def make_empty(self) -> None:
+        run("mariadb-install-db", "--user=mysql", "--skip-test-db", "--skip-name-resolve", timeout=None)
+
+    def shared_settings(self) -> dict[str, str]:
+        return self.row("select @@lower_case_table_names lower_case_table_names")
+
+    def differences(self, port: int, shared: dict[str, str]) -> list[str]:
+        own = dict(re.findall(r"(?m)^([\w-]+) +(\S+)$", run(SERVER, "--help", "--verbose", user="mysql")))
+        return [name for name, value in {"port": str(port), **shared}.items() if own.get(name.replace("_", "-")) != value]
+
+    def take_settings(self, _port: int, _shared: dict[str, str]) -> None:
+        """The settings are equal already, and the accounts come with the data."""
+        self.set_retired(False)
+
+    def set_retired(self, is_retired: bool) -> None:
+        if is_retired:
+            write(RETIRED, "# This node has left its cluster. To write here, delete this file.\n[mariadbd]\nread_only = 1\n")
+            RETIRED.chmod(0o644)
+        else:
+            RETIRED.unlink(missing_ok=True)
+
     def inspect(self) -> Json:
         system = {"mysql", "sys", "information_schema", "performance_schema"}
         return {"contents": sorted(set(self.sql("show databases").splitlines()) - system),
                 "replicates": self.sql("show all slaves status; show slave hosts; select 1 from dual where @@wsrep_on") != "",
                 "hasDataElsewhere": any(self.data.glob("*/*.isl")),
-                "shared": self.row("select @@lower_case_table_names lower_case_table_names")}
+                "shared": self.shared_settings(), "origin": None}
 
     def install(self) -> None:
         write(LOGIN, f"[client]\nuser={ACCOUNT}\npassword={self.settings['password']}\n")
         options = {
-            "bind_address": "*", "server_id": list(self.settings["nodes"]).index(self.settings["node"]) + 1,
+            "bind_address": "*", "server_id": number_of(self.settings, self.settings["node"]) + 1,
             "log_bin": "understudy-bin", "relay_log": "understudy-relay", "log_slave_updates": 1, "binlog_format": "ROW",
             "expire_logs_days": 7, "gtid_strict_mode": 1, "sync_binlog": 1, "innodb_flush_log_at_trx_commit": 1,
             "read_only": 1, "skip_slave_start": 1, "slave_net_timeout": 10,
@@ -184,17 +221,24 @@ class MariaDB:
         write(OPTIONS, "[mariadbd]\n" + "".join(f"{name} = {value}\n" for name, value in options.items()))
         OPTIONS.chmod(0o644)
 
-    def make_account(self) -> None:
+    def make_account(self, is_logged: bool = True) -> None:
         for address in self.settings["nodes"].values():
-            self.sql(f"""set @hash = password('{self.settings['password']}');
+            self.sql(f"""set sql_log_bin = {int(is_logged)}; set @hash = password('{self.settings['password']}');
               execute immediate concat('create or replace user {ACCOUNT}@`{address}` identified by password ', quote(@hash));
               grant replication slave, slave monitor, binlog monitor, reload, select, show view, event, trigger
                 on *.* to {ACCOUNT}@`{address}`""")
+
+    def limit_access(self, _is_primary: bool) -> None:
+        """Each node keeps its own accounts: a logged statement could wait for the standby that needs the account."""
+        self.make_account(is_logged=False)
+        self.drop_account(kept=set(self.settings["nodes"].values()))
 
     def uninstall(self) -> None:
         for file in [OPTIONS, LOGIN, *self.data.glob("understudy-bin.*"), *self.data.glob("understudy-relay.*"),
                      self.data / "master.info", self.data / "relay-log.info"]:
             file.unlink(missing_ok=True)
 
-    def drop_account(self) -> None:
-        self.sql(";".join(f"drop user if exists {ACCOUNT}@`{address}`" for address in self.settings["nodes"].values()))
+    def drop_account(self, kept: Collection[str] = ()) -> None:
+        for address in self.sql(f"select host from mysql.user where user = '{ACCOUNT}'").split():
+            if address not in kept:
+                self.sql(f"set sql_log_bin = 0; drop user {ACCOUNT}@`{address}`; kill user {ACCOUNT}@`{address}`")

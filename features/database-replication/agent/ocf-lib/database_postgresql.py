@@ -1,18 +1,22 @@
 """PostgreSQL's streaming replication, in Debian's layout."""
 import json
 import re
+import time
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-from database_host import ACCOUNT, Failure, Json, live_pid, run, wait_until, write
+from database_host import ACCOUNT, Failure, Json, last_change, live_pid, number_of, run, wait_until, write
 
 MARK = " # understudy"
+RETIRED = "This node has left its cluster. To write here, start PostgreSQL and run pg_ctlcluster VERSION main promote.\n"
 REWIND_FUNCTIONS = ("pg_ls_dir(text, boolean, boolean), pg_stat_file(text, boolean), pg_read_binary_file(text), "
                     "pg_read_binary_file(text, bigint, bigint, boolean)")
 
 
 class PostgreSQL:
+    MAX_COPIES = 16
+
     def __init__(self, settings: Json) -> None:
         self.settings = settings
         self.data = Path(settings["data"])
@@ -41,22 +45,29 @@ class PostgreSQL:
         return self.tool("psql", "-XAtqw", "-vON_ERROR_STOP=1", "-vVERBOSITY=terse", target, text=text, timeout=timeout)
 
     def slot(self, node: str) -> str:
-        return f"understudy_{list(self.settings['nodes']).index(node)}"
+        return f"understudy_{number_of(self.settings, node)}"
 
     def configure(self, part: str, **values: object) -> None:
         file = self.etc / f"conf.d/understudy-{part}.conf"
         text = "".join(f"{name} = '{value}'\n" for name, value in values.items())
         if not file.exists() or file.read_text() != text:
             write(file, text, "postgres")
-            if self.pid():
-                self.tool("pg_ctl", "reload", "-D", self.data)
+            self.reload()
+
+    def reload(self) -> None:
+        if self.pid():
+            self.tool("pg_ctl", "reload", "-D", self.data)
 
     def pid(self) -> int | None:
         return live_pid(self.data / "postmaster.pid", "bin/postgres")
 
-    def launch(self) -> None:
-        self.tool("pg_ctl", "start", "-D", self.data, "-t", 580, "-o", f"--config_file={self.etc}/postgresql.conf",
+    def launch(self, *options: str) -> None:
+        self.tool("pg_ctl", "start", "-D", self.data, "-t", 580,
+                  "-o", " ".join([f"--config_file={self.etc}/postgresql.conf", *options]),
                   "-l", f"/var/log/postgresql/postgresql-{self.settings['version']}-main.log", timeout=None)
+
+    def launch_unreachable(self) -> None:
+        self.launch("--listen_addresses=")
 
     def start(self, _is_superseded: bool) -> None:
         self.start_standby(None)
@@ -79,13 +90,17 @@ class PostgreSQL:
             raise Failure("PostgreSQL does not stop")
 
     def status(self) -> Json:
-        return json.loads(self.sql("""select row_to_json(s) from (select not r as "isPrimary",
+        status = json.loads(self.sql("""select row_to_json(s) from (select not r as "isPrimary",
           exists(select from pg_stat_wal_receiver where status = 'streaming' and written_lsn > '0/0') as streams,
           case when r then pg_last_wal_replay_lsn() else pg_current_wal_flush_lsn() end - '0/0' as position,
           case when r then coalesce((select received_tli from pg_stat_wal_receiver),
                                     (select timeline_id from pg_control_checkpoint()))
             else ('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8))::bit(32)::int end::text as timeline,
           (select sum(conflicts) from pg_stat_database) as conflicts from pg_is_in_recovery() r) s"""))
+        return {**status, "progress": status["position"]}
+
+    def log_time(self) -> int | None:
+        return last_change(self.data.glob("pg_wal/" + "[0-9A-F]" * 24))
 
     def standbys(self, position: int) -> dict[str, Json]:
         rows = json.loads(self.sql("""select coalesce(json_object_agg(slot_name, json_build_array(
@@ -125,7 +140,11 @@ class PostgreSQL:
         """Prepares the primary for this standby. Returns the size of its data."""
         self.make_slot(self.settings["node"], primary)
         # pg_rewind reads the primary's timeline from its last checkpoint.
-        return int(self.sql("checkpoint; select sum(pg_database_size(oid)) from pg_database", primary, None))
+        self.sql("checkpoint", primary, None)
+        return self.size(primary)
+
+    def size(self, node: str | None) -> int:
+        return int(self.sql("select sum(pg_database_size(oid)) from pg_database", node, None))
 
     def rewind(self, primary: str) -> bool:
         """Returns whether it discarded anything."""
@@ -143,25 +162,71 @@ class PostgreSQL:
         run("install", "-d", "-m700", "-opostgres", "-gpostgres", self.data)
         self.tool("pg_basebackup", "-w", "-d", self.source(primary), "-D", self.data, "-c", "fast", timeout=None)
 
+    def make_empty(self) -> None:
+        run("install", "-d", "-m700", "-opostgres", "-gpostgres", self.data)
+        self.tool("initdb", "-D", self.data, timeout=None)
+        # Debian keeps these in /etc.
+        for name in ("postgresql.conf", "pg_hba.conf", "pg_ident.conf"):
+            (self.data / name).unlink()
+
+    def limits(self) -> dict[str, str]:
+        """A standby does not start with lower values than its primary."""
+        return json.loads(self.sql(
+            "select json_object_agg(name, setting) from pg_settings where name ~ "
+            "'^max_(connections|worker_processes|wal_senders|prepared_transactions|locks_per_transaction)$'"))
+
+    def own_rules(self) -> list[str]:
+        """The administrator's lines of pg_hba.conf."""
+        return [line for line in (self.etc / "pg_hba.conf").read_text().splitlines() if not line.endswith(MARK)]
+
+    def shared_settings(self) -> dict[str, str]:
+        return {"pg_hba.conf": "\n".join([*self.own_rules(), ""]), **self.limits()}
+
+    def differences(self, _port: int, _shared: dict[str, str]) -> list[str]:
+        """None that `take_settings` cannot remove."""
+        return []
+
+    def take_settings(self, port: int, shared: dict[str, str]) -> None:
+        """Gives a new standby the primary's limits and rules, so that the same clients can connect after a failover."""
+        limits = {"port": port, **shared}
+        rules, file = limits.pop("pg_hba.conf"), self.etc / "pg_hba.conf"
+        if file.read_text() != rules:
+            write(file.with_name(time.strftime("pg_hba.conf.original-%Y%m%d-%H%M%S")), file.read_text(), "postgres")
+            write(file, str(rules), "postgres")
+        for name, value in limits.items():
+            if self.tool("postgres", "-D", self.etc, "-C", name) != str(value):
+                run("pg_conftool", self.settings["version"], "main", "set", name, value)
+
+    def is_retired(self) -> bool:
+        file = self.data / "standby.signal"
+        return file.exists() and file.read_text() == RETIRED
+
+    def set_retired(self, is_retired: bool) -> None:
+        """A standby without a primary is read-only."""
+        if is_retired and self.data.exists():
+            write(self.data / "standby.signal", RETIRED, "postgres")
+        elif self.is_retired():
+            (self.data / "standby.signal").unlink()
+
     def inspect(self) -> Json:
         rules = [line.split("#")[0].split() for line in (self.etc / "pg_hba.conf").read_text().splitlines()]
         return {
             "contents": self.sql("select datname from pg_database where datname <> 'postgres' and not datistemplate "
                                  "union all select relname from pg_stat_user_tables").splitlines(),
-            "replicates": self.sql("select pg_is_in_recovery() or exists(select from pg_stat_replication) or exists("
+            "replicates": self.sql(f"select pg_is_in_recovery() and {not self.is_retired()} "
+                                   "or exists(select from pg_stat_replication) or exists("
                                    "select from pg_file_settings where sourcefile ~ 'auto.conf$' and "
                                    "name ~ '^(primary_|synchronous_standby_names)')") == "t",
             "hasDataElsewhere": (self.data / "pg_wal").is_symlink() or any((self.data / "pg_tblspc").iterdir()),
-            "shared": {"pg_hba.conf": str([rule for rule in rules if rule]), **json.loads(self.sql(
-                "select json_object_agg(name, setting) from pg_settings where name ~ "
-                "'^max_(connections|worker_processes|wal_senders|prepared_transactions|locks_per_transaction)$'"))},
+            "shared": {"pg_hba.conf": str([rule for rule in rules if rule]), **self.limits()},
+            "origin": json.loads(self.sql("""select json_build_object('id', system_identifier::text, 'transactions',
+              pg_snapshot_xmax(pg_current_snapshot())::text::numeric) from pg_control_system()""")),
         }
 
     def set_access(self, first: list[str], last: list[str]) -> None:
-        file = self.etc / "pg_hba.conf"
-        own = [line for line in file.read_text().splitlines() if not line.endswith(MARK)]
-        before, after = ([f"host {rule} scram-sha-256{MARK}" for rule in rules] for rules in (first, last))
-        write(file, "\n".join([*before, *own, *after, ""]), "postgres")
+        before, after = ([f"host {rule}{MARK}" for rule in rules] for rules in (first, last))
+        write(self.etc / "pg_hba.conf", "\n".join([*before, *self.own_rules(), *after, ""]), "postgres")
+        self.reload()
 
     def set_start(self, old: str, new: str) -> None:
         file = self.etc / "start.conf"
@@ -173,16 +238,31 @@ class PostgreSQL:
                        max_slot_wal_keep_size=f"{self.settings['logLimitBytes'] >> 20}MB", hot_standby_feedback="on",
                        synchronous_commit="on", wal_sender_timeout="15s", wal_receiver_timeout="15s",
                        wal_retrieve_retry_interval="1s")
-        self.set_access([f"replication,postgres {ACCOUNT} {address}/{128 if ':' in address else 32}"
-                         for address in self.settings["nodes"].values()], [f"all all {self.settings['clients']}"])
+        members = [f"replication,postgres {ACCOUNT} {address}/{128 if ':' in address else 32} scram-sha-256"
+                   for address in self.settings["nodes"].values()]
+        # Without the rejection, every later rule for all users would admit the account too.
+        self.set_access([*members, f"replication,all {ACCOUNT} all reject"],
+                        [f"all all {self.settings['clients']} scram-sha-256"])
         self.set_start("auto", "manual")
 
     def make_account(self) -> None:
         self.sql(f"""set log_statement = none; set log_min_error_statement = panic;
-          set password_encryption = 'scram-sha-256';
+          set password_encryption = 'scram-sha-256'; set synchronous_commit = local;
+          set log_min_duration_statement = -1;
           select 'create role {ACCOUNT}' where to_regrole('{ACCOUNT}') is null \\gexec
           alter role {ACCOUNT} login replication password '{self.settings['password']}';
           grant pg_checkpoint, pg_read_all_stats to {ACCOUNT}; grant execute on function {REWIND_FUNCTIONS} to {ACCOUNT}""")
+
+    def limit_access(self, is_primary: bool) -> None:
+        """Standbys receive the account with the data, and have no slots."""
+        if not is_primary:
+            return
+        self.make_account()
+        nodes = self.settings["nodes"]
+        self.sql(f"""select pg_terminate_backend(pid, 2000) from pg_stat_activity
+            where usename = '{ACCOUNT}' and client_addr <> all('{{{",".join(nodes.values())}}}');
+          select pg_drop_replication_slot(slot_name) from pg_replication_slots
+            where slot_name ~ '^understudy_' and slot_name <> all('{{{",".join(map(self.slot, nodes))}}}')""")
 
     def uninstall(self) -> None:
         for file in [*self.etc.glob("conf.d/understudy-*.conf"), self.etc / "understudy.pgpass",
@@ -190,6 +270,8 @@ class PostgreSQL:
             file.unlink(missing_ok=True)
         self.set_access([], [])
         self.set_start("manual", "auto")
+        # A generator of systemd reads start.conf.
+        run("systemctl", "daemon-reload", timeout=None)
 
     def drop_account(self) -> None:
         self.release_log()

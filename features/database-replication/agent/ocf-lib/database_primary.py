@@ -1,6 +1,7 @@
 """The primary decides which standbys may take over. `granted`: they may. `bound`: they may still believe so."""
 import os
 import time
+from contextlib import suppress
 
 from database_host import Failure, Json
 from database_node import Node
@@ -29,8 +30,9 @@ def promote(node: Node) -> None:
     generation = max(int(time.time()), max(known, default=0) + 1)
     # After a forced promotion no other node shares this history, so each keeps its data and takes a new copy.
     earlier = [] if node.own.get("isForced") else node.history["generations"][-GENERATIONS_KEPT:]
-    node.history.save(generations=[*earlier, generation], wasPrimary=True, error=None)
-    node.announce(granted={}, token=os.urandom(8).hex(), isForced=False, isSole=False)
+    node.history.save(generations=[*earlier, generation], wasPrimary=True, error=None, successors=node.peers,
+                      isInUse=True)
+    node.announce(granted={}, token=os.urandom(8).hex(), isForced=False, isSole=False, members=None, asksFor=None)
     bound = {peer: {} for peer in node.peers if not has_given_up(node, peer)}
     node.memory.save(bound=bound, samples=[])
     node.engine.wait_for(list(bound))
@@ -38,10 +40,14 @@ def promote(node: Node) -> None:
     node.announce(role="primary", isSole=not bound)
 
 
-def lead(node: Node, position: int, now: float) -> list[Json]:
-    """Grants and withdraws the right to take over. `position` was read after `now`. Returns the standbys' figures."""
+def lead(node: Node, position: int, now: float, is_paused: bool) -> list[Json]:
+    """Grants and withdraws the right to take over. `position` was read after `now`. Returns the standbys' figures.
+
+    In maintenance nothing is granted: a standby that fails is not fenced then, and commits would wait for it.
+    """
     samples = [*node.memory.get("samples", [])[-300:], [now, position]]
     bound: dict[str, Json] = node.memory.get("bound", {peer: {} for peer in node.peers})
+    bound = {peer: terms for peer, terms in bound.items() if peer in node.peers}
     before = node.own.get("granted")
     streams = node.engine.standbys(position)
     granted, figures = {}, []
@@ -50,7 +56,7 @@ def lead(node: Node, position: int, now: float) -> list[Json]:
         session = node.announced.get(peer, {}).get("session")
         # The standby has everything that was committed before this time.
         complete_at = max((at for at, written in samples if received and written <= received), default=None)
-        if session and complete_at and now - complete_at <= LAG_LIMIT_SECONDS:
+        if not is_paused and session and complete_at and now - complete_at <= LAG_LIMIT_SECONDS:
             terms = [session, is_synchronous()]
             if bound.get(peer, {}).get("terms") != terms:
                 bound[peer] = {"terms": terms, "since": now}
@@ -61,6 +67,10 @@ def lead(node: Node, position: int, now: float) -> list[Json]:
         lag = round(now - (complete_at or samples[0][0]), 1) if received else None
         figures.append({"node": peer, "isGranted": peer in granted, "lagSeconds": lag, **streams[peer]})
     node.memory.save(bound=bound, samples=samples)
+    if node.history.get("successors") != list(bound):
+        # Tells the console after a power cut which nodes may have taken over. A full disk must not fail the monitor.
+        with suppress(OSError):
+            node.history.save(successors=list(bound))
     # Asynchronous commits also wait for a standby that fell behind, until it has given up. That limits the loss.
     node.engine.wait_for([peer for peer in bound if is_synchronous() or peer not in granted])
     node.announce(role="primary", eligible=True, granted=granted, isSole=not bound,

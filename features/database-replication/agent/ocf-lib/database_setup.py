@@ -1,17 +1,14 @@
-"""Requests of Understudy's agent. Each takes and returns JSON."""
+"""Requests of Understudy's agent for the set-up and for repairs. Each takes and returns JSON."""
 import hashlib
 import os
 import shutil
 import time
 from pathlib import Path
 
-from database_host import Failure, Json, run, succeeds
+from database_host import Failure, Json, is_port_taken, refusal, run
+from database_lifecycle import release
 from database_node import ENGINES, Node
 from database_standby import copy, rejoin_pid
-
-
-def refusal(fault: str, detail: object = "") -> Json:
-    return {"fault": fault, "detail": str(detail)}
 
 
 def inspect(node: Node, _request: Json) -> Json:
@@ -27,7 +24,7 @@ def inspect(node: Node, _request: Json) -> Json:
         if run("systemctl", "show", "--value", "--property=UnitFileState", unit) == "enabled":
             return refusal("starts-at-boot", unit)
     pid = engine.pid()
-    if any(f"pid={pid}," not in line for line in run("ss", "-Hlntp", f"sport = :{found['port']}").splitlines()):
+    if is_port_taken(found["port"], pid):
         return refusal("port-taken", found["port"])
     if not pid:
         engine.launch()
@@ -42,7 +39,7 @@ def inspect(node: Node, _request: Json) -> Json:
         return refusal("replicates")
     if facts["hasDataElsewhere"] or engine.data.is_mount() or engine.data.is_symlink():
         return refusal("layout", engine.data)
-    return {"version": found["version"], "contents": facts["contents"][:5],
+    return {"version": found["version"], "contents": facts["contents"][:5], "origin": facts["origin"],
             "bytes": int(run("du", "-sb", engine.data, timeout=None).split()[0]),
             "freeBytes": shutil.disk_usage(engine.data).free,
             "settings": {name: hashlib.sha256(str(value).encode()).hexdigest()
@@ -59,6 +56,7 @@ def prepare(node: Node, request: Json) -> Json:
     node.history.save(generations=[0], wasPrimary=is_source)
     run("systemctl", "stop", found["units"][-1], timeout=None)
     node.engine.stop()
+    node.engine.set_retired(False)
     node.engine.install()
     if is_source:
         node.engine.launch()
@@ -75,25 +73,10 @@ def hand_over(node: Node, _request: Json) -> Json:
     return {}
 
 
-def release(node: Node, _request: Json) -> Json:
-    """Leaves an ordinary, stopped database."""
-    if node.settings:
-        node.engine.stop()
-        node.engine.uninstall()
-        if not node.history.get("isIncomplete"):
-            node.engine.launch()
-            node.engine.drop_account()
-            node.engine.stop()
-    for name in (f"understudy-{node.kind}", f"readable-{node.kind}"):
-        succeeds(lambda name=name: run("attrd_updater", "--delete", "--name", name))
-    for record in (node.report, node.memory, node.history, node.settings):
-        record.delete()
-    return {}
-
-
 def undo(node: Node, request: Json) -> Json:
     """Rolls `prepare` back. Data that the cluster has used stays."""
-    settings = dict(node.settings)
+    if not (settings := dict(node.settings)):
+        return {}
     is_unused = node.history.get("generations") == [0]
     kept = node.history.get("keptIn")
     if is_unused and kept and Path(kept).exists():
@@ -117,7 +100,7 @@ def force(node: Node, _request: Json) -> Json:
 
 
 def copy_again(node: Node, _request: Json) -> Json:
-    if not node.primary or not node.memory:
+    if not node.settings or not node.primary or not node.memory:
         return refusal("not-standby")
     node.memory.save(wantsCopy=True, retryAt=0)
     return {}
@@ -128,5 +111,5 @@ def release_log(node: Node, _request: Json) -> Json:
     return {}
 
 
-REQUESTS = {"inspect": inspect, "prepare": prepare, "hand-over": hand_over, "release": release, "undo": undo,
+REQUESTS = {"inspect": inspect, "prepare": prepare, "hand-over": hand_over, "undo": undo,
             "force": force, "copy": copy_again, "release-log": release_log}

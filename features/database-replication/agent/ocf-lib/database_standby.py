@@ -2,17 +2,17 @@
 import os
 import shutil
 import signal
-import subprocess
-import sys
 import time
 from contextlib import suppress
 from pathlib import Path
 
-from database_host import Failure, live_pid, wait_until, write
+from database_host import Failure, live_pid, spawn, wait_until, write
+from database_members import adopt_members
 from database_node import RUNTIME, Node
 
 RETRY_SECONDS = 10
 STALLED_SECONDS = 20
+ROOM_FACTOR = 1.2
 
 
 def rejoin_pid(node: Node) -> int | None:
@@ -29,23 +29,35 @@ def has_newest_data(node: Node) -> bool:
     """After all nodes were stopped, only the last primary may serve, and only all nodes together know which it is."""
     if not node.history.get("wasPrimary") or node.history.get("isIncomplete"):
         return False
-    others = [node.announced.get(peer) for peer in node.peers]
+    asked = {*node.peers, *node.announced}
+    # A successor was one of the peers. If a peer or its data is gone, any node may have inherited from it.
+    if node.settings.get("hasLostPeer") or any(not node.announced.get(peer, {}).get("generations") for peer in node.peers):
+        asked |= node.cluster_nodes
+    others = [node.announced.get(name) for name in asked - {node.name}]
     return all(said and not said["eligible"]
                and (said["generations"][-1:], bool(said["wasPrimary"])) < (node.history["generations"][-1:], True)
                for said in others)
 
 
-def stand_by(node: Node, streams: bool, is_rejoining: bool) -> None:
+def stand_by(node: Node, streams: bool, is_rejoining: bool, is_paused: bool) -> None:
+    """In maintenance it gives up its grant, and leaves the database as the administrator has it."""
     if not node.primary:
-        node.announce(role="standby", eligible=not is_rejoining and (node.own.get("eligible") or has_newest_data(node)))
+        keeps_grant = node.own.get("eligible") and (not is_paused or node.history.get("wasPrimary"))
+        node.announce(role="standby", eligible=not is_rejoining and bool(keeps_grant or has_newest_data(node)))
         return
     primary = node.announced[node.primary]
-    is_joined = (not is_rejoining and not node.memory.get("wantsCopy") and not node.history.get("isIncomplete")
-                 and node.history["generations"] == primary["generations"])
+    with suppress(Failure, OSError):
+        adopt_members(node, primary)
+    is_admitted = node.name in (primary.get("members") or node.settings["nodes"])
+    is_joined = (not is_rejoining and not is_paused and not node.memory.get("wantsCopy")
+                 and not node.history.get("isIncomplete") and node.history["generations"] == primary["generations"])
     # A grant is for one session: a restart or a rejoin can discard what was received.
     session = (node.own.get("session") or (os.urandom(8).hex() if streams else None)) if is_joined else None
     eligible = session is not None and primary["granted"].get(node.name) == session
-    node.announce(role="standby", eligible=eligible, session=session, seen=primary["token"], isSole=False, isForced=False)
+    node.announce(role="standby", eligible=eligible, session=session, seen=primary["token"], isSole=False, isForced=False,
+                  asksFor=None if is_admitted else node.settings["nodes"][node.name])
+    if is_paused or not is_admitted or node.primary not in node.peers:
+        return
     now = time.monotonic()
     if is_rejoining or eligible or (is_joined and streams):
         node.memory.save(retryAt=now + RETRY_SECONDS)
@@ -57,9 +69,7 @@ def stand_by(node: Node, streams: bool, is_rejoining: bool) -> None:
         node.announce(session=None)
         action = "rejoin-by-copy" if node.memory.get("wantsCopy") else "rejoin"
         node.memory.save(retryAt=now + RETRY_SECONDS, tried=primary["generations"], wantsCopy=False)
-        job = subprocess.Popen([sys.argv[0], action], start_new_session=True,
-                               stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
-        write(RUNTIME / f"{node.kind}.pid", str(job.pid))
+        write(RUNTIME / f"{node.kind}.pid", str(spawn(action)))
 
 
 def follow(node: Node, primary: str) -> None:
@@ -83,7 +93,7 @@ def copy(node: Node, primary: str, suffix: str) -> None:
     if node.history.get("isCopying"):
         node.engine.stop()
         shutil.rmtree(data, ignore_errors=True)
-    if shutil.disk_usage(data.parent).free < needed * 1.2:
+    if shutil.disk_usage(data.parent).free < needed * ROOM_FACTOR:
         raise Failure(f"{data.parent} has no room for a copy of {needed >> 20} MB")
     node.history.save(isIncomplete=True)
     node.engine.stop()
@@ -102,7 +112,8 @@ def rejoin(node: Node, wants_copy: bool) -> None:
     if not (primary := node.primary):
         return
     generations = node.announced[primary]["generations"]
-    is_related = node.history["generations"][-1] in generations
+    own = node.history["generations"]
+    is_related = bool(own) and own[-1] in generations
     try:
         # Nothing is touched unless the primary answers.
         node.engine.greet(primary)
@@ -114,7 +125,8 @@ def rejoin(node: Node, wants_copy: bool) -> None:
                 follow(node, primary)
                 how = "rewound" if was_rewound else "followed"
         if not how:
-            copy(node, primary, "previous" if is_related else time.strftime("diverged-%Y%m%d-%H%M%S"))
+            kept = f"{'diverged' if own else 'original'}-{time.strftime('%Y%m%d-%H%M%S')}"
+            copy(node, primary, "previous" if is_related else kept)
         node.history.save(generations=generations, wasPrimary=False, isIncomplete=False, error=None,
                           rejoin={"how": how or "copied", "at": int(time.time() * 1000)})
     except (Failure, OSError) as failure:

@@ -1,0 +1,49 @@
+import { z } from "zod";
+import { runCommand } from "@/agent/run-command";
+import { type Engine, engineNames } from "@/features/database-replication/protocol";
+import { problemError } from "@/protocol/phrase";
+
+const RESOURCE_AGENT = "/usr/lib/ocf/resource.d/understudy/database";
+const TIMEOUT_MS = 1_750_000;
+
+const refusalSchema = z.object({
+  fault: z.enum([
+    "left-over",
+    "not-installed",
+    "starts-at-boot",
+    "port-taken",
+    "no-login",
+    "replicates",
+    "layout",
+    "has-primary",
+    "unusable",
+    "not-standby",
+    "not-primary",
+    "has-copy",
+    "other-version",
+    "other-settings",
+    "too-small",
+    "failed",
+  ]),
+  detail: z.string(),
+});
+
+/** The resource agent does the work, because a rejoin needs the same steps without this agent. */
+export async function askResourceAgent<Input extends { engine: Engine; node: string }>(
+  action: string,
+  input: Input,
+  timeoutMs = TIMEOUT_MS,
+): Promise<object> {
+  const { stdout } = await runCommand(RESOURCE_AGENT, [action], {
+    input: JSON.stringify(input),
+    environment: { OCF_RESKEY_engine: input.engine },
+    timeoutMs,
+  });
+  const answer: object = JSON.parse(stdout);
+  if (!("fault" in answer)) return answer;
+  const { fault, detail } = refusalSchema.parse(answer);
+  throw problemError({
+    code: `replication.${fault}`,
+    params: { node: input.node, engine: engineNames[input.engine], detail },
+  });
+}

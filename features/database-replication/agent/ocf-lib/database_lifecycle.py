@@ -1,0 +1,140 @@
+"""Requests that give this node a copy, follow the cluster's nodes, and end the replication."""
+import shutil
+from contextlib import suppress
+from pathlib import Path
+
+from database_host import Failure, Json, is_port_taken, refusal, run, succeeds
+from database_members import access_settings, free_number, members_of, seed_of, set_members
+from database_node import ENGINES, Node
+from database_standby import ROOM_FACTOR, cancel_rejoin
+from database_watch import record_of
+
+
+def describe(node: Node, _request: Json) -> Json:
+    """On the primary: what a new standby needs."""
+    if not node.settings or node.own.get("role") != "primary":
+        return refusal("not-primary")
+    return {**{key: node.settings[key] for key in ("version", "port", "clients")},
+            "members": members_of(node.settings), "password": seed_of(node.settings),
+            "bytes": node.engine.size(None), "shared": node.engine.shared_settings()}
+
+
+def enrol(node: Node, request: Json) -> Json:
+    """Checks first. The monitor then asks the primary for admission, and starts the copy."""
+    source = request["source"]
+    if node.settings:
+        return refusal("has-copy")
+    if not (found := ENGINES[node.kind].find()):
+        return refusal("not-installed")
+    engine = ENGINES[node.kind](found)
+    if found["version"] != source["version"]:
+        return refusal("other-version", source["version"])
+    if engine.data.is_mount() or engine.data.is_symlink():
+        return refusal("layout", engine.data)
+    if is_port_taken(source["port"], engine.pid()):
+        return refusal("port-taken", source["port"])
+    free = shutil.disk_usage(engine.data.parent).free
+    if free < source["bytes"] * ROOM_FACTOR:
+        return refusal("too-small", int(source["bytes"] * ROOM_FACTOR) >> 20)
+    if names := engine.differences(source["port"], source["shared"]):
+        return refusal("other-settings", ", ".join(names))
+
+    run("systemctl", "disable", "--now", *found["units"], timeout=None)
+    engine.stop()
+    engine.take_settings(source["port"], source["shared"])
+    members = {**source["members"], request["node"]: [request["address"], free_number(source["members"])]}
+    node.history.save(generations=[], wasPrimary=False, isIncomplete=True)
+    node.settings.save(**{**found, "port": source["port"]}, **access_settings(members, source["password"], None),
+                       engine=node.kind, node=request["node"], network=request["network"], clients=source["clients"],
+                       logLimitBytes=free // 4)
+    node.engine.install()
+    return {}
+
+
+def follow(node: Node, request: Json) -> Json:
+    """`addresses`: of all nodes of the cluster in the replication network; None: the node has none there."""
+    if not node.settings:
+        return {}
+    addresses, running = request["addresses"], set()
+    # A console that was restored from a backup may not know a node that runs.
+    with suppress(Failure):
+        running = set(node.announced)
+    set_members(node, {name: [addresses.get(name) or address, number]
+                       for name, (address, number) in members_of(node.settings).items()
+                       if name in addresses or name in running or name == node.name}, node.settings.get("salt"))
+    node.settings.save(network=request["network"])
+    return {}
+
+
+def dismantle(node: Node) -> None:
+    """Leaves an ordinary, stopped database. An unfinished copy gives way to the folder that it was to replace."""
+    engine, kept = node.engine, node.history.get("keptIn")
+    cancel_rejoin(node)
+    engine.stop()
+    if node.history.get("isCopying") and kept and Path(kept).exists():
+        shutil.rmtree(engine.data, ignore_errors=True)
+        Path(kept).rename(engine.data)
+    engine.uninstall()
+    try:
+        engine.launch_unreachable()
+        engine.drop_account()
+    except Failure:
+        if not node.history.get("isIncomplete"):
+            raise
+    finally:
+        engine.stop()
+
+
+def forget(node: Node) -> None:
+    for name in (f"understudy-{node.kind}", f"readable-{node.kind}"):
+        succeeds(lambda name=name: run("attrd_updater", "--delete", "--name", name))
+    for record in (record_of(node.kind), node.report, node.memory, node.settings, node.history):
+        record.delete()
+
+
+def release(node: Node, _request: Json) -> Json:
+    """The database is deleted, or its cluster destroyed: the data stays, writable."""
+    if node.settings:
+        dismantle(node)
+    elif found := ENGINES[node.kind].find():
+        ENGINES[node.kind](found).set_retired(False)
+    forget(node)
+    return {}
+
+
+def catch_up(node: Node, request: Json) -> Json:
+    """The database was deleted while this node was off. A set-up that is under way has no resource yet either."""
+    if node.settings and not node.memory and node.history.get("generations") != [0]:
+        release(node, request)
+    return {}
+
+
+def retire(node: Node, _request: Json) -> Json:
+    """The node leaves a cluster in which the database may go on: the data stays, read-only."""
+    if node.settings:
+        # A damaged copy must not keep the node in its cluster.
+        succeeds(lambda: dismantle(node))
+        node.engine.set_retired(True)
+    forget(node)
+    return {}
+
+
+def erase(node: Node, _request: Json) -> Json:
+    """Leaves an empty database. What the node had before it got its copy (`FOLDER.original-TIME`) stays."""
+    if node.history.get("generations"):
+        data = node.engine.data
+        cancel_rejoin(node)
+        node.engine.stop()
+        node.engine.uninstall()
+        for folder in [data, *data.parent.glob(f"{data.name}.previous"), *data.parent.glob(f"{data.name}.diverged-*")]:
+            if folder.exists():
+                shutil.rmtree(folder)
+        node.engine.make_empty()
+    elif node.settings:
+        dismantle(node)
+    forget(node)
+    return {}
+
+
+REQUESTS = {"describe": describe, "enrol": enrol, "follow": follow, "release": release, "catch-up": catch_up,
+            "retire": retire, "erase": erase}

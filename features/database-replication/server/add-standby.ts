@@ -1,0 +1,85 @@
+import { groupsOf } from "@/compiler/editing/cluster-objects";
+import { replicationNetworkOf } from "@/features/database-replication/compiler/replication-network";
+import {
+  type DatabaseSource,
+  engineNames,
+  enginePackages,
+  hasRoomForCopy,
+} from "@/features/database-replication/protocol";
+import { requireCurrentAgents } from "@/features/database-replication/server/database-checks";
+import { loadDatabase } from "@/features/database-replication/server/load-database";
+import { becomes } from "@/features/database-replication/server/wait-for-state";
+import type { Definition } from "@/protocol/definition";
+import type { RequestOf } from "@/protocol/operation";
+import { phrase, problemError } from "@/protocol/phrase";
+import { toProblem } from "@/protocol/problem";
+import { nodeAddressesOf } from "@/server/applications/follow-task";
+import { requireActing } from "@/server/operations/checks/require-acting";
+import { participantsOf } from "@/server/operations/engine/commander";
+import type { ExecutorParts } from "@/server/operations/engine/operation-kind";
+import type { OperationRun } from "@/server/operations/engine/operation-run";
+import { requireNode } from "@/server/operations/executors/node-operations";
+
+/** A small database is ready within this time. A larger copy goes on without the operation. */
+const WATCHED_SECONDS = 45;
+
+/** Gives a node the settings of the replication. Its resource agent then takes the copy, and the primary is not restarted. */
+export async function addStandby(
+  run: OperationRun,
+  request: RequestOf<"database.add-standby">,
+  parts: ExecutorParts,
+): Promise<void> {
+  const { definition, engine, name: database, groups } = await loadDatabase(request, parts);
+  const on = requireNode(definition, request.node);
+  const about = { node: on.name };
+  const cluster = () => parts.stateOf(request.clusterId);
+  for (const clone of groupsOf(definition).filter(({ name }) => name === groups[0]))
+    requireActing(definition, clone);
+  requireCurrentAgents(run, participantsOf(definition), database);
+  if (!run.isConnected(on) || cluster()?.nodes[on.name]?.state !== "up")
+    throw problemError({ code: "replication.standby-away", params: about });
+  const state = cluster()?.databases.find(({ name }) => name === database);
+  if (!state?.primary) throw problemError({ code: "replication.no-primary", params: { database } });
+  if (state.copies.some(({ node, record }) => node === on.name && record))
+    throw problemError({ code: "replication.has-copy", params: { ...about, engine: engineNames[engine] } });
+  if (!hasRoomForCopy(state)) throw problemError({ code: "replication.two-copies", params: { database } });
+
+  const { primary } = state;
+  const source = await run.task(requireNode(definition, primary), "database.describe", {
+    engine,
+    node: primary,
+  });
+  const input = { engine, ...about, ...placeOf(definition, on.name, source), source };
+  const enrol = () => run.task(on, "database.enrol", input, 600);
+  await run.step(phrase("step.prepare-database", about), about, () =>
+    enrol().catch(async (thrown) => {
+      if (toProblem(thrown).code !== "replication.not-installed") throw thrown;
+      await run.step(phrase("step.install-database", { ...about, engine: engineNames[engine] }), about, () =>
+        run.task(on, "packages.install", { packages: [enginePackages[engine]] }, 900),
+      );
+      await enrol();
+    }),
+  );
+  await run.check(phrase("step.copy-database", about), about, async () => {
+    const isReady = await becomes(cluster, database, WATCHED_SECONDS, ({ copies }) =>
+      copies.some(({ node, canTakeOver }) => node === on.name && canTakeOver),
+    );
+    return isReady
+      ? { state: "succeeded", finding: phrase("finding.database-copied", about) }
+      : { state: "warning", finding: phrase("finding.database-copying", about) };
+  });
+}
+
+function placeOf(
+  definition: Definition,
+  node: string,
+  { members }: DatabaseSource,
+): { network: string; address: string } {
+  const nodes = nodeAddressesOf(definition);
+  const stored = Object.fromEntries(Object.entries(members).map(([name, [address]]) => [name, address]));
+  const network = replicationNetworkOf({ nodes: stored }, nodes);
+  if (network === null) throw problemError({ code: "replication.network-gone" });
+  const address = nodes.find(({ name }) => name === node)?.addresses[network];
+  if (!address) throw problemError({ code: "replication.no-address", params: { node, network } });
+  return { network, address };
+}

@@ -1,0 +1,130 @@
+import { expect, it } from "vitest";
+import type { CopyRecord, CopyReport } from "@/features/database-replication/protocol";
+import { dataSetOf } from "@/features/database-replication/server/copy-standings";
+import { concludeDatabase, type Witnessed } from "@/features/database-replication/server/database-state";
+
+type Facts = Partial<Witnessed> & { isOff?: boolean };
+
+const record = (facts: Partial<CopyRecord> = {}): CopyRecord => ({
+  engine: "postgresql",
+  members: ["alpha", "bravo"],
+  generation: 5,
+  wasPrimary: false,
+  isIncomplete: false,
+  currentAt: 100,
+  writtenAt: null,
+  successors: null,
+  ...facts,
+});
+const report = (facts: Partial<CopyReport> = {}): CopyReport => ({
+  engine: "postgresql",
+  at: 1,
+  role: "standby",
+  isEligible: false,
+  isSynchronous: true,
+  timeline: "5",
+  conflicts: 0,
+  standbys: [],
+  currentAt: 100,
+  freeBytes: 1,
+  rejoin: null,
+  keptIn: null,
+  error: null,
+  position: 1000,
+  ...facts,
+});
+const off = (remembered?: CopyRecord): Facts => ({
+  isOff: true,
+  role: null,
+  report: null,
+  record: remembered,
+});
+const served = (facts: Partial<CopyRecord> = {}, position = 3000): Facts => ({
+  record: record({ wasPrimary: true, ...facts }),
+  report: report({ position, currentAt: 10, writtenAt: 200 }),
+});
+const leads = (isGranted: boolean): Facts => ({
+  role: "primary",
+  record: record({ wasPrimary: true }),
+  report: report({
+    role: "primary",
+    standbys: [{ node: "alpha", isGranted, lagSeconds: 0, lagBytes: 0, logBytes: 0 }],
+  }),
+});
+
+function conclude(alpha: Facts, bravo: Facts) {
+  const nodes = Object.entries({ alpha, bravo }).map(([node, facts]) => ({
+    node,
+    role: "standby" as const,
+    report: report(),
+    record: record(),
+    ...facts,
+  }));
+  const database = concludeDatabase(
+    { name: "Shop", engine: "postgresql", mode: "synchronous", groups: [] },
+    nodes,
+  );
+  return dataSetOf(
+    database,
+    nodes.filter(({ isOff }) => !isOff).map(({ node }) => node),
+  );
+}
+
+it.each<[string, Facts, Facts, string]>([
+  ["the standby is granted", { report: report({ isEligible: true }) }, leads(true), "current newest"],
+  ["a granted standby is silent (L3)", { isOff: true, report: null }, leads(true), "unknown newest"],
+  ["the primary has withdrawn the grant of a silent standby", off(), leads(false), "behind newest"],
+  ["a server was replaced", { role: null, report: null, record: null }, leads(false), "absent newest"],
+  [
+    "a first copy runs",
+    { record: record({ generation: null, isIncomplete: true }) },
+    leads(false),
+    "copying newest",
+  ],
+  ["the last primary is off", {}, off(record({ wasPrimary: true })), "behind newest"],
+  ["the last primary is off, and the console has restarted", {}, off(), "behind newest"],
+  [
+    "a former primary has missed a promotion",
+    served(),
+    off(record({ wasPrimary: true, generation: 6 })),
+    "behind newest",
+  ],
+  [
+    "a standby that is off may have taken over (L3)",
+    off(record()),
+    served({ successors: ["alpha"] }),
+    "unknown unknown",
+  ],
+  ["a standby that is off had no grant", off(record()), served({ successors: [] }), "unknown newest"],
+  [
+    "an older agent reports no record (L3)",
+    { record: undefined },
+    served({ successors: [] }),
+    "unknown unknown",
+  ],
+  ["both copies end at the same position", {}, served({}, 1000), "current newest"],
+  ["the last primary's data went back in time (L2)", {}, served({}, 500), "newest unknown"],
+  ["the database is offline", { role: null }, { ...served(), role: null }, "behind newest"],
+])("the copies stand right when %s", (_when, alpha, bravo, standings) => {
+  expect(
+    conclude(alpha, bravo)
+      .copies.map(({ standing }) => standing)
+      .join(" "),
+  ).toBe(standings);
+});
+
+it("the last primary loses nothing, however long ago it was a standby", () => {
+  expect(conclude({}, served())).toMatchObject({
+    needsChoice: true,
+    copies: [
+      { standing: "behind", servedLast: false, behindSince: 100, behindBytes: 2000 },
+      {
+        standing: "newest",
+        servedLast: true,
+        behindSince: null,
+        writtenAt: 200,
+        evidence: { params: { lsn: "0/BB8" } },
+      },
+    ],
+  });
+});

@@ -1,0 +1,164 @@
+"""The resource agent's decisions, on nodes with a simulated Pacemaker and database. Usage: simulated_nodes.py SCENARIO"""
+import json
+import os
+import sys
+import tempfile
+from pathlib import Path
+from unittest.mock import MagicMock
+
+import database_actions
+import database_host
+import database_node
+import database_standby
+from database_node import Node
+
+ADDRESSES = {"alpha": "10.0.0.1", "bravo": "10.0.0.2", "charlie": "10.0.0.3", "delta": "10.0.0.4"}
+PASSWORD = "0" * 32
+root = tempfile.TemporaryDirectory()
+announcements: dict[str, str] = {}
+cluster: list[str] = []
+engines: dict[str, MagicMock] = {}
+
+
+def pacemaker(program: str, *arguments: str) -> str:
+    if program == "crm_mon":
+        nodes = "".join(f'<node name="{name}" type="member" online="{str(name in announcements).lower()}"/>' for name in cluster)
+        return (f'<r><summary><current_dc with_quorum="true"/><cluster_options stonith-enabled="true"/></summary>'
+                f"<nodes>{nodes}</nodes></r>")
+    if "--private" in arguments:
+        announcements[os.environ["OCF_RESKEY_CRM_meta_on_node"]] = arguments[-1]
+    return "".join(f'host="{name}" value="{value}"\n' for name, value in announcements.items())
+
+
+database_node.run = pacemaker
+database_host.write = database_standby.write = lambda path, text: path.write_text(text)
+database_standby.spawn = lambda _action: 0
+database_node.ENGINES["postgresql"] = lambda settings: engines[settings["node"]]
+
+
+def on(name: str) -> Node:
+    os.environ.update(OCF_RESKEY_CRM_meta_on_node=name, OCF_RESOURCE_INSTANCE="Shop")
+    database_node.KEPT = Path(root.name, name, "kept")
+    database_node.RUNTIME = database_standby.RUNTIME = Path(root.name, name, "run")
+    for folder in (database_node.KEPT, database_node.RUNTIME):
+        folder.mkdir(parents=True, exist_ok=True)
+    return Node("postgresql")
+
+
+def said(name: str) -> dict:
+    return json.loads(bytes.fromhex(announcements[name]))
+
+
+def set_up(*names: str) -> None:
+    """With the records as the first release of the feature wrote them. alpha becomes the primary."""
+    cluster.extend(names)
+    for name in names:
+        engine = engines[name] = MagicMock(MAX_COPIES=16, data=Path(root.name, name))
+        engine.status.return_value = {"isPrimary": False, "streams": True, "position": 1}
+        engine.standbys.side_effect = lambda _position: {peer: {"received": 1} for peer in ADDRESSES}
+        engine.log_time.return_value = 1
+        node = on(name)
+        node.settings.save(node=name, nodes={each: ADDRESSES[each] for each in names}, password=PASSWORD)
+        node.history.save(generations=[0], wasPrimary=name == "alpha")
+    monitor(*names, *names)
+    database_actions.promote(on("alpha"))
+    engines["alpha"].status.return_value = {"isPrimary": True, "streams": False, "position": 1}
+    for name in names[1:]:
+        on(name).history.save(generations=on("alpha").history["generations"])
+    monitor(*names * 4)
+
+
+def monitor(*names: str, is_paused: bool = False) -> None:
+    for name in names:
+        node = on(name)
+        node.memory.save(retryAt=0)
+        database_actions.monitor(node, is_paused) if node.settings else database_actions.without_copy(node, "monitor")
+
+
+def evict(name: str, heard_by: list[str]) -> None:
+    cluster.remove(name)
+    announcements.pop(name, None)
+    for each in heard_by:
+        request = {"network": "private", "addresses": {node: ADDRESSES[node] for node in cluster}}
+        database_actions.REQUESTS["follow"](on(each), request)
+
+
+def cut_power() -> None:
+    announcements.clear()
+    for name, engine in engines.items():
+        on(name).memory.delete()
+        engine.status.return_value = {"isPrimary": False, "streams": False, "position": 1}
+
+
+def awaited() -> list[str]:
+    return engines["alpha"].wait_for.call_args.args[0]
+
+
+def password_of(name: str) -> str:
+    return on(name).settings["password"]
+
+
+def power_cut_after_eviction() -> None:
+    set_up("alpha", "bravo", "charlie")
+    evict("bravo", ["alpha", "charlie"])
+    assert on("alpha").settings["numbers"] == {"alpha": 0, "charlie": 2}
+    cut_power()
+    monitor("alpha")
+    assert not said("alpha")["eligible"]
+    monitor("charlie", "alpha")
+    assert said("alpha")["eligible"] and not said("charlie")["eligible"]
+
+
+def password_after_eviction() -> None:
+    set_up("alpha", "bravo", "charlie", "delta")
+    del announcements["bravo"]
+    evict("delta", ["alpha", "charlie"])
+    monitor("alpha", "charlie")
+    assert password_of("alpha") == password_of("charlie") != PASSWORD == password_of("bravo")
+    monitor("bravo")
+    assert password_of("bravo") == password_of("alpha") and "delta" not in on("bravo").peers
+    assert not any(secret in json.dumps(said(name)) for name in announcements for secret in (PASSWORD, password_of("alpha")))
+
+
+def password_with_old_agent() -> None:
+    set_up("alpha", "bravo", "charlie")
+    announcements["bravo"] = json.dumps({key: value for key, value in said("bravo").items() if key != "hasCopy"}).encode().hex()
+    evict("charlie", ["alpha"])
+    monitor("alpha")
+    assert password_of("alpha") == PASSWORD
+    monitor("bravo", "alpha", "bravo")
+    assert password_of("alpha") == password_of("bravo") != PASSWORD
+
+
+def replaced_server() -> None:
+    set_up("alpha", "bravo")
+    on("bravo").settings.delete()
+    on("bravo").history.delete()
+    cut_power()
+    monitor("bravo", "alpha")
+    database_actions.promote(on("alpha"))
+    assert awaited() == []
+
+
+def unknown_successor() -> None:
+    set_up("alpha", "bravo")
+    cut_power()
+    cluster.extend(["charlie", "delta"])
+    evict("bravo", ["alpha"])
+    monitor("delta", "alpha")
+    assert not said("alpha")["eligible"]
+    monitor("charlie", "alpha")
+    assert said("alpha")["eligible"]
+
+
+def maintenance(paused: list[str]) -> None:
+    set_up("alpha", "bravo")
+    assert awaited() == ["bravo"] and said("bravo")["eligible"]
+    for name in ["alpha", "bravo"] * 4:
+        monitor(name, is_paused=name in paused)
+    assert awaited() == [] and not said("bravo")["eligible"]
+    monitor(*["alpha", "bravo"] * 4)
+    assert awaited() == ["bravo"] and said("bravo")["eligible"]
+
+
+globals()[sys.argv[1]](*([sys.argv[2:]] if sys.argv[2:] else []))
