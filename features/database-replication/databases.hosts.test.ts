@@ -282,7 +282,7 @@ it.each([
 
 it("removing the replication leaves an ordinary database on each node", async () => {
   await scene.shown("protected");
-  await onEach("Remove Database Replication…", "Remove Replication");
+  await onEach("Remove Database Replication…", "Delete Application");
   await scene.onNodes(["systemctl", "restart", ...engines]);
   await scene.expectNoTraces();
   for (const node of scene.nodes)

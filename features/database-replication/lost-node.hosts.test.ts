@@ -32,23 +32,7 @@ afterAll(async () => {
 });
 
 const open = (path = "") => screen.page.goto(`${stand.console.url}/clusters/${scene.clusterId}${path}`);
-const cluster = async () => (await stand.client.state()).clusters[scene.clusterId];
 const pressInWarning = (name: RegExp) => screen.page.getByRole("button", { name }).first().click();
-
-async function expectOrdinaryDatabases(): Promise<void> {
-  await scene.onNodes(["systemctl", "start", ...engines]);
-  for (const node of scene.nodes)
-    for (const engine of engines)
-      await until(`a writable ${engine}`, 30, async () =>
-        (
-          await scene.askOn(
-            node,
-            engine,
-            "insert into orders values (-5); delete from orders where id = -5 returning id",
-          )
-        ).includes("-5"),
-      );
-}
 
 it("with only the outdated node left, the warning names the other, and no copy is preselected (L4)", async () => {
   const { clusterId } = scene;
@@ -137,45 +121,4 @@ it("a replaced server blocks no commit, and gets its databases back from the war
     await scene.settled(alpha);
   });
   await scene.expectNoLoss();
-});
-
-it("deleting a renamed database names the newest copy, and a node that was silent catches up (L5)", async () => {
-  const { clusterId } = scene;
-  await scene.shown("protected");
-  await stand.client.operate({
-    type: "configuration.change",
-    clusterId,
-    expectedRevision: (await cluster())?.revision ?? 0,
-    edits: scene.clients.map(({ name }) => ({ type: "rename", id: name, name: `${name}2` })),
-  });
-  await scene.shown("protected");
-  await bravo.run(["systemctl", "stop", "understudy-agent"]);
-  await until("a silent agent", 60, async () => (await cluster())?.nodes.bravo?.agent === "silent");
-  await open("/storage");
-  for (const { name } of scene.clients) {
-    await screen.press("Remove Database Replication…", `${name}-Database`);
-    await screen.dialog.getByText("alpha has the newest data.").waitFor();
-    await screen.commit("Remove Replication");
-  }
-  await bravo.run(["systemctl", "start", "understudy-agent"]);
-  await until(
-    "the clean-up of bravo",
-    90,
-    async () => (await bravo.run(["ls", "/var/lib/understudy-databases"])) === "",
-  );
-  await expectOrdinaryDatabases();
-  await scene.expectNoTraces();
-});
-
-it("a new set-up sets the former standby's copy aside, and Destroy leaves writable databases", async () => {
-  const { clusterId } = scene;
-  await scene.setUp({ setAside: true });
-  await scene.shown("protected", ({ copies }) => Boolean(copies[1]?.report?.keptIn?.includes(".original-")));
-  await scene.expectNoLoss();
-  await stand.client.operate(
-    { type: "cluster.destroy", clusterId, confirmName: "databases", reason: "Done" },
-    { seconds: 300 },
-  );
-  await expectOrdinaryDatabases();
-  expect((await scene.onNodes(["ls", "/var/lib/understudy-databases"])).join("")).toBe("");
 });

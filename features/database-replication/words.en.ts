@@ -108,13 +108,6 @@ export const databases = {
     action: "Release Log",
     text: "PostgreSQL drops the slots of absent standbys and frees their WAL at its next checkpoint. MariaDB deletes its old binary logs. An absent standby may then need a full copy, which starts automatically.",
   },
-  delete: {
-    title: "Remove Database Replication",
-    action: "Remove Replication",
-    text: "{name} stops, and its addresses are removed. Each node keeps its data as an ordinary, stopped database.",
-    newest: "{node} has the newest data.",
-    newestUnknown: "It is unknown which node has the newest data. Compare the copies before you delete one.",
-  },
 };
 
 export const databasePhrases = {

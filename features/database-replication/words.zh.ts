@@ -108,13 +108,6 @@ export const databases: typeof en.databases = {
     action: "释放日志",
     text: "PostgreSQL 会删除离线备库的复制槽，并在下一个检查点释放 WAL；MariaDB 会删除旧的二进制日志。离线备库恢复后可能需要全量复制，该过程会自动开始。",
   },
-  delete: {
-    title: "移除数据库复制",
-    action: "移除复制",
-    text: "{name} 将停止，其虚拟 IP 将被移除。各节点的数据保留为已停止的普通数据库。",
-    newest: "{node} 拥有最新数据。",
-    newestUnknown: "无法确定哪个节点拥有最新数据。删除任何副本前请先比较。",
-  },
 };
 
 export const databasePhrases: typeof en.databasePhrases = {

@@ -6,6 +6,7 @@ import { databaseClaims } from "@/features/database-replication/compiler/databas
 import { addStandby } from "@/features/database-replication/server/add-standby";
 import { createDatabase } from "@/features/database-replication/server/create-database";
 import { type DatabaseTarget, loadDatabase } from "@/features/database-replication/server/load-database";
+import { tellNewest } from "@/features/database-replication/server/tell-newest";
 import { waitForState } from "@/features/database-replication/server/wait-for-state";
 import type { Definition } from "@/protocol/definition";
 import { phrase, problemError } from "@/protocol/phrase";
@@ -57,6 +58,7 @@ async function deleteDatabase(
   ];
   if (others.length > 0)
     throw problemError({ code: "replication.has-dependents", params: { names: others.join(", ") } });
+  await tellNewest(run, parts.stateOf(target.clusterId), name);
   await changeDefinition(
     run,
     parts,

@@ -1,18 +1,13 @@
 import { databasesOf } from "@/features/database-replication/compiler/with-database";
 import { type Engine, engineSchema } from "@/features/database-replication/protocol";
-import { findDataSet } from "@/features/database-replication/server/copy-standings";
 import { requireCurrentAgents } from "@/features/database-replication/server/database-checks";
+import { tellNewest } from "@/features/database-replication/server/tell-newest";
 import { becomes } from "@/features/database-replication/server/wait-for-state";
 import { FOLLOWS_SINCE } from "@/protocol/agent-protocol";
-import { newestCopyOf } from "@/protocol/application";
 import type { Definition } from "@/protocol/definition";
 import { phrase, problemError } from "@/protocol/phrase";
 import { nodeAddressesOf } from "@/server/applications/follow-task";
-import {
-  type ClusterParts,
-  type FeatureLifecycle,
-  participantsOf,
-} from "@/server/operations/engine/commander";
+import { type FeatureLifecycle, participantsOf } from "@/server/operations/engine/commander";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
 import { settleAll } from "@/server/operations/engine/settle-all";
 
@@ -99,22 +94,16 @@ const maintenance: Hook<"maintenance"> = async (run, parts, { clusterId, before,
 
 /** A node that leaves makes its copy read-only. Here no other primary remains, so the copies become writable again. */
 const destroy: Hook<"destroy"> = async (run, parts, { clusterId, before }) => {
-  const databases = databasesOf(before).map(({ name, engine }) => ({
-    engine,
-    tell: tellNewest(run, parts, clusterId, name),
-  }));
+  const databases = databasesOf(before);
+  for (const { name } of databases) await tellNewest(run, parts.stateOf(clusterId), name);
   const nodes = participantsOf(before).filter((node) => run.isConnected(node));
   return async () => {
-    for (const { engine, tell } of databases) {
-      // The cluster is gone already. A node's failure is shown as its step.
-      await Promise.allSettled(nodes.map((on) => release(run, on, engine)));
-      await tell();
-    }
+    // The cluster is gone already. A node's failure is shown as its step.
+    for (const { engine } of databases) await Promise.allSettled(nodes.map((on) => release(run, on, engine)));
   };
 };
 
-const deleteApplication: Hook<"deleteApplication"> = async (run, parts, event) => {
-  const { clusterId, before, claim, eraseData } = event;
+const deleteApplication: Hook<"deleteApplication"> = async (run, _parts, { before, claim, eraseData }) => {
   const engine = engineSchema.parse(claim.id);
   const database = claim.data ?? claim.id;
   const nodes = participantsOf(before);
@@ -132,30 +121,11 @@ const deleteApplication: Hook<"deleteApplication"> = async (run, parts, event) =
       );
     };
   }
-  const tell = tellNewest(run, parts, clusterId, database);
   return async () => {
     // Nodes that are off remove their settings when they return.
     await settleAll(nodes.filter((on) => run.isConnected(on)).map((on) => release(run, on, engine)));
-    await tell();
   };
 };
-
-/** Reads the standings now, because the nodes' records go with the replication. Returns the step that shows them. */
-function tellNewest(
-  run: OperationRun,
-  parts: ClusterParts,
-  clusterId: string,
-  database: string,
-): () => Promise<void> {
-  const dataSet = findDataSet(parts.stateOf(clusterId)?.applications ?? {}, database);
-  const node = dataSet && newestCopyOf(dataSet)?.place;
-  return () =>
-    run.check(phrase("step.database-keep", { database }), {}, async () =>
-      node
-        ? { state: "succeeded", finding: phrase("finding.database-newest", { node }) }
-        : { state: "warning", finding: phrase("finding.database-newest-unknown") },
-    );
-}
 
 export const databaseLifecycle: FeatureLifecycle = {
   addNode,

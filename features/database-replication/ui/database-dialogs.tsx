@@ -2,6 +2,7 @@
 import { useState } from "react";
 import { useTranslations } from "use-intl";
 import { ChooseCopy } from "@/components/applications/choose-copy";
+import { DeleteApplication } from "@/components/applications/delete-application";
 import { useDataSet } from "@/components/applications/use-data-set";
 import { useCluster } from "@/components/console/use-console";
 import { OperationForm } from "@/components/dialogs/operation-form";
@@ -13,7 +14,6 @@ import {
   type ReplicatedDatabase,
 } from "@/features/database-replication/protocol";
 import { ModeChoice } from "@/features/database-replication/ui/database-fields";
-import { newestCopyOf } from "@/protocol/application";
 
 interface Props {
   clusterId: string;
@@ -151,19 +151,8 @@ export function ReleaseLog(props: Props) {
   );
 }
 
-export function RemoveReplication(props: Props) {
-  const t = useTranslations("databases.delete");
-  const found = useDataSet(props.clusterId, "database", props.resource);
-  const newest = found && newestCopyOf(found.dataSet);
-  return (
-    <OperationForm
-      title={t("title")}
-      action={t("action")}
-      danger
-      draft={{ type: "database.delete", ...props }}
-    >
-      <p>{t("text", { name: props.resource })}</p>
-      <p>{newest ? t("newest", { node: newest.place }) : t("newestUnknown")}</p>
-    </OperationForm>
-  );
+export function RemoveReplication({ clusterId, resource }: Props) {
+  // The dialog stays open with the result when the application is gone.
+  const [name] = useState(useDataSet(clusterId, "database", resource)?.application.name);
+  return name ? <DeleteApplication clusterId={clusterId} name={name} part={name} /> : null;
 }

@@ -85,7 +85,7 @@ export const databaseVerbs: readonly Verb[] = [
   {
     id: "delete-database",
     label: "databases.verbs.delete-database",
-    asks: "database.delete",
+    asks: "application.delete",
     section: "end",
     ...onDatabase(lazyDialog("delete-database", () => dialogs().then((m) => m.RemoveReplication))),
     on: ["group"],

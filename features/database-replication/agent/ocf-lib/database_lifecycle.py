@@ -1,6 +1,5 @@
 """Requests that give this node a copy, follow the cluster's nodes, and end the replication."""
 import shutil
-from contextlib import suppress
 from pathlib import Path
 
 from database_host import Failure, Json, is_port_taken, refusal, run, succeeds
@@ -55,13 +54,10 @@ def follow(node: Node, request: Json) -> Json:
     """`addresses`: of all nodes of the cluster in the replication network; None: the node has none there."""
     if not node.settings:
         return {}
-    addresses, running = request["addresses"], set()
-    # A console that was restored from a backup may not know a node that runs.
-    with suppress(Failure):
-        running = set(node.announced)
+    addresses = request["addresses"]
     set_members(node, {name: [addresses.get(name) or address, number]
                        for name, (address, number) in members_of(node.settings).items()
-                       if name in addresses or name in running or name == node.name}, node.settings.get("salt"))
+                       if name in addresses}, node.settings.get("salt"))
     node.settings.save(network=request["network"])
     return {}
 
@@ -103,10 +99,11 @@ def release(node: Node, _request: Json) -> Json:
 
 
 def catch_up(node: Node, request: Json) -> Json:
-    """The database was deleted while this node was off. A set-up that is under way has no resource yet either."""
-    if node.settings and not node.memory and node.history.get("generations") != [0]:
-        release(node, request)
-    return {}
+    """The database was deleted while this node was off."""
+    if node.memory:
+        return refusal("left-over")
+    # An interrupted set-up has no resource either. The next set-up rolls it back.
+    return {} if node.history.get("generations") == [0] else release(node, request)
 
 
 def retire(node: Node, _request: Json) -> Json:
