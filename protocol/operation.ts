@@ -30,6 +30,10 @@ const onCluster = { ...operation, clusterId: idSchema };
 const onGroup = { ...onCluster, group: cibIdSchema };
 const onResource = { ...onCluster, resource: cibIdSchema };
 const onNode = { ...onCluster, node: nodeNameSchema };
+const abandonData = z
+  .boolean()
+  .optional()
+  .describe("gives up the copies of data on a node that does not answer, even the only current one");
 /** Why it is done. What is dangerous is refused without (server/access). */
 const why = { reason: textSchema.max(500).default("") };
 
@@ -119,11 +123,18 @@ export const operationRequestSchema = z.discriminatedUnion("type", [
     fenceDevices: z.array(fenceDeviceDefinitionSchema).max(4).default([]),
     secrets: secretsSchema.default({}),
   }),
-  z.strictObject({ ...onNode, type: z.literal("node.evict"), confirmName: typedNameSchema, ...why }),
+  z.strictObject({
+    ...onNode,
+    type: z.literal("node.evict"),
+    confirmName: typedNameSchema,
+    abandonData,
+    ...why,
+  }),
   /** Replaces the server of a node with another server that has already joined the console. */
   z.strictObject({
     ...onNode,
     type: z.literal("node.replace-server"),
+    abandonData,
     serverId: idSchema,
     confirmName: typedNameSchema,
     ...why,

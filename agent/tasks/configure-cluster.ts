@@ -76,12 +76,13 @@ export const removeCluster: Executor<"cluster.remove"> = async ({ clusterName, s
   if (existing.corosyncConf && (existing.name ?? "") !== clusterName) throw clusterExists(existing.name);
   await stopEngine(seconds, context);
   context.step("task.cluster.remove.remove");
+  // First: while corosync.conf exists, the console can tell that the server is not clean yet.
+  await leaveApplications(context.remainingMs());
   await Promise.all([
     rm(paths.corosyncConf, { force: true }),
     rm(paths.authkey, { force: true }),
     removeWitnessKeys(),
     leaveEndedEngine(),
-    leaveApplications(context.remainingMs()),
     ...leaveFeatures.map((leave) => leave(context.remainingMs())),
     emptyDirectory(paths.cib),
     emptyDirectory(paths.policyEngine),

@@ -47,7 +47,10 @@ export const promotableParts = (
 
 /** The clone's options that keep two instances from writing: one primary, and notifications between the instances. */
 export function writerOptions(definition: Definition, clone: string): Claim["essentials"] {
-  const meta = valuesOf(findResource(definition, clone)?.metaAttributes ?? []);
+  const meta = {
+    ...valuesOf(definition.configuration.resourceDefaults ?? []),
+    ...valuesOf(findResource(definition, clone)?.metaAttributes ?? []),
+  };
   const primaries = meta["promoted-max"] ?? meta["master-max"] ?? "1";
   return {
     "one-primary": primaries === "1" ? clone : undefined,

@@ -12,6 +12,7 @@ import { definitionOfPlan } from "@/compiler/plan/definition-of-plan";
 import { requireDataSafe } from "@/compiler/safety/check-data";
 import { requireSafe } from "@/compiler/safety/check-safety";
 import { goBack } from "@/compiler/safety/go-back";
+import { requireSafePutBack } from "@/compiler/safety/put-back";
 import { stateWith, withForeignClone } from "@/compiler/safety/testing/data-cluster";
 import { threeNodes } from "@/compiler/safety/testing/three-nodes";
 import { withDatabase } from "@/features/database-replication/compiler/with-database";
@@ -133,6 +134,18 @@ describe("a part without its application (L1)", () => {
     expect(verdict(twice, shop)).toBeNull();
   });
 
+  it("nor through the defaults of all resources", () => {
+    const xml = elementXml(shop, "resources", "Shop-Replicas").replace(
+      /<nvpair [^>]*name="promoted-max"[^>]*>/,
+      "",
+    );
+    const silent = edited(shop, { type: "set-element", section: "resources", id: "Shop-Replicas", xml });
+    const defaults =
+      '<meta_attributes id="two"><nvpair id="two-max" name="promoted-max" value="2"/></meta_attributes>';
+    const twice = edited(silent, { type: "set-element", section: "rsc_defaults", id: null, xml: defaults });
+    expect(verdict(silent, twice)).toMatchObject({ code: "safety.part-changed" });
+  });
+
   it("a mount cannot be pointed at another device", () => {
     const after = edited(orders, {
       type: "set-parameters",
@@ -172,7 +185,7 @@ describe("a part without its application (L1)", () => {
 
   it("the application's own operation may delete all of it", () => {
     const after = ["Shop", "Shop-Replicas", "Shop-Read"].reduce(withoutResource, shop);
-    expect(refusalOf(() => requireDataSafe(shop, after, null, ["database"]))).toBeNull();
+    expect(refusalOf(() => requireDataSafe(shop, after, null, { managed: ["database"] }))).toBeNull();
   });
 
   it.each([
@@ -226,6 +239,31 @@ describe.each([
     expect(
       verdict(before, { ...before, nodes }, { ...alone, alpha: "unknown, off", bravo: "newest" }),
     ).toBeNull();
+  });
+
+  it("is given up only on request, and only on a node that does not answer (L4)", () => {
+    const abandoning = (alpha: "newest" | "newest, off" | "unknown, off") =>
+      refusalOf(() =>
+        requireDataSafe(before, evicted, stateWith(before, { ...alone, alpha }), { abandonData: true }),
+      );
+    expect(abandoning("newest, off")).toBeNull();
+    expect(abandoning("unknown, off")).toBeNull();
+    expect(abandoning("newest")).toMatchObject({ code: "safety.last-copy-leaves" });
+  });
+
+  it("is not barred from promotion by XML", () => {
+    const clone = applicationsOf(before).at(-1)?.groups[1];
+    const xml = `<rsc_location id="no" rsc="${clone}" role="Promoted" node="alpha" score="-1000000"/>`;
+    const barred = edited(before, { type: "set-element", section: "constraints", id: null, xml });
+    expect(verdict(before, barred, alone)).toMatchObject({ code: "safety.last-copy-barred" });
+  });
+
+  it("is not removed by Put Back, which may restore its parts", () => {
+    expect(refusalOf(() => requireSafePutBack(before, empty))).toEqual({
+      code: "safety.put-back",
+      application,
+    });
+    expect(refusalOf(() => requireSafePutBack(empty, before))).toBeNull();
   });
 
   it("is not barred from running it", () => {
@@ -312,6 +350,12 @@ describe("a site's role and term (L7)", () => {
         expect(factsOf(after)).toEqual(factsOf(now));
         expect(verdict(now, after)).toBeNull();
       }
+  });
+
+  it("are not restored by Put Back after the console was restored from a backup", () => {
+    for (const live of [standby, unlinked])
+      expect(refusalOf(() => requireSafePutBack(live, active))).toMatchObject({ code: "safety.put-back" });
+    expect(refusalOf(() => requireSafePutBack(active, active))).toBeNull();
   });
 
   it("cannot be edited", () => {

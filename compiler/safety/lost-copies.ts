@@ -1,22 +1,34 @@
 import { claimsOf } from "@/compiler/applications/applications";
 import { type Claim, isSameClaim } from "@/compiler/applications/claim";
 import { groupsOf } from "@/compiler/editing/cluster-objects";
-import { possibleOwnersOf } from "@/compiler/editing/possible-owners";
+import { PAUSE_PREFIX } from "@/compiler/editing/make-constraints";
+import { isSameNodeName } from "@/compiler/editing/node-names";
 import { applicationNameOf } from "@/compiler/safety/broken-applications";
+import { INFINITY, scoreNumber } from "@/compiler/score";
 import { type DataCopy, type DataSet, dataCopy, isUpToDate } from "@/protocol/application";
+import type { Location } from "@/protocol/cib-model/constraints";
 import type { Definition } from "@/protocol/definition";
 import { phrase } from "@/protocol/phrase";
 import type { Phrase } from "@/protocol/problem";
 
 /** Data sets whose last current copy a change removes or bars, as far as `dataSets` tell. Unknown is not current (L3). */
-export function lostCopies(before: Definition, after: Definition, dataSets: readonly DataSet[]): Phrase[] {
+export function lostCopies(
+  before: Definition,
+  after: Definition,
+  dataSets: readonly DataSet[],
+  abandonData: boolean,
+): Phrase[] {
   return claimsOf(before).flatMap((claim) => {
     const now = claimsOf(after).find((each) => isSameClaim(each, claim));
     if (!now || claim.data === undefined) return [];
     const application = applicationNameOf(before, claim);
     return copiesOf(before, claim, dataSets).flatMap(
       (copies) =>
-        lastCopyLost({ before, after, claim, now }, copies, application) ??
+        lastCopyLost(
+          { before, after, claim, now },
+          copies.filter((copy) => copy.isPresent || !abandonData),
+          application,
+        ) ??
         renamedTooEarly(claim, now, copies, application) ??
         [],
     );
@@ -26,7 +38,7 @@ export function lostCopies(before: Definition, after: Definition, dataSets: read
 function copiesOf({ nodes }: Definition, { kind, data }: Claim, dataSets: readonly DataSet[]): DataCopy[][] {
   const own = dataSets.filter((each) => each.kind === kind && each.resource === data);
   if (own.length > 0) return own.filter(({ places }) => places === "nodes").map(({ copies }) => copies);
-  return [nodes.map(({ name }) => dataCopy({ place: name, standing: "unknown", isPresent: false }))];
+  return [nodes.map(({ name }) => dataCopy({ place: name, standing: "unknown", isPresent: true }))];
 }
 
 function lastCopyLost(
@@ -49,18 +61,30 @@ function lastCopyLost(
     return phrase(last.isPresent ? code : "safety.last-copy-away", { node: last.place, application });
   }
   const unknown = copies.find(({ place, standing }) => standing === "unknown" && leaves(place));
-  return unknown ? phrase("safety.copies-unknown", { node: unknown.place, application }) : null;
+  return unknown
+    ? phrase(unknown.isPresent ? "safety.copies-unknown" : "safety.copies-away", {
+        node: unknown.place,
+        application,
+      })
+    : null;
 }
 
-/** Nodes on which the main group and the group with the data may both run. */
+/** Nodes on which the main group and the group with the data may both run, and be promoted. Rules are not evaluated. */
 function ownersOf(definition: Definition, { groups: [main], data }: Claim): string[] {
   const ids = groupsOf(definition)
     .filter(({ name, resources }) => name === main || resources.some((each) => each.name === data))
     .flatMap(({ name, resources }) => [name, ...resources.map((each) => each.name)]);
-  const possible = ids.map((id) => possibleOwnersOf(definition, id));
+  const bans = (definition.configuration.constraints ?? []).filter(
+    (each): each is Location =>
+      each.element === "rsc_location" &&
+      ids.includes(each.resource ?? "") &&
+      scoreNumber(each.score) <= -INFINITY &&
+      !/^(Unpromoted|Slave)$/.test(each.role ?? "") &&
+      !each.id.startsWith(PAUSE_PREFIX),
+  );
   return definition.nodes
     .map(({ name }) => name)
-    .filter((node) => possible.every((owners) => owners.includes(node)));
+    .filter((name) => !bans.some(({ node }) => isSameNodeName(node, name)));
 }
 
 /** Promotion scores and DRBD's constraint are kept under the clone's names. A rename forgets which copy is the newest. */

@@ -1,6 +1,7 @@
 "use client";
 import { useState } from "react";
 import { useTranslations } from "use-intl";
+import { AbandonData } from "@/components/applications/abandon-data";
 import { useConsole } from "@/components/console/use-console";
 import { OperationForm } from "@/components/dialogs/operation-form";
 import { TypedName } from "@/components/dialogs/typed-name";
@@ -16,24 +17,21 @@ export function ReplaceServer({ clusterId, node }: { clusterId: string; node: st
     .sort((a, b) => serverName(a).localeCompare(serverName(b)));
   const [chosen, choose] = useState<string | null>(null);
   const [reason, setReason] = useState("");
+  const [abandonData, abandon] = useState(false);
   const [typed, type] = useState("");
   // The new server must have the node's host name.
   const serverId = chosen ?? servers.find(({ hostname }) => hostname === node)?.id ?? "";
-  const ready = serverId !== "" && typed === node && reason.trim() !== "";
+  const request = serverId
+    ? ({ type: "node.replace-server", clusterId, node, serverId, confirmName: node } as const)
+    : null;
+  const ready = typed === node && reason.trim() !== "";
   return (
     <OperationForm
       title={t("title", { node })}
       action={t("action")}
       danger
-      judged={serverId ? { type: "node.replace-server", clusterId, node, serverId, confirmName: node } : null}
-      draft={
-        ready
-          ? {
-              ...{ type: "node.replace-server", clusterId, node, serverId },
-              ...{ confirmName: typed, reason: reason.trim() },
-            }
-          : null
-      }
+      judged={request && { ...request, abandonData }}
+      draft={request && ready ? { ...request, abandonData, reason: reason.trim() } : null}
     >
       <p>{t("text", { node })}</p>
       <ul className="list-disc pl-5">
@@ -55,6 +53,7 @@ export function ReplaceServer({ clusterId, node }: { clusterId: string; node: st
           </Select>
         </Field>
       )}
+      <AbandonData node={node} draft={request} checked={abandonData} onChange={abandon} />
       <TextField
         label={t("reason")}
         field="reason"

@@ -47,4 +47,11 @@ export const applications = {
   "why.data-copying": "{node} is still copying the data from {newest}.",
   "why.data-absent": "{node} has no copy of the data. The newest data is on {newest}.",
   "why.data-not-current": "{node} has no current copy of the data.",
+  "safety.put-back":
+    "The cluster has a newer set-up of {application} than this console knows. Putting the old one back would remove it, or serve old data. Take over the cluster's changes instead.",
+  "safety.copies-away":
+    "{node} does not answer, and may have the only current copy of the data of {application}. Switch {node} on, or bring {application} online on another node first.",
+  "application.not-taken-over":
+    "No other node has taken over {application} with current data. {node} stays in the cluster.",
+  "step.wait-successors": "Wait until other nodes have taken over the data of {node}",
 } as const;

@@ -53,8 +53,9 @@ function isReady({ hub, clusters, operations }: CatchUpParts, serverId: string):
 async function catchUp(parts: CatchUpParts, serverId: string): Promise<void> {
   const { hub, clusters, operations } = parts;
   const cluster = clusters.ofServer(serverId);
-  if (!cluster) return cleanUpIfEvicted(parts, serverId);
+  // An older agent connects again when it is updated.
   if ((hub.greetingOf(serverId)?.protocol ?? 0) < FOLLOWS_SINCE) return;
+  if (!cluster) return cleanUpIfEvicted(parts, serverId);
   const { id: clusterId, definition, revision, creationOperationId } = cluster;
   const nodes = participantsOf(definition);
   const node = nodes.find((each) => each.serverId === serverId);

@@ -62,7 +62,7 @@ export function checkDeletion(
       params: { name, groups: unconfirmed.join(", ") },
     });
   const managed = application.claims.map(({ kind }) => kind);
-  requireDataSafe(definition, withoutApplication(definition, application), state, managed);
+  requireDataSafe(definition, withoutApplication(definition, application), state, { managed });
   const dataSets = state?.applications[name]?.dataSets ?? [];
   if (request.data === "erase") {
     atField("confirmName", "name.not-confirmed", () => requireConfirmed(name, request.confirmName ?? ""));

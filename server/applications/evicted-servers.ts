@@ -19,6 +19,11 @@ export async function cleanUpIfEvicted(parts: Parts, serverId: string): Promise<
     const state = clusters.state(id);
     if (!state?.seenBy || state.drift || operations.changeOf(id) || clusters.ofServer(serverId))
       throw new Error("The cluster that evicted the server is changing, or does not answer");
+    // Names repeat, so only the key proves that it is this cluster's configuration (L8).
+    const keyOf = async (server: string) =>
+      (await hub.runTask(server, "cluster.read-configuration", {})).authkeyFingerprint;
+    const own = await keyOf(serverId);
+    if (!own || own !== (await keyOf(state.nodes[state.seenBy]?.serverId ?? ""))) continue;
     await hub.runTask(serverId, "cluster.remove", { clusterName, seconds: 60 }, { deadlineSeconds: 90 });
     log.info({ server: serverId, cluster: id }, "removed the configuration from an evicted server");
   }

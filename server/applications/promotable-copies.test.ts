@@ -3,6 +3,7 @@ import { withForeignClone } from "@/compiler/safety/testing/data-cluster";
 import { explain } from "@/compiler/why/explain";
 import { featureConclusions } from "@/features/server";
 import type { PromotionScore } from "@/protocol/cluster-view";
+import { waitForSuccessors } from "@/server/applications/wait-for-successors";
 import { mergeCluster } from "@/server/clusters/merge";
 import { ALPHA, BETA, sampleDefinition, sampleResource } from "@/server/clusters/sample-reports";
 import { NOW, viewOf, well } from "@/server/clusters/testing/merged-reports";
@@ -67,4 +68,12 @@ it("Why names the node with the newest data", () => {
   const { configuration } = definition;
   const { nodes } = explain({ cluster, configuration, scores: [], decided: new Set() }, "Ledger");
   expect(nodes[1]?.findings[0]?.phrase.fallback).toBe("beta has old data. The newest data is on alpha.");
+});
+
+it("an eviction does not go on while the drained node's application runs on no other node", async () => {
+  const state = stateWith(onBeta(1000));
+  await expect(waitForSuccessors(state, "alpha", () => state, 0)).rejects.toThrow(
+    /No other node has taken over Ledger/,
+  );
+  await expect(waitForSuccessors(state, "beta", () => state, 0)).resolves.toBeUndefined();
 });

@@ -358,12 +358,26 @@ export function badRequests(known: Known): Record<string, TriedRequest> {
       },
     },
     "node.evict": {
-      good: { clusterId, ...n, confirmName: "alpha", reason: "Broken" },
-      bad: { ...on, ...nodes, ...typed, ...needed },
+      good: { clusterId, ...n, confirmName: "alpha", abandonData: false, reason: "Broken" },
+      bad: { ...on, ...nodes, ...typed, ...needed, abandonData: flags },
     },
     "node.replace-server": {
-      good: { clusterId, ...n, serverId: free[0], confirmName: "alpha", reason: "Broken" },
-      bad: { ...on, ...nodes, ...typed, ...needed, serverId: [...notUuids, MISSING, nobody] },
+      good: {
+        clusterId,
+        ...n,
+        serverId: free[0],
+        confirmName: "alpha",
+        abandonData: false,
+        reason: "Broken",
+      },
+      bad: {
+        ...on,
+        ...nodes,
+        ...typed,
+        ...needed,
+        abandonData: flags,
+        serverId: [...notUuids, MISSING, nobody],
+      },
     },
     "group.create": {
       good: { clusterId, group: group("Mail", "alpha") },

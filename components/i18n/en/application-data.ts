@@ -23,6 +23,7 @@ export const applicationData = {
     data: "Data of {resource}",
   },
   node: {
+    abandon: "{node} is lost for good. I give up the data that only {node} has.",
     evict:
       "{node} has a copy of this data. The copy stays on the server and is not updated afterwards. The server's access to the other copies ends.",
     confirmOff:

@@ -18,23 +18,24 @@ export const applicationData: typeof en = {
     lacks: "缺少 {size}",
   },
   facts: {
-    application: "应用",
+    application: "应用程序",
     groups: "组",
     connect: "连接地址",
     readOnly: "只读连接地址",
     data: "{resource} 的数据",
   },
   node: {
+    abandon: "{node} 已无法恢复。我放弃仅存在于 {node} 上的数据。",
     evict:
       "{node} 上有以下数据的副本。副本将保留在该服务器上，此后不再更新；该服务器也将无法再访问其他副本。",
     confirmOff:
-      "以下应用只会在拥有最新数据的节点上启动。如果只有 {node} 拥有最新数据，在您启动 {node} 或选择其他副本之前，它们将保持停止。",
+      "以下应用程序只会在拥有最新数据的节点上启动。如果只有 {node} 拥有最新数据，在您启动 {node} 或选择其他副本之前，它们将保持停止。",
   },
   delete: {
-    title: "删除应用 {name}",
-    action: "删除应用",
+    title: "删除应用程序 {name}",
+    action: "删除应用程序",
     erase: "删除并清除数据",
-    part: "{part} 是 {name} 的组成部分，只能随应用一起删除。",
+    part: "{part} 是 {name} 的组成部分，只能随应用程序一起删除。",
     text: "{name} 将停止，其所有组成部分将从群集中删除。控制台在节点上为它所做的配置也会被移除。",
     resources: "资源",
     rules: "规则",

@@ -109,7 +109,7 @@ export const operation: typeof en = {
     "node/evict": "逐出节点",
     "node/replace-server": "更换服务器",
     "group/create": "创建组",
-    "application/delete": "删除应用",
+    "application/delete": "删除应用程序",
     "group/delete": "删除组",
     "group/move": "移动组",
     "group/bring-online": "使组联机",

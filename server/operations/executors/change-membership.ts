@@ -18,6 +18,7 @@ import { phrase, problemError } from "@/protocol/phrase";
 import { revisionReason, withUserReason } from "@/protocol/revision-summary";
 import { nameDataLeftBehind } from "@/server/applications/data-left-behind";
 import { prepareForNode } from "@/server/applications/lifecycle-steps";
+import { waitForSuccessors } from "@/server/applications/wait-for-successors";
 import { requireNoDrift } from "@/server/operations/checks/require-no-drift";
 import { tellDangers } from "@/server/operations/checks/tell-dangers";
 import { type ClusterParts, commander, participantsOf } from "@/server/operations/engine/commander";
@@ -127,7 +128,7 @@ export async function evictNode(
   const [next] = rest;
   if (!evicted || !next) throw lastNode(request.node);
   const state = parts.stateOf(stored.clusterId);
-  const definition = definitionWithout(stored.definition, request.node, state);
+  const definition = definitionWithout(stored.definition, request, state);
   const commanding = await commander(run, parts, stored);
   if (!run.isConnected(evicted) && parts.nodeState(stored.clusterId, evicted.name) !== "down") {
     throw notKnownDown(evicted.name);
@@ -146,6 +147,7 @@ export async function evictNode(
       .step(phrase("step.drain", { node: evicted.name }), { node: evicted.name }, () =>
         run.task(on, "node.standby", { node: evicted.name, on: true, seconds: 300 }, 310),
       )
+      .then(() => requireSuccessors(run, on, evicted, state, () => parts.stateOf(stored.clusterId)))
       .catch(async (thrown) => {
         // Nothing left yet: the witness votes as before. What went wrong first is what the person is told.
         await attachWitness(run, stored.definition, { ...cluster, nodes: present }, parts).catch(() => {});
@@ -174,13 +176,35 @@ export async function evictNode(
   await follow();
 }
 
+/** Ends the node's standby again if its data would leave with it. */
+async function requireSuccessors(
+  run: OperationRun,
+  on: Participant,
+  { name: node }: Participant,
+  before: ClusterState | null,
+  stateNow: () => ClusterState | null,
+): Promise<void> {
+  if (!Object.values(before?.applications ?? {}).some(({ dataSets }) => dataSets.length > 0)) return;
+  const rollback = new Rollback();
+  rollback.add(() => run.task(on, "node.standby", { node, on: false, seconds: 60 }, 70));
+  await run
+    .step(phrase("step.wait-successors", { node }), {}, () => waitForSuccessors(before, node, stateNow))
+    .catch(async (thrown) => {
+      throw await rollback.after(thrown);
+    });
+}
+
 /** The definition after an eviction. @throws ProblemError if that is invalid, or harms a service or its data */
-export function definitionWithout(before: Definition, node: string, state: ClusterState | null): Definition {
+export function definitionWithout(
+  before: Definition,
+  { node, abandonData }: RequestOf<"node.evict">,
+  state: ClusterState | null,
+): Definition {
   const definition = withNodesFollowed(before, withoutNode(before, node));
   requireValid(definition);
   for (const stage of [withoutWitness(definition), definition]) requireAsDecided(stage, before);
   requireSafe(before, definition);
-  requireDataSafe(before, definition, state);
+  requireDataSafe(before, definition, state, { abandonData });
   return definition;
 }
 

@@ -74,7 +74,7 @@ export async function replaceServer(
   else {
     // Two servers must never run with the same node ID.
     if (parts.nodeState(stored.clusterId, node.name) !== "down") throw notKnownDown(node.name);
-    requireDataSafe(definition, replaced, parts.stateOf(clusterId));
+    requireDataSafe(definition, replaced, parts.stateOf(clusterId), { abandonData: request.abandonData });
     const on = await commander(run, parts, stored);
     await requireNoDrift(run, stored, on);
     await installMissing(run, joined);

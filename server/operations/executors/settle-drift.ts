@@ -3,6 +3,7 @@ import { compile } from "@/compiler/compile";
 import { sameConf } from "@/compiler/corosync-conf/sections";
 import { withLiveConfiguration } from "@/compiler/live-configuration";
 import { dangersOf } from "@/compiler/safety/check-safety";
+import { requireSafePutBack } from "@/compiler/safety/put-back";
 import { requireValid } from "@/compiler/validate-definition";
 import type { Definition } from "@/protocol/definition";
 import type { RequestOf } from "@/protocol/operation";
@@ -51,7 +52,8 @@ export async function putBack(
   const on = await commander(run, parts, stored);
   const { configuration } = compile(stored.definition, stored.secrets);
   await run.step(phrase("step.apply-configuration"), { node: on.name }, async () => {
-    const { epoch } = await run.task(on, "cib.read", {});
+    const { xml, epoch } = await run.task(on, "cib.read", {});
+    requireSafePutBack(withLiveConfiguration(stored.definition, xml).definition, stored.definition);
     await run.task(on, "cib.apply", { configuration, guard: guardOf(epoch) });
   });
   await putConfBack(run, stored.definition, on);

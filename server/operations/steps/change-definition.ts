@@ -53,7 +53,7 @@ export async function changeDefinition(
   const definition = withNodesFollowed(before.definition, settleLinks(before.definition, changed));
   requireValid(definition);
   requireSafe(before.definition, definition);
-  requireDataSafe(before.definition, definition, parts.stateOf(clusterId), managed);
+  requireDataSafe(before.definition, definition, parts.stateOf(clusterId), { managed });
   requireNoSecretInClear(definition);
   const on = await commander(run, parts, before);
   for (const { requirePossible } of parts.nodeSettings) requirePossible?.(run, before.definition, definition);

@@ -2,11 +2,11 @@ import type { applications as english } from "@/protocol/phrases/applications";
 
 export const applications: Record<keyof typeof english, string> = {
   "safety.part-deleted":
-    "{part} 是 {application} 的组成部分，缺少它应用无法运行。如需移除，请删除应用 {application}。",
+    "{part} 是 {application} 的组成部分，缺少它应用程序无法运行。如需移除，请删除应用程序 {application}。",
   "safety.part-changed":
-    "对 {part} 的这项更改会使 {application} 脱离其数据，或导致两个节点同时写入。请保留原设置，或先删除应用 {application}。",
+    "对 {part} 的这项更改会使 {application} 脱离其数据，或导致两个节点同时写入。请保留原设置，或先删除应用程序 {application}。",
   "safety.application-deleted":
-    "此更改会移除 {application}，但其配置会残留在节点上。请先删除应用 {application}。",
+    "此更改会移除 {application}，但其配置会残留在节点上。请先删除应用程序 {application}。",
   "safety.not-set-up": "此更改会添加 {application}，但不会在节点上完成配置。请改用向导创建。",
   "safety.facts-changed": "此更改会改变哪个站点拥有 {application} 的最新数据。请改在“存储”页面切换站点。",
   "safety.group-stranded":
@@ -22,8 +22,8 @@ export const applications: Record<keyof typeof english, string> = {
     "无法确认 {application} 在 {node} 上的副本已同步，而重命名会使群集忘记哪个副本最新。请在所有副本同步后再重命名。",
   "safety.data-without-fencing":
     "{application} 需要隔离。没有隔离时，一次网络故障就会使两个节点同时写入其数据。请配置隔离设备，并保持隔离启用。",
-  "step.follow-cluster": "更新 {node} 上的应用设置和密钥",
-  "application.unknown": "群集中没有名为 {name} 的应用。",
+  "step.follow-cluster": "更新 {node} 上的应用程序设置和密钥",
+  "application.unknown": "群集中没有名为 {name} 的应用程序。",
   "application.has-more-parts": "{name} 还包含未经确认的组：{groups}。未删除任何内容。",
   "application.cannot-erase": "控制台无法清除 {name} 的数据。请保留数据，之后在节点上手动清除。",
   "application.newest-unknown":
@@ -36,11 +36,17 @@ export const applications: Record<keyof typeof english, string> = {
   "application.copy-stays":
     "{node} 上仍保留着 {application} 的数据副本，此后不再更新。处置该服务器前请清除这些数据。",
   "application.cleaned-later": "{node} 已关闭。其代理重新连接后，将从该服务器上移除群集配置和密钥。",
-  "revised.application-deleted": "删除了应用 {name}",
+  "revised.application-deleted": "删除了应用程序 {name}",
   "reason.promotable": "其提升分数为 {score}。",
   "reason.not-promotable": "{resource} 的资源代理不允许 {node} 成为主节点。",
   "why.data-behind": "{node} 上的数据已过时。最新数据在 {newest} 上。",
   "why.data-copying": "{node} 仍在从 {newest} 复制数据。",
   "why.data-absent": "{node} 上没有数据副本。最新数据在 {newest} 上。",
   "why.data-not-current": "{node} 上没有最新的数据副本。",
+  "safety.put-back":
+    "群集中 {application} 的配置比本控制台所知的更新。还原旧配置会移除它，或使用过时的数据提供服务。请改为采纳群集中的更改。",
+  "safety.copies-away":
+    "{node} 无响应，而 {application} 唯一的最新数据副本可能在该节点上。请启动 {node}，或先使 {application} 在另一个节点上联机。",
+  "application.not-taken-over": "没有其他节点以最新数据接管 {application}。{node} 仍保留在群集中。",
+  "step.wait-successors": "等待其他节点接管 {node} 的数据",
 };
