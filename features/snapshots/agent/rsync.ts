@@ -2,7 +2,7 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { runCommand } from "@/agent/run-command";
-import { publicKeyFor, sshCommand } from "@/features/snapshots/agent/ssh";
+import { publicKeyFor, sshCommand } from "@/agent/ssh/client";
 import {
   COMPLETE,
   copiesAmong,

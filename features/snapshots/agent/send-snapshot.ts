@@ -1,11 +1,11 @@
 import { isMounted, requireMounted } from "@/agent/disks/mounts";
+import { whileLocked } from "@/agent/while-locked";
 import type { ClusterDisk } from "@/compiler/editing/cluster-disks";
 import { readRuns, recordRun } from "@/features/snapshots/agent/last-runs";
 import { mountSnapshot, unmountSnapshot } from "@/features/snapshots/agent/mount-snapshot";
 import { openStore, requireStore } from "@/features/snapshots/agent/open-store";
 import { connect } from "@/features/snapshots/agent/rsync";
 import { takeSnapshot } from "@/features/snapshots/agent/take-snapshot";
-import { whileLocked } from "@/features/snapshots/agent/while-locked";
 import { isDue } from "@/features/snapshots/model/schedule";
 import { COMPLETE, type Destination, stampOf, timeOf } from "@/features/snapshots/protocol";
 import { problemError } from "@/protocol/phrase";

@@ -1,11 +1,11 @@
 import { requireClusterDisk } from "@/agent/disks/cluster-disks";
 import { isMounted } from "@/agent/disks/mounts";
+import { publicKeyFor } from "@/agent/ssh/client";
 import type { Executor } from "@/agent/tasks/task-context";
 import { mountSnapshot, unmountSnapshot } from "@/features/snapshots/agent/mount-snapshot";
 import { openStore, requireStore } from "@/features/snapshots/agent/open-store";
 import { connect } from "@/features/snapshots/agent/rsync";
 import { sendSnapshot } from "@/features/snapshots/agent/send-snapshot";
-import { publicKeyFor } from "@/features/snapshots/agent/ssh";
 import { requireHook, takeSnapshot } from "@/features/snapshots/agent/take-snapshot";
 import { requireRoom, requireRoomForSchedule } from "@/features/snapshots/model/room";
 import type { snapshotTasks } from "@/features/snapshots/protocol";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { withLinkKeys } from "@/features/remote-site/agent/authorized-keys";
+import { withLinkKeys } from "@/agent/ssh/authorized-keys";
 
 it.each(["", "ssh-rsa A 管理员\n", "# laptop\r\n\r\nssh-rsa A\r\n", "ssh-ed25519 B understudy-other\n"])(
   "a link's keys come and go, and the other lines stay: %j",
