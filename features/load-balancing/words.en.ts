@@ -241,6 +241,12 @@ export const farmPhrases = {
   "farm.bad-certificate":
     "{path} on {node} is missing, or is not a PEM file with a certificate and its unencrypted key.",
   "farm.refused": "{node} cannot use these settings: {detail}",
+  "farm.last-server-leaves":
+    "Without {nodes}, the farm {farm} would have no server that takes clients. Nothing was changed. Add or resume another server first, or delete the farm.",
+  "farm.route-server-leaves":
+    "Without {nodes}, a route of the farm {farm} would have no server. Nothing was changed. Give the route another server first.",
+  "farm.network-leaves":
+    "No server of the farm {farm} would be in the subnet of its address {address}. Nothing was changed. Delete the farm first, and create it again with an address of the new subnet.",
   "farm.last-server": "{name} would have no working server left. Resume or repair another server first.",
   "farm.not-ready":
     "The settings are saved, but these servers are not ready after {seconds} s: {nodes}. The Web Farms page shows why.",

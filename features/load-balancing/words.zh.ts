@@ -234,6 +234,12 @@ export const farmPhrases: typeof en.farmPhrases = {
     "{node} 上的 {program} 占用了 HAProxy 需要的 {port} 端口。请让它只监听节点自身的地址，或改用其他端口。",
   "farm.bad-certificate": "{node} 上的 {path} 不存在，或不是包含证书及其未加密私钥的 PEM 文件。",
   "farm.refused": "{node} 无法使用这些设置：{detail}",
+  "farm.last-server-leaves":
+    "没有 {nodes}，{farm} 将没有可接收客户端的服务器。未做任何更改。请先添加或恢复另一台服务器，或删除 {farm}。",
+  "farm.route-server-leaves":
+    "没有 {nodes}，{farm} 的某条路由将没有服务器。未做任何更改。请先为该路由指定其他服务器。",
+  "farm.network-leaves":
+    "{farm} 将没有任何服务器位于其地址 {address} 的子网中。未做任何更改。请先删除 {farm}，再使用新子网的地址重新创建。",
   "farm.last-server": "{name} 将没有可用的服务器。请先恢复或修复其他服务器。",
   "farm.not-ready": "设置已保存，但以下服务器在 {seconds} 秒后仍未就绪：{nodes}。原因见“Web 服务器场”页面。",
   "farm.not-a-farm": "{resource} 不是 Web 服务器场的资源。",

@@ -24,7 +24,8 @@ const parametersSchema = z.object({
   ip: z.string(),
   mechanism: mechanismSchema,
   subnet: z.string(),
-  servers: json.pipe(z.array(memberSchema).min(2).max(16)),
+  /** A new farm has at least two. An eviction can leave one. */
+  servers: json.pipe(z.array(memberSchema).min(1).max(16)),
   rules: json.pipe(settingsShape.rules),
   check: json.pipe(checkSchema),
 });

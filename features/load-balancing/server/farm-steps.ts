@@ -10,7 +10,7 @@ import { settleAll } from "@/server/operations/engine/settle-all";
 import { requireNode } from "@/server/operations/executors/node-operations";
 
 const WAIT_SECONDS = 120;
-const packageOf = { shares: "nftables", haproxy: "haproxy" } as const;
+export const packageOf = { shares: "nftables", haproxy: "haproxy" } as const;
 
 /** Refuses servers that cannot serve. Only then installs what they lack, and lets that program judge the settings. */
 export async function prepareServers(
