@@ -99,7 +99,7 @@ export const copiesAmong = (names: readonly string[]): { name: string; isComplet
 const snapshotSchema = z.strictObject({
   name: z.string(),
   at: z.number(),
-  purpose: z.enum(["manual", "scheduled", "transfer", "split-brain", "before-rollback"]),
+  purpose: z.enum(["manual", "scheduled", "transfer", "split-brain", "before-rollback", "before-switch"]),
   /** Of a classic LVM snapshot. `usedPercent` null: its disk is offline. */
   room: z.strictObject({ bytes: z.number(), usedPercent: z.number().nullable() }).nullable(),
   state: z.enum(["usable", "full", "merging"]),
@@ -193,7 +193,11 @@ const named = z.strictObject({ resource, snapshot: snapshotNameSchema });
 const toDestination = z.strictObject({ resource, destination: destinationSchema });
 
 export const snapshotTasks = {
-  "snapshot.take": { input: z.strictObject({ resource }), result: nothing },
+  /** `before-switch` (protocol 11) replaces the disk's previous snapshot with that purpose. */
+  "snapshot.take": {
+    input: z.strictObject({ resource, purpose: z.literal("before-switch").optional() }),
+    result: nothing,
+  },
   /** Fails unless this server has the hook, and room for the schedule. Changes nothing. */
   "snapshot.check-settings": {
     input: z.strictObject({ resource, settings: settingsSchema }),

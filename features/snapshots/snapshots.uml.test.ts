@@ -168,12 +168,16 @@ it("an export to a server names the missing key, links unchanged files, keeps th
     keep: 2,
     everyMinutes: null,
   };
-  await expect(
-    stand.client.operate({ type: "snapshot.configure-export", ...ofDisk("Tree"), settings, reason: "Test" }),
-  ).rejects.toThrow(/restrict ssh-ed25519/);
+  const advice = await stand.client
+    .operate({ type: "snapshot.configure-export", ...ofDisk("Tree"), settings, reason: "Test" })
+    .catch(String);
+  const options = `command="rrsync ${settings.directory}"`;
+  expect(advice).toContain(
+    `restrict,from="${stand.lab.host("alpha").addresses.public}",${options} ssh-ed25519`,
+  );
   for (const host of stand.lab.hosts)
     await server.run(["tee", "--append", "/root/.ssh/authorized_keys"], {
-      input: `restrict ${await host.run(["cat", "/etc/understudy/ssh/export.pub"])}`,
+      input: `restrict,from="${host.addresses.public}",${options} ${await host.run(["cat", "/etc/understudy/ssh/export.pub"])}`,
     });
   await screen.press("Export Settings…", "Snapshots of Tree-Files");
   await screen.dialog.getByRole("textbox", { name: "Server" }).fill(settings.server.host);

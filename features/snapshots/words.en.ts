@@ -29,6 +29,7 @@ export const snapshots = {
     transfer: "For a transfer",
     "split-brain": "Discarded after a split brain",
     "before-rollback": "Before a rollback",
+    "before-switch": "Before a copy from the other site",
   },
   used: "{percent} % of {size}",
   mountedAt: "Mounted at {mountPoint}",
@@ -139,6 +140,9 @@ export const snapshotPhrases = {
     "The rollback did not finish, and {disk} stays offline. The failed step shows why. Repeat the rollback, then bring {disk} online.",
   "snapshot.export-to-itself": "The directory is on the disk itself. Nothing was changed.",
   "snapshot.no-export": "{disk} has no export settings. Nothing was changed.",
+  "snapshot.key-not-authorized":
+    "The backup server refuses this node's key. Add this line to the user's `~/.ssh/authorized_keys` there, then retry. It allows only rsync in that directory; behind NAT, enter the address that the server sees: `{line}`",
+  /** From agents before protocol 11, which cannot use rrsync. */
   "snapshot.key-refused":
     "The backup server does not know this node's key. Add this line to the user's `~/.ssh/authorized_keys` there, then retry: `restrict {key}`",
   "snapshot.no-destination": "The destination cannot be used: {said}",

@@ -30,6 +30,7 @@ export const snapshots: typeof en.snapshots = {
     transfer: "传输用",
     "split-brain": "脑裂后被放弃的数据",
     "before-rollback": "回滚前",
+    "before-switch": "应用另一站点的副本前",
   },
   used: "{size} 的 {percent}%",
   mountedAt: "已挂载到 {mountPoint}",
@@ -132,6 +133,8 @@ export const snapshotPhrases: typeof en.snapshotPhrases = {
   "snapshot.left-offline": "回滚未完成，{disk} 保持脱机。原因见失败的步骤。请重新回滚，然后使 {disk} 联机。",
   "snapshot.export-to-itself": "该目录位于要导出的磁盘上。未做任何更改。",
   "snapshot.no-export": "{disk} 尚未设置导出。未做任何更改。",
+  "snapshot.key-not-authorized":
+    "备份服务器拒绝了此节点的公钥。请将以下一行添加到该用户的 `~/.ssh/authorized_keys` 后重试。该行只允许在此目录中使用 rsync；如经过 NAT，请填写服务器看到的地址：`{line}`",
   "snapshot.key-refused":
     "备份服务器未授权此节点的公钥。请将以下一行添加到该用户的 `~/.ssh/authorized_keys` 后重试：`restrict {key}`",
   "snapshot.no-destination": "无法使用目标位置：{said}",

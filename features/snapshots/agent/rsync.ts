@@ -1,8 +1,8 @@
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { runCommand } from "@/agent/run-command";
-import { publicKeyFor, sshCommand } from "@/agent/ssh/client";
+import { exportKeyLine, sshCommand } from "@/features/snapshots/agent/remote-shell";
 import {
   COMPLETE,
   copiesAmong,
@@ -12,6 +12,8 @@ import {
 } from "@/features/snapshots/protocol";
 import { problemError } from "@/protocol/phrase";
 import { toProblem } from "@/protocol/problem";
+
+const SSH_FAILED = 255;
 
 /** A directory of copies. Everything is done with rsync, so that a server may allow nothing else. */
 class CopyDirectory {
@@ -89,21 +91,36 @@ export async function connect(
   { id, servers, directory: path }: Destination,
   { create, signal }: { create?: true; signal?: AbortSignal },
 ): Promise<{ directory: CopyDirectory; copies: ReturnType<typeof copiesAmong> }> {
+  const open = async (server: Destination["servers"][number] | null, place: string) => {
+    const directory = server
+      ? new CopyDirectory(`${server.user}@[${server.host}]:`, place, await remoteOptions(id, server), signal)
+      : new CopyDirectory("", place, [RSYNC_EXACT_TIMES], signal);
+    if (create) await directory.touch(".understudy");
+    return { directory, copies: await directory.list() };
+  };
   const failures: string[] = [];
   for (const server of servers.length > 0 ? servers : [null]) {
-    const directory = server
-      ? new CopyDirectory(`${server.user}@[${server.host}]:`, path, await remoteOptions(id, server), signal)
-      : new CopyDirectory("", path, [RSYNC_EXACT_TIMES], signal);
     try {
-      if (create) await directory.touch(".understudy");
-      return { directory, copies: await directory.list() };
+      return await open(server, path).catch((thrown) => {
+        // Under `rrsync DIRECTORY`, that directory is the root. A folder is created there only if the server names it twice.
+        const mayBeConfined = create
+          ? stderrOf(thrown).includes(`"${dirname(path)}${path}`)
+          : id === "export" && toProblem(thrown).detail.command?.exitCode !== SSH_FAILED;
+        if (!server || !mayBeConfined) throw thrown;
+        return open(server, `/${basename(path)}`).catch(() => Promise.reject(thrown));
+      });
     } catch (thrown) {
-      const { detail, message } = toProblem(thrown);
-      failures.push(detail.command?.stderr.split(/\r?\n/)[0] || message);
+      failures.push(stderrOf(thrown).split(/\r?\n/)[0] || toProblem(thrown).message);
     }
   }
   const said = failures.join("; ");
-  if (id === "export" && said.includes("Permission denied (publickey"))
-    throw problemError({ code: "snapshot.key-refused", params: { key: await publicKeyFor(id) } });
+  const [server] = servers;
+  if (id === "export" && server && said.includes("Permission denied (publickey"))
+    throw problemError({
+      code: "snapshot.key-not-authorized",
+      params: { line: await exportKeyLine(server, dirname(path)) },
+    });
   throw problemError({ code: "snapshot.no-destination", params: { said } });
 }
+
+const stderrOf = (thrown: unknown): string => toProblem(thrown).detail.command?.stderr ?? "";

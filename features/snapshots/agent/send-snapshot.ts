@@ -2,8 +2,9 @@ import { isMounted, requireMounted } from "@/agent/disks/mounts";
 import { whileLocked } from "@/agent/while-locked";
 import type { ClusterDisk } from "@/compiler/editing/cluster-disks";
 import { readRuns, recordRun } from "@/features/snapshots/agent/last-runs";
-import { mountSnapshot, unmountSnapshot } from "@/features/snapshots/agent/mount-snapshot";
+import { mountSnapshot } from "@/features/snapshots/agent/mount-snapshot";
 import { openStore, requireStore } from "@/features/snapshots/agent/open-store";
+import { removeSnapshots } from "@/features/snapshots/agent/remove-snapshots";
 import { connect } from "@/features/snapshots/agent/rsync";
 import { takeSnapshot } from "@/features/snapshots/agent/take-snapshot";
 import { isDue } from "@/features/snapshots/model/schedule";
@@ -21,7 +22,7 @@ export async function sendIfDue(
   destination: Destination,
   everyMinutes: number,
 ): Promise<void> {
-  if (!(await isMounted(disk))) return whileLocked(disk.resource, () => removeTransferSnapshots(disk));
+  if (!(await isMounted(disk))) return whileLocked(disk.resource, () => removeSnapshots(disk, "transfer"));
   const last = (await readRuns(disk.resource)).find(({ id }) => id === destination.record);
   if (isDue(last?.recoveryPoint ?? null, everyMinutes * 60_000, Date.now()))
     await sendSnapshot(disk, destination, {});
@@ -35,8 +36,8 @@ export const sendSnapshot = (disk: ClusterDisk, destination: Destination, option
       recordRun(disk.resource, destination.record, async () => {
         await requireMounted(disk);
         // Those that a crash or a failover left behind.
-        await removeTransferSnapshots(disk);
-        return send(disk, destination, options).finally(() => removeTransferSnapshots(disk));
+        await removeSnapshots(disk, "transfer");
+        return send(disk, destination, options).finally(() => removeSnapshots(disk, "transfer"));
       }),
     options.signal,
   );
@@ -70,12 +71,4 @@ async function send(
   const kept = [...complete, name].slice(-destination.keep);
   for (const old of new Set([...complete, ...bases])) if (!kept.includes(old)) await directory.remove(old);
   return timeOf(snapshot);
-}
-
-async function removeTransferSnapshots(disk: ClusterDisk): Promise<void> {
-  const store = await openStore(disk);
-  for (const snapshot of store?.facts.snapshots.filter(({ purpose }) => purpose === "transfer") ?? []) {
-    await unmountSnapshot(snapshot);
-    await store?.remove(snapshot.name);
-  }
 }

@@ -1,9 +1,10 @@
 import { requireClusterDisk } from "@/agent/disks/cluster-disks";
 import { isMounted } from "@/agent/disks/mounts";
-import { publicKeyFor } from "@/agent/ssh/client";
 import type { Executor } from "@/agent/tasks/task-context";
 import { mountSnapshot, unmountSnapshot } from "@/features/snapshots/agent/mount-snapshot";
 import { openStore, requireStore } from "@/features/snapshots/agent/open-store";
+import { publicKeyFor } from "@/features/snapshots/agent/remote-shell";
+import { removeSnapshots } from "@/features/snapshots/agent/remove-snapshots";
 import { connect } from "@/features/snapshots/agent/rsync";
 import { sendSnapshot } from "@/features/snapshots/agent/send-snapshot";
 import { requireHook, takeSnapshot } from "@/features/snapshots/agent/take-snapshot";
@@ -32,8 +33,11 @@ async function findUsable(named: Named, isStopped = false) {
 }
 
 export const snapshotExecutors: { [Type in keyof typeof snapshotTasks]: Executor<Type> } = {
-  async "snapshot.take"({ resource }) {
-    await takeSnapshot(await requireClusterDisk(resource), "manual");
+  async "snapshot.take"({ resource, purpose }) {
+    const disk = await requireClusterDisk(resource);
+    // First, because the reserve has room for only one of them.
+    if (purpose) await removeSnapshots(disk, purpose);
+    await takeSnapshot(disk, purpose ?? "manual");
     return {};
   },
   async "snapshot.check-settings"({ resource, settings }) {

@@ -22,6 +22,8 @@ export const READ_ONLY = "ro,nosuid,nodev,noexec";
 export function purposeOf(name: string): Snapshot["purpose"] {
   if (name.startsWith("split-brain-")) return "split-brain";
   return (
-    (/(scheduled|transfer|before-rollback)-\d{8}T\d{6}Z$/.exec(name)?.[1] as Snapshot["purpose"]) ?? "manual"
+    (/(scheduled|transfer|before-rollback|before-switch)-\d{8}T\d{6}Z$/.exec(
+      name,
+    )?.[1] as Snapshot["purpose"]) ?? "manual"
   );
 }

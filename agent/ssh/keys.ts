@@ -1,0 +1,32 @@
+import { existsSync } from "node:fs";
+import { mkdir, readdir, readFile, rm } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { ifMissing } from "@/agent/if-missing";
+import { paths } from "@/agent/paths";
+import { runCommand } from "@/agent/run-command";
+import { whileLocked } from "@/agent/while-locked";
+
+/** Keys of exports and remote sites. A key's other files are named `KEY.…`. */
+export const KEY_FOLDER = join(paths.configuration, "ssh");
+
+/** Creates the key pair if it is missing, and returns the public key. The private key never leaves this server. */
+export const makeKey = (file: string): Promise<string> =>
+  whileLocked("@ssh-keys", async () => {
+    if (!existsSync(file)) {
+      await mkdir(dirname(file), { recursive: true, mode: 0o700 });
+      await runCommand("ssh-keygen", ["-q", "-t", "ed25519", "-N", "", "-C", "", "-f", file]);
+      await runCommand("sync", [file, `${file}.pub`, dirname(file)]);
+    }
+    return (await readFile(`${file}.pub`, "utf8")).trim();
+  });
+
+/** Deletes the keys in `KEY_FOLDER` whose name matches, with their pinned host keys. */
+export async function deleteKeys(matches: (name: string) => boolean): Promise<void> {
+  for (const file of await readdir(KEY_FOLDER).catch(ifMissing([])))
+    if (matches(file.replace(/\..*/, ""))) await rm(join(KEY_FOLDER, file), { force: true });
+}
+
+/** null: this server has no SSH server with an Ed25519 key. */
+export const readHostKey = async (): Promise<string | null> =>
+  /^\S+ \S+/.exec(await readFile("/etc/ssh/ssh_host_ed25519_key.pub", "utf8").catch(ifMissing("")))?.[0] ??
+  null;
