@@ -38,19 +38,38 @@ export const destinationOf = ({ id, term, peers }: Link): Destination => ({
   keep: 2,
 });
 
+/** The first agent protocol that records terms on the disk, and limits a link's keys to addresses. */
+export const TERMS_SINCE = 11;
+
+/** Recorded on each disk with its files, so that no change of a definition can alter it. */
+export const filesTermSchema = z.strictObject({
+  term: z
+    .number()
+    .int()
+    .min(0)
+    .describe("rises with every switch; the site with the higher one was active later"),
+  role: linkSchema.shape.role,
+});
+export type FilesTerm = z.infer<typeof filesTermSchema>;
+
 /** In a server's report: the time of the newest complete copy on each standby disk that it has mounted. */
 export const remoteSiteReport = {
   receivedCopies: z.array(z.strictObject({ resource: z.string(), at: z.number() })).optional(),
+  siteFiles: z.array(filesTermSchema.extend({ resource: z.string() })).optional(),
 } as const;
 
 const remoteLinkSchema = linkSchema.omit({ peers: true }).extend({
   resource: z.string(),
   /** At a standby site; null: none, or unknown. */
   receivedAt: z.number().nullable(),
+  files: filesTermSchema.optional().describe("missing: the disk is not mounted, or has no record"),
 });
 export type RemoteLink = z.infer<typeof remoteLinkSchema>;
 export const remoteSiteState = { remoteLinks: z.array(remoteLinkSchema).default([]) } as const;
 export const remoteSiteAttention = { "remote-site-behind": "fence-device-untested" } as const;
+export const remoteSiteRemedies = [
+  z.strictObject({ do: z.literal("choose-site"), resource: z.string() }),
+] as const;
 
 const resource = cibIdSchema.describe("mounts the disk");
 const ofDisk = { id: idSchema, clusterId: idSchema, resource };
@@ -71,7 +90,12 @@ export const remoteSiteOperations = [
   z.strictObject({
     ...ofDisk,
     type: z.literal("remote-site.switch"),
-    force: z.boolean().default(false).describe("the other site is lost: start from the last copy"),
+    force: z
+      .boolean()
+      .default(false)
+      .describe(
+        "the other site is lost: start from the last copy; or no site or the wrong one is active: keep this site's files",
+      ),
     reason,
   }),
   /** At the standby site: starts the services on a fresh copy and stops them again, while the active site keeps serving. */
@@ -91,12 +115,22 @@ const ofLink = z.strictObject({ id: idSchema, resource });
 
 export const remoteSiteTasks = {
   "remote-site.host-key": { input: nothing, result: z.strictObject({ hostKey: publicKeySchema }) },
-  /** Lets exactly these keys write to the link's folder of copies. */
+  /** Lets exactly these keys write to the link's folder of copies. From protocol 11 on, `hosts` has the address of each key. */
   "remote-site.authorize": {
-    input: ofLink.extend({ keys: z.array(publicKeySchema).max(32) }),
+    input: ofLink.extend({
+      keys: z.array(publicKeySchema).max(32),
+      hosts: z.array(hostSchema).max(32).optional(),
+    }),
     result: nothing,
   },
-  /** Replaces the disk's files with the newest complete copy. */
-  "remote-site.apply-copy": { input: ofLink, result: nothing },
+  /** Deletes the link's keys on this node, and its term if the disk is mounted here. */
+  "remote-site.forget": { input: ofLink, result: nothing },
+  "remote-site.read-term": { input: ofLink, result: z.strictObject({ files: filesTermSchema.nullable() }) },
+  "remote-site.write-term": { input: ofLink.extend({ files: filesTermSchema.nullable() }), result: nothing },
+  /** Replaces the disk's files with the newest complete copy. Refused if they were active later than `term`, the sender's. */
+  "remote-site.apply-copy": {
+    input: ofLink.extend({ term: filesTermSchema.shape.term.optional() }),
+    result: nothing,
+  },
   "remote-site.delete-copies": { input: ofLink, result: nothing },
 } as const;

@@ -52,6 +52,17 @@ const act = async (action: string) => {
   await screen.press(`${action}…`);
   await screen.commit(action);
 };
+const choose = async (site: string, screenshot: string) => {
+  await screen.press("Choose Active Site…");
+  await screen.dialog.getByRole("radio", { name: site }).check();
+  await screen.dialog.getByLabel(/^I accept the loss/).check();
+  await screen.shows(/^I accept the loss/, screenshot);
+  await screen.commit(`Use the Copy of ${site}`);
+};
+const keysOn = (host: LabHost) =>
+  host.run(["sh", "-c", "cat /root/.ssh/authorized_keys 2>/dev/null || true"]);
+const termOn = (host: LabHost) =>
+  host.run(["sh", "-c", `cat ${mountPoint}/.snapshots/*.term`]).then(JSON.parse);
 
 it("sites are linked only if they reach each other, and then the standby's recovery point is shown", async () => {
   const standby = { clusterId: farId, resource };
@@ -66,7 +77,7 @@ it("sites are linked only if they reach each other, and then the standby's recov
       reason: "Test",
     }),
   ).rejects.toThrow(/Connection refused/);
-  expect(await far.run(["cat", "/root/.ssh/authorized_keys"])).not.toContain("rrsync");
+  expect(await keysOn(far)).not.toContain("rrsync");
   expect(await serves(far)).toBe(true);
 
   for (const host of stand.lab.hosts) await host.run(["systemctl", "enable", "--now", "ssh"]);
@@ -77,6 +88,9 @@ it("sites are linked only if they reach each other, and then the standby's recov
   await screen.dialog.getByLabel("Type far").fill("far");
   await screen.commit("Link Sites");
   expect(await serves(far)).toBe(false);
+  expect(await keysOn(far)).toContain(
+    `from="${stand.lab.host("alpha").addresses.public}",command="/usr/bin/rrsync`,
+  );
   await sendNow(await near());
   await screen.shows(/^Recovery point/, "remote-site");
 });
@@ -86,6 +100,7 @@ it("a rehearsal starts the standby's services on a fresh copy, and leaves the ac
   await Promise.all([act("Rehearse Switch"), until("the standby's service runs", 120, () => serves(far))]);
   expect(await far.run(["cat", file])).toBe("2");
   expect([await serves(await near()), await serves(far)]).toEqual([true, false]);
+  expect(await far.run(["lvs", "Data"])).toContain("before-switch");
 });
 
 it("a switch loses nothing, and the copies then go the other way", async () => {
@@ -102,6 +117,10 @@ it("a switch loses nothing, and the copies then go the other way", async () => {
   await act("Switch to far");
   expect(await far.run(["cat", file])).toBe("3");
   expect([await serves(await near()), await serves(far)]).toEqual([false, true]);
+  expect([await termOn(await near()), await termOn(far)]).toEqual([
+    { term: 1, role: "standby" },
+    { term: 2, role: "active" },
+  ]);
   await far.writeFile(file, "4");
   await act("Rehearse Switch");
   expect(await (await near()).run(["cat", file])).toBe("4");
@@ -111,7 +130,7 @@ it("a lost site is taken over from the last copy, and becomes the standby when i
   await far.writeFile(file, "5, never sent");
   await far.run(["sync"]);
   await far.crash();
-  await act("Take Over at disks");
+  await choose("disks", "site-lost");
   expect(await serves(await near())).toBe(true);
 
   await far.start();
@@ -122,11 +141,38 @@ it("a lost site is taken over from the last copy, and becomes the standby when i
     ({ clusters }) => clusters[farId]?.groups.Data?.state === "online",
   );
   await screen.shows(/Both sites of .* are active/, "both-sites-active");
-  await act("Keep disks Active");
+  await choose("disks", "choose-site");
   expect(await serves(far)).toBe(false);
   expect(await far.run(["lvs", "Data"])).toContain("data-manual");
   expect(await (await near()).run(["cat", file])).toBe("4");
-  await act("Remove Link");
-  for (const host of stand.lab.hosts)
-    expect(await host.run(["cat", "/root/.ssh/authorized_keys"])).not.toContain("rrsync");
+});
+
+it("an evicted node loses its key at the other site (L5)", async () => {
+  const { standby } = await findOwner(stand, mountPoint);
+  const key = (await standby.run(["sh", "-c", "cat /etc/understudy/ssh/*.pub"])).trim();
+  expect(await keysOn(far)).toContain(key);
+  const node = standby.name;
+  await stand.client.operate(
+    { type: "node.evict", clusterId, node, confirmName: node, reason: "Test" },
+    { seconds: 300 },
+  );
+  expect(await keysOn(far)).not.toContain(key);
+  expect(await keysOn(far)).toContain("rrsync");
+  expect(await standby.run(["ls", "/etc/understudy/ssh"])).toBe("");
+});
+
+it("destroying one cluster ends the link at both ends (L5)", async () => {
+  await stand.client.operate(
+    { type: "cluster.destroy", clusterId: farId, confirmName: "far", reason: "Test" },
+    { seconds: 300 },
+  );
+  for (const host of stand.lab.hosts) {
+    expect(await keysOn(host)).not.toContain("rrsync");
+    expect(await host.run(["ls", "/etc/understudy/ssh"])).toBe("");
+  }
+  await stand.client.waitForState(
+    "the link is gone",
+    30,
+    ({ clusters }) => clusters[clusterId]?.remoteLinks.length === 0,
+  );
 });

@@ -1,6 +1,7 @@
 /** English texts about remote sites. */
 export const remoteSite = {
   verbs: {
+    "choose-site": "Choose Active Site…",
     "new-remote-site": "New Remote Site…",
   },
   title: "Remote site of {disk}",
@@ -33,13 +34,10 @@ export const remoteSite = {
     action: "Switch to {site}",
     text: "The services stop, the last changes are copied and checked, and the services start at {site}. No data is lost, and copies then go the other way. Point your clients or DNS to the addresses of {site} afterwards.",
   },
-  force: {
-    action: "Take Over at {site}",
-    text: "The active site does not serve its disk, or does not answer. The services start at {site}, and everything written after {at} is missing. The console cannot fence the other site: make sure that clients no longer use it.",
-  },
-  keep: {
-    action: "Keep {site} Active",
-    text: "The other site stops its services and becomes the standby of {site}. Its own changes are kept only in a snapshot, which is taken there first.",
+  choose: {
+    action: "Choose Active Site",
+    lost: "The active site does not serve its disk, or does not answer. Taking over starts the services at the standby site from its last copy. The console cannot fence the other site: make sure that clients no longer use it.",
+    both: "The site that you choose stays or becomes active, with the files that it has now. The other site stops its services and becomes the standby. Its own changes are kept only in a snapshot, which is taken there first.",
   },
   rehearse: {
     action: "Rehearse Switch",
@@ -57,9 +55,28 @@ export const remoteSitePhrases = {
   "revised.site-removed": "removed the remote site of {resource}",
   "attention.site-behind": "The standby site has no current copy of {disk}.",
   "attention.both-active":
-    "Both sites of {disk} are active, and their data drifts apart. On the Storage page of the site with the right data, choose to keep it active.",
-  "attention.both-standby":
-    "No site of {disk} is active. If a switch was interrupted, repeat it on the Storage page.",
+    "Both sites of {disk} are active, and their data drifts apart. Choose the site whose data to keep.",
+  "attention.both-standby": "No site of {disk} is active. Choose the site whose data to keep.",
+  "revised.site-nodes": "updated the nodes of the other site, {site}",
+  "attention.site-lost":
+    "The active site does not serve {disk}, or does not answer. If it is lost, take over at the standby site.",
+  "attention.site-wrong":
+    "The active site of {disk} does not have the newest files. Choose the site whose data to keep.",
+  "reason.site-diverged": "Both sites are active, so each may have writes that the other lacks.",
+  "reason.site-unknown": "The disks do not record which site was active last.",
+  "reason.site-older": "Its files are from before the last switch.",
+  "step.site-not-told":
+    "The other site of {disk} does not answer, and still lists the old nodes and their keys. Rehearse a switch when it is back.",
+  "step.site-not-ended":
+    "The other site of {disk} does not answer, and keeps its end of the link. Choose Remove Link there.",
+  "site.has-newer":
+    "{site} has newer files than {other}, which would overwrite them. Nothing was changed. Choose the active site on the Storage page.",
+  "site.newest-unknown":
+    "No site is active, and the disks do not record which was active last. Nothing was changed. Choose the active site on the Storage page.",
+  "site.agents-differ":
+    "The agents at {site} have different versions. Nothing was changed. Finish updating them, then switch.",
+  "site.copy-older": "This site's files are newer than the copy. They were not changed.",
+  "site.files-superseded": "This site's files are from before the last switch, so they are not sent.",
   "step.apply-copy": "Replace the files at {site} with the newest copy",
   "site.no-ssh":
     "This server has no SSH server with an Ed25519 host key. Install `openssh-server`, then retry.",
@@ -83,3 +100,5 @@ export const remoteSiteOperationTypes = {
   "remote-site/rehearse": "Rehearse switch of sites",
   "remote-site/unlink": "Remove remote site",
 };
+
+export const remoteSiteRemedies = { "choose-site": "Choose Active Site…" };

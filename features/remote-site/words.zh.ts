@@ -3,6 +3,7 @@ import type * as en from "@/features/remote-site/words.en";
 /** Chinese texts about remote sites. */
 export const remoteSite: typeof en.remoteSite = {
   verbs: {
+    "choose-site": "选择活动站点…",
     "new-remote-site": "新建异地容灾…",
   },
   title: "{disk} 的异地容灾",
@@ -35,13 +36,10 @@ export const remoteSite: typeof en.remoteSite = {
     action: "切换到 {site}",
     text: "先停止服务，传输并校验最后的更改，再在 {site} 启动服务。数据不会丢失，传输方向随之反转。完成后请将客户端或 DNS 指向 {site} 的地址。",
   },
-  force: {
-    action: "由 {site} 强制接管",
-    text: "主站点的磁盘未联机或站点无响应。服务将在 {site} 启动，{at} 之后写入的数据将缺失。控制台无法隔离对端站点，请确保客户端不再访问它。",
-  },
-  keep: {
-    action: "保留 {site} 为主站点",
-    text: "对端站点将停止服务并成为 {site} 的备站点。它单独写入的数据仅保留在此刻于该站点创建的快照中。",
+  choose: {
+    action: "选择活动站点",
+    lost: "活动站点未提供其磁盘或没有响应。接管将在备用站点用最后一个副本启动服务。控制台无法隔离另一站点：请确保客户端不再使用它。",
+    both: "所选站点将以其现有文件保持或成为活动站点。另一站点停止服务并成为备用站点，其自身的更改仅保留在事先创建的快照中。",
   },
   rehearse: {
     action: "容灾演练",
@@ -58,9 +56,23 @@ export const remoteSitePhrases: typeof en.remoteSitePhrases = {
   "revised.site-standby": "将 {resource} 设为备站点",
   "revised.site-removed": "解除了 {resource} 的异地容灾",
   "attention.site-behind": "备站点上没有 {disk} 的最新副本。",
-  "attention.both-active":
-    "{disk} 的两个站点都是主站点，数据正在产生分歧。请在数据正确的站点的“存储”页面上将其保留为主站点。",
-  "attention.both-standby": "{disk} 当前没有主站点。如果切换被中断，请在“存储”页面重新切换。",
+  "attention.both-active": "{disk} 的两个站点都处于活动状态，数据正在分叉。请选择要保留哪个站点的数据。",
+  "attention.both-standby": "{disk} 没有活动站点。请选择要保留哪个站点的数据。",
+  "revised.site-nodes": "更新了另一站点 {site} 的节点",
+  "attention.site-lost": "活动站点未提供 {disk} 或没有响应。如果该站点已失效，请在备用站点接管。",
+  "attention.site-wrong": "{disk} 的活动站点没有最新的文件。请选择要保留哪个站点的数据。",
+  "reason.site-diverged": "两个站点都处于活动状态，各自可能有对方没有的写入。",
+  "reason.site-unknown": "磁盘上没有记录哪个站点最后处于活动状态。",
+  "reason.site-older": "其文件来自上次切换之前。",
+  "step.site-not-told": "{disk} 的另一站点没有响应，仍保留旧的节点及其密钥。请在其恢复后演练一次切换。",
+  "step.site-not-ended": "{disk} 的另一站点没有响应，仍保留其一端的链接。请在该站点移除链接。",
+  "site.has-newer":
+    "{site} 的文件比 {other} 的新，继续将覆盖这些文件。未做任何更改。请在“存储”页面选择活动站点。",
+  "site.newest-unknown":
+    "没有活动站点，且磁盘上没有记录哪个站点最后处于活动状态。未做任何更改。请在“存储”页面选择活动站点。",
+  "site.agents-differ": "{site} 的各代理版本不一致。未做任何更改。请先完成代理更新，再切换。",
+  "site.copy-older": "此站点的文件比该副本新，文件未被更改。",
+  "site.files-superseded": "此站点的文件来自上次切换之前，因此不会发送。",
   "step.apply-copy": "用最新副本替换 {site} 上的文件",
   "site.no-ssh": "此服务器没有带 Ed25519 主机密钥的 SSH 服务。请安装 `openssh-server` 后重试。",
   "site.odd-mount-point": "挂载点 {mountPoint} 只能包含 ASCII 字母、数字、点、连字符和下划线。",
@@ -81,3 +93,5 @@ export const remoteSiteOperationTypes: typeof en.remoteSiteOperationTypes = {
   "remote-site/rehearse": "容灾演练",
   "remote-site/unlink": "解除异地容灾",
 };
+
+export const remoteSiteRemedies = { "choose-site": "选择活动站点…" };

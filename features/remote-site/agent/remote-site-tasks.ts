@@ -1,29 +1,27 @@
-import { mkdir, readFile, realpath } from "node:fs/promises";
+import { mkdir } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { requireClusterDisk } from "@/agent/disks/cluster-disks";
 import { isMounted, requireMounted } from "@/agent/disks/mounts";
 import { makePrivateFolder } from "@/agent/disks/private-folder";
 import { runCommand } from "@/agent/run-command";
-import { withLinkKeys } from "@/agent/ssh/authorized-keys";
+import { readHostKey } from "@/agent/ssh/keys";
 import type { Executor } from "@/agent/tasks/task-context";
-import { writeAtomically } from "@/agent/write-atomically";
+import { readFilesTerm, writeFilesTerm } from "@/features/remote-site/agent/files-term";
+import { acceptFrom, forgetLinks } from "@/features/remote-site/agent/link-keys";
 import { copiesFolder, newestCopy } from "@/features/remote-site/agent/received-copies";
 import type { remoteSiteTasks } from "@/features/remote-site/protocol";
 import { RSYNC_COPY, RSYNC_EXACT_TIMES } from "@/features/snapshots/protocol";
 import { problemError } from "@/protocol/phrase";
 
-const AUTHORIZED_KEYS = "/root/.ssh/authorized_keys";
-
-const readIfPresent = (file: string): Promise<string> =>
-  readFile(file, "utf8").catch((error: NodeJS.ErrnoException) => {
-    if (error.code === "ENOENT") return "";
-    throw error;
-  });
+async function mountedDisk(resource: string) {
+  const disk = await requireClusterDisk(resource);
+  await requireMounted(disk);
+  return disk;
+}
 
 /** The mounted disk, and its folder of copies. */
 async function openCopies({ id, resource }: { id: string; resource: string }) {
-  const disk = await requireClusterDisk(resource);
-  await requireMounted(disk);
+  const disk = await mountedDisk(resource);
   const folder = copiesFolder(disk, id);
   await makePrivateFolder(dirname(folder));
   await mkdir(folder, { recursive: true });
@@ -32,24 +30,38 @@ async function openCopies({ id, resource }: { id: string; resource: string }) {
 
 export const remoteSiteExecutors: { [Type in keyof typeof remoteSiteTasks]: Executor<Type> } = {
   async "remote-site.host-key"() {
-    const hostKey = /^\S+ \S+/.exec(await readIfPresent("/etc/ssh/ssh_host_ed25519_key.pub"))?.[0];
+    const hostKey = await readHostKey();
     if (!hostKey) throw problemError({ code: "site.no-ssh" });
     return { hostKey };
   },
-  async "remote-site.authorize"({ id, resource, keys }) {
+  async "remote-site.authorize"({ id, resource, keys, hosts }) {
     const disk = await requireClusterDisk(resource);
-    const folder = copiesFolder(disk, id);
-    // The SSH server passes the folder to a shell.
-    if (!/^[\w./-]+$/.test(folder))
-      throw problemError({ code: "site.odd-mount-point", params: { mountPoint: disk.mountPoint } });
+    await acceptFrom(
+      disk,
+      id,
+      keys.map((publicKey, i) => ({ publicKey, host: hosts?.[i] })),
+    );
     if (keys.length > 0 && (await isMounted(disk))) await openCopies({ id, resource });
-    await mkdir(dirname(AUTHORIZED_KEYS), { recursive: true, mode: 0o700 });
-    const file = await realpath(AUTHORIZED_KEYS).catch(() => AUTHORIZED_KEYS);
-    await writeAtomically(file, withLinkKeys(await readIfPresent(file), id, folder, keys), 0o600);
     return {};
   },
-  async "remote-site.apply-copy"(link, context) {
+  async "remote-site.forget"({ id, resource }) {
+    await forgetLinks((link) => link === id);
+    const disk = await requireClusterDisk(resource);
+    if (await isMounted(disk)) await writeFilesTerm(disk, id, null);
+    return {};
+  },
+  async "remote-site.read-term"({ id, resource }) {
+    return { files: await readFilesTerm(await mountedDisk(resource), id) };
+  },
+  async "remote-site.write-term"({ id, resource, files }) {
+    await writeFilesTerm(await mountedDisk(resource), id, files);
+    return {};
+  },
+  async "remote-site.apply-copy"({ term, ...link }, context) {
     const { disk, folder } = await openCopies(link);
+    const files = await readFilesTerm(disk, link.id);
+    if (files?.role === "active" && (term === undefined || files.term >= term))
+      throw problemError({ code: "site.copy-older" });
     const copy = await newestCopy(folder);
     if (!copy) throw problemError({ code: "site.no-copy" });
     await runCommand(

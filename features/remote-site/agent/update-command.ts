@@ -1,7 +1,10 @@
 import { diskJobCommand } from "@/agent/disks/disk-job-command";
+import { isMounted } from "@/agent/disks/mounts";
 import type { ClusterDisk } from "@/compiler/editing/cluster-disks";
+import { readFilesTerm } from "@/features/remote-site/agent/files-term";
 import { destinationOf, remoteSiteJob } from "@/features/remote-site/protocol";
 import type { Destination } from "@/features/snapshots/protocol";
+import { problemError } from "@/protocol/phrase";
 
 /** Snapshots are another feature, so their transfer is handed in. */
 export const remoteSiteCommand = (
@@ -11,6 +14,10 @@ export const remoteSiteCommand = (
     remoteSiteJob,
     "copies the disks that are due to their standby sites",
     async (disk, link) => {
-      if (link.role === "active") await sendIfDue(disk, destinationOf(link), link.everyMinutes);
+      if (link.role !== "active") return;
+      // Files from before a switch must not replace the copies of later ones.
+      if ((await isMounted(disk)) && (await readFilesTerm(disk, link.id))?.role === "standby")
+        throw problemError({ code: "site.files-superseded" });
+      await sendIfDue(disk, destinationOf(link), link.everyMinutes);
     },
   );

@@ -1,8 +1,9 @@
 import { settingsOf } from "@/compiler/editing/disk-settings";
 import { type Link, remoteSiteJob } from "@/features/remote-site/protocol";
 import { Site } from "@/features/remote-site/server/site";
+import { peersOf } from "@/features/remote-site/server/site-peers";
+import { writeTerms } from "@/features/remote-site/server/terms";
 import { noSettings, snapshotPackages } from "@/features/snapshots/protocol";
-import type { Definition } from "@/protocol/definition";
 import type { RequestOf } from "@/protocol/operation";
 import { phrase, problemError } from "@/protocol/phrase";
 import type { AgentHub } from "@/server/agents/agent-hub";
@@ -40,19 +41,13 @@ export async function linkSites(
   await installOn(run, [...here.nodes, ...there.nodes], [...snapshotPackages]);
 
   const siteAt = async (place: typeof here, role: Link["role"], other: typeof here) => {
-    const peers = other.nodes.map(async (node) => ({
-      host: addressOf(other.definition, node.name),
-      port,
-      ...(await run.task(node, "remote-site.host-key", {})),
-      ...(await run.task(node, "snapshot.make-key", { id })),
-    }));
     return new Site(run, parts, place, {
       id,
       term: id,
       role,
       everyMinutes,
       peerClusterId: other.clusterId,
-      peers: await Promise.all(peers),
+      peers: await peersOf(run, other.definition, { id, port }),
     });
   };
   const [active, standby] = [await siteAt(here, "active", there), await siteAt(there, "standby", here)];
@@ -64,6 +59,7 @@ export async function linkSites(
       await site.acceptCopies(true);
     }
     for (const site of [active, standby]) await site.checkWayToPeer();
+    await writeTerms(active, standby);
     await standby.setRole("standby");
     await active.setRole("active");
     await standby.turnServices("offline");
@@ -71,10 +67,3 @@ export async function linkSites(
     throw await rollback.after(thrown);
   }
 }
-
-/** A network for heartbeats alone does not reach another site. */
-const addressOf = ({ networks }: Definition, node: string): string =>
-  networks
-    .filter(({ role }) => role !== "private")
-    .flatMap(({ interfaces }) => interfaces)
-    .find((each) => each.node === node)?.address ?? node;

@@ -1,3 +1,5 @@
+import { endIn } from "@/features/remote-site/model/link-ends";
+import { type SiteEnd, siteCopies } from "@/features/remote-site/model/site-copies";
 import type { RemoteLink } from "@/features/remote-site/protocol";
 import { causesOf, isBehind, type LastRun } from "@/features/snapshots/protocol";
 import { phrase } from "@/protocol/phrase";
@@ -9,9 +11,15 @@ import type { Ending } from "@/server/shut-down";
 export function watchRemoteSites({ clusters }: Pick<FeatureParts, "clusters">): Ending[] {
   clusters.addTroubles(({ cluster, now }) =>
     cluster.remoteLinks.flatMap((link) => {
-      const other = clusters.state(link.peerClusterId)?.remoteLinks.find(({ id }) => id === link.id);
+      const [here, there] = [
+        endIn(cluster, link.id, ""),
+        endIn(clusters.state(link.peerClusterId), link.id, ""),
+      ];
+      const { copies, needsChoice } = siteCopies(here, there);
       const run = cluster.snapshotDisks.flatMap(({ runs }) => runs).find(({ id }) => id === link.term);
-      const [first, ...causes] = complaintsOf(link, other, run, now);
+      const canChoose =
+        needsChoice && copies.some(({ isPresent, standing }) => isPresent && standing !== "absent");
+      const [first, ...causes] = complaintsOf(link, there, canChoose && here.isPresent, run, now);
       if (!first) return [];
       return [
         {
@@ -21,7 +29,7 @@ export function watchRemoteSites({ clusters }: Pick<FeatureParts, "clusters">): 
           phrase: first,
           causes,
           since: null,
-          remedies: [],
+          remedies: canChoose ? [{ do: "choose-site", resource: link.resource }] : [],
         },
       ];
     }),
@@ -31,11 +39,13 @@ export function watchRemoteSites({ clusters }: Pick<FeatureParts, "clusters">): 
 
 function complaintsOf(
   { role, resource: disk, everyMinutes }: RemoteLink,
-  other: RemoteLink | undefined,
+  { link: other, isPresent }: SiteEnd,
+  needsChoice: boolean,
   run: LastRun | undefined,
   now: number,
 ): Phrase[] {
   if (role === other?.role) return [phrase(`attention.both-${role}`, { disk })];
+  if (needsChoice) return [phrase(isPresent ? "attention.site-wrong" : "attention.site-lost", { disk })];
   if (role === "standby") return [];
   const isCurrent = run && other?.receivedAt && !isBehind(run, everyMinutes * 60_000, now);
   return isCurrent ? [] : [phrase("attention.site-behind", { disk }), ...(run ? causesOf(run) : [])];

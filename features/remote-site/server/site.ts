@@ -1,35 +1,59 @@
 import { type ClusterDisk, clusterDisksOf } from "@/compiler/editing/cluster-disks";
 import { settingsOf, withDiskSettings } from "@/compiler/editing/disk-settings";
-import { destinationOf, type Link, remoteSiteJob } from "@/features/remote-site/protocol";
+import {
+  destinationOf,
+  type FilesTerm,
+  type Link,
+  remoteSiteJob,
+  TERMS_SINCE,
+} from "@/features/remote-site/protocol";
+import { peersOf } from "@/features/remote-site/server/site-peers";
 import { TRANSFER_S } from "@/features/snapshots/protocol";
 import type { Definition } from "@/protocol/definition";
 import { phrase, problemError } from "@/protocol/phrase";
+import { toProblem } from "@/protocol/problem";
 import { revisionReason } from "@/protocol/revision-summary";
-import { participantsOf } from "@/server/operations/engine/commander";
+import { type ClusterParts, participantsOf } from "@/server/operations/engine/commander";
 import type { ExecutorParts } from "@/server/operations/engine/operation-kind";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
 import { changeAtOnce } from "@/server/operations/steps/change-at-once";
 import { type DiskName, findDisk, findMountedDisk } from "@/server/operations/steps/find-disk";
 import { turnResources } from "@/server/operations/steps/turn-resources";
 
-/** One end of a link, with the steps that operations take there. `link` is as it was when the operation began. */
-export class Site {
+/** One end of a link, with the steps that operations take there. `link` has the role with which the operation began. */
+export class Site<Parts extends ClusterParts = ExecutorParts> {
   constructor(
     private readonly run: OperationRun,
-    private readonly parts: ExecutorParts,
+    private readonly parts: Parts,
     private readonly place: { clusterId: string; definition: Definition; disk: ClusterDisk },
-    readonly link: Link,
+    public link: Link,
   ) {}
 
-  static async find(
+  static async find<Parts extends ClusterParts>(
     run: OperationRun,
-    parts: ExecutorParts,
+    parts: Parts,
     { clusterId, resource }: DiskName,
-  ): Promise<Site> {
+  ): Promise<Site<Parts>> {
     const found = await findDisk(parts, { clusterId, resource });
     const link = settingsOf(found.disk, remoteSiteJob);
     if (!link) throw problemError({ code: "site.not-linked", params: { disk: resource } });
     return new Site(run, parts, { clusterId, ...found }, link);
+  }
+
+  static allOf<Parts extends ClusterParts>(
+    run: OperationRun,
+    parts: Parts,
+    clusterId: string,
+    definition: Definition,
+  ): Site<Parts>[] {
+    return clusterDisksOf(definition).flatMap((disk) => {
+      const link = settingsOf(disk, remoteSiteJob);
+      return link ? [new Site(run, parts, { clusterId, definition, disk }, link)] : [];
+    });
+  }
+
+  get resource(): string {
+    return this.place.disk.resource;
   }
 
   get name(): string {
@@ -37,7 +61,7 @@ export class Site {
   }
 
   /** The other end; null: its cluster does not answer, or no longer has the link. */
-  async peer(): Promise<Site | null> {
+  async peer(): Promise<Site<Parts> | null> {
     const { peerClusterId: clusterId, id } = this.link;
     if (!this.parts.stateOf(clusterId)?.seenBy) return null;
     const { definition } = await this.parts.definitions.load(clusterId);
@@ -48,13 +72,13 @@ export class Site {
     return disk ? Site.find(this.run, this.parts, { clusterId, resource: disk.resource }) : null;
   }
 
-  async requirePeer(): Promise<Site> {
+  async requirePeer(): Promise<Site<Parts>> {
     const peer = await this.peer();
     if (!peer) throw problemError({ code: "site.peer-unreachable" });
     return peer;
   }
 
-  turnServices(to: "online" | "offline"): Promise<void> {
+  turnServices(this: Site, to: "online" | "offline"): Promise<void> {
     return turnResources(this.run, this.parts, this.place.clusterId, this.place.disk.services, to);
   }
 
@@ -72,14 +96,73 @@ export class Site {
       change: (before) =>
         withDiskSettings(before, resource, remoteSiteJob, role && { ...link, role, term: run.id }),
     });
+    if (role !== null) return;
+    for (const node of this.#connected.filter((each) => !run.isOlderThan(each, TERMS_SINCE)))
+      await run.task(node, "remote-site.forget", this.#ofLink);
+  }
+
+  /** Lists the other site's nodes as they are now, and accepts only their keys. `before`: its definition before a change. */
+  async learnNodesOf(other: Site<Parts>, before = other.place.definition): Promise<void> {
+    const { run, link, resource } = this;
+    const port = link.peers[0]?.port ?? 22;
+    const peers = await peersOf(
+      run,
+      other.place.definition,
+      { id: link.id, port },
+      { peers: link.peers, before },
+    );
+    if (JSON.stringify(peers) === JSON.stringify(link.peers)) return;
+    this.link = { ...link, peers };
+    await this.acceptCopies(link.role === "standby");
+    await changeAtOnce(run, this.parts, {
+      clusterId: this.place.clusterId,
+      reason: revisionReason("revised.site-nodes", { site: other.name }),
+      change(definition) {
+        const disk = clusterDisksOf(definition).find((each) => each.resource === resource);
+        const now = disk && settingsOf(disk, remoteSiteJob);
+        return now ? withDiskSettings(definition, resource, remoteSiteJob, { ...now, peers }) : definition;
+      },
+    });
+  }
+
+  /** null: no term was recorded yet, or the agent is too old to read it. */
+  async readTerm(): Promise<FilesTerm | null> {
+    const owner = await this.owner();
+    if (this.run.isOlderThan(owner, TERMS_SINCE)) return null;
+    return (await this.run.task(owner, "remote-site.read-term", this.#ofLink)).files;
+  }
+
+  async recordsTerms(): Promise<boolean> {
+    return !this.run.isOlderThan(await this.owner(), TERMS_SINCE);
+  }
+
+  /** The disk may have a term from another node's agent, which an older agent would leave outdated. */
+  async requireAgentsAlike(): Promise<void> {
+    if (
+      !(await this.recordsTerms()) &&
+      this.#connected.some((node) => !this.run.isOlderThan(node, TERMS_SINCE))
+    )
+      throw problemError({ code: "site.agents-differ", params: { site: this.name } });
+  }
+
+  /** null deletes the record. */
+  async writeTerm(files: FilesTerm | null): Promise<void> {
+    const owner = await this.owner();
+    if (!this.run.isOlderThan(owner, TERMS_SINCE))
+      await this.run.task(owner, "remote-site.write-term", { ...this.#ofLink, files });
   }
 
   /** A node that is off is left out, because a switch must also work in an emergency. */
   async acceptCopies(accepts: boolean): Promise<void> {
     const { run } = this;
-    const keys = accepts ? this.link.peers.map(({ publicKey }) => publicKey) : [];
-    for (const node of participantsOf(this.place.definition).filter((each) => run.isConnected(each)))
-      await run.task(node, "remote-site.authorize", { ...this.#ofLink, keys });
+    const peers = accepts ? this.link.peers : [];
+    const keys = peers.map(({ publicKey }) => publicKey);
+    for (const node of this.#connected)
+      await run.task(node, "remote-site.authorize", {
+        ...this.#ofLink,
+        keys,
+        ...(!run.isOlderThan(node, TERMS_SINCE) && { hosts: peers.map(({ host }) => host) }),
+      });
   }
 
   async checkWayToPeer(): Promise<void> {
@@ -105,12 +188,27 @@ export class Site {
     );
   }
 
-  /** Stops the services first, in case an administrator started them. */
-  async applyCopy(): Promise<void> {
-    await this.turnServices("offline");
+  /** The snapshot before a copy is applied (L4). `isUrgent`: a lack of room must not prevent a takeover. */
+  async setFilesAside({ isUrgent = false } = {}): Promise<void> {
+    const { run, resource } = this;
     const owner = await this.owner();
+    const purpose = run.isOlderThan(owner, TERMS_SINCE) ? {} : ({ purpose: "before-switch" } as const);
+    await run
+      .step(phrase("step.take-snapshot"), { node: owner.name }, () =>
+        run.task(owner, "snapshot.take", { resource, ...purpose }, 400),
+      )
+      .catch((thrown) => {
+        const isFull = ["snapshot.no-room", "snapshot.pool-full"].includes(toProblem(thrown).code);
+        if (!isUrgent || !isFull) throw thrown;
+      });
+  }
+
+  /** The services are offline. `term`: of the sender's files; null: unknown, because its site is lost. */
+  async applyCopy(term: number | null): Promise<void> {
+    const owner = await this.owner();
+    const sender = term === null || this.run.isOlderThan(owner, TERMS_SINCE) ? {} : { term };
     await this.run.step(phrase("step.apply-copy", { site: this.name }), { node: owner.name }, () =>
-      this.run.task(owner, "remote-site.apply-copy", this.#ofLink, TRANSFER_S),
+      this.run.task(owner, "remote-site.apply-copy", { ...this.#ofLink, ...sender }, TRANSFER_S),
     );
   }
 
@@ -125,6 +223,10 @@ export class Site {
       disk: { resource },
     } = this.place;
     return (await findMountedDisk(this.parts, { clusterId, resource })).owner;
+  }
+
+  get #connected(): Participant[] {
+    return participantsOf(this.place.definition).filter((each) => this.run.isConnected(each));
   }
 
   get #ofLink() {

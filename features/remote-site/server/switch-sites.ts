@@ -1,4 +1,5 @@
 import { Site } from "@/features/remote-site/server/site";
+import { numberOf, writeTerms } from "@/features/remote-site/server/terms";
 import { problemError } from "@/protocol/phrase";
 import type { Executor } from "@/server/operations/engine/operation-kind";
 import { Rollback } from "@/server/operations/engine/rollback";
@@ -7,49 +8,99 @@ import { Rollback } from "@/server/operations/engine/rollback";
 export const switchSites: Executor<"remote-site.switch"> = async (run, request, parts) => {
   const site = await Site.find(run, parts, request);
   await site.owner();
-  if (site.link.role === "active") await endSecondActive(await site.requirePeer());
+  if (site.link.role === "active") await keepActive(site, await site.requirePeer());
   else if (request.force) await takeOver(site);
-  else await handOver(await site.requirePeer(), site);
+  else await switchTo(site, await site.requirePeer());
   // They are older than the disk from now on.
   await site.turnServices("online").finally(() => site.deleteCopies());
 };
 
+/** Never applies older files over newer ones, whatever roles the definitions name (L7). */
+async function switchTo(to: Site, from: Site): Promise<void> {
+  for (const site of [to, from]) await site.requireAgentsAlike();
+  const [own, other] = [numberOf(await to.readTerm()), numberOf(await from.readTerm())];
+  if (from.link.role === "active") {
+    if (own > other)
+      throw problemError({ code: "site.has-newer", params: { site: to.name, other: from.name } });
+    return handOver(from, to);
+  }
+  if (own === other) throw problemError({ code: "site.newest-unknown" });
+  if (own > other) return activate(to, from);
+  await activate(from, to);
+  return handOver(from, to);
+}
+
 /** Loses nothing. If it fails, the old site serves again. */
 async function handOver(from: Site, to: Site): Promise<void> {
+  const term = numberOf(await from.readTerm());
   // Most of the data goes ahead while the services still run.
-  await to.acceptCopies(true);
-  await from.send();
-  await to.applyCopy();
+  await sendAndApply(from, to, term);
   const rollback = new Rollback();
   try {
-    if (from.link.role === "active") rollback.add(() => from.turnServices("online"));
+    rollback.add(() => from.turnServices("online"));
     await from.turnServices("offline");
     await from.send();
-    await to.applyCopy();
-    rollback.add(() => from.setRole(from.link.role));
+    await to.applyCopy(term);
+    // In this order, so that after an interruption the higher term is always that of complete files.
+    rollback.add(() => from.setRole("active"));
     await from.setRole("standby");
-    rollback.add(() => to.setRole("standby"));
-    await to.setRole("active");
+    rollback.add(() => writeTerms(from, to));
+    await activate(to, from);
   } catch (thrown) {
     throw await rollback.after(thrown);
   }
 }
 
-/** Starts from the last copy. Refused while the other site still has its disk, as nothing need be lost then. */
-async function takeOver(site: Site): Promise<void> {
-  const peer = await site.peer();
-  if (peer && (await peer.owner().catch(() => null)))
-    throw problemError({ code: "site.peer-works", params: { site: peer.name } });
-  await site.applyCopy();
+async function sendAndApply(from: Site, to: Site, term: number): Promise<void> {
+  // Either site may have been unreachable when the other's nodes changed.
+  await to.learnNodesOf(from);
+  await from.learnNodesOf(to);
+  await to.acceptCopies(true);
+  await from.send();
+  await to.turnServices("offline");
+  await to.setFilesAside();
+  await to.applyCopy(term);
+}
+
+async function activate(site: Site, other: Site): Promise<void> {
+  await writeTerms(site, other);
   await site.setRole("active");
 }
 
-/** A lost site comes back as active. The snapshot keeps what it wrote after its last copy. */
-async function endSecondActive(other: Site): Promise<void> {
-  if (other.link.role !== "active") return;
-  await other.turnServices("offline");
-  await other.takeSnapshot();
-  await other.setRole("standby");
+/** The choice of a standby's data. Refused while an active site still has its disk, as nothing need be lost then. */
+async function takeOver(site: Site): Promise<void> {
+  const peer = await site.peer();
+  const files = await site.readTerm();
+  if (peer && (await peer.owner().catch(() => null))) {
+    const isOlder = numberOf(await peer.readTerm()) < numberOf(files);
+    if (peer.link.role === "active" && !isOlder)
+      throw problemError({ code: "site.peer-works", params: { site: peer.name } });
+    // No site is active, or the wrong one. A copy that this site has received may be older than its files.
+    await demote(peer);
+    return activate(site, peer);
+  }
+  if (files?.role !== "active") {
+    await site.turnServices("offline");
+    await site.setFilesAside({ isUrgent: true });
+    await site.applyCopy(null);
+  }
+  await site.writeTerm({ term: numberOf(files) + 2, role: "active" });
+  await site.setRole("active");
+}
+
+/** A lost site has come back as active, or its files are newer than its role says. */
+async function keepActive(site: Site, other: Site): Promise<void> {
+  const isSettled = other.link.role === "standby" && !(await other.owner().catch(() => null));
+  if (isSettled) return;
+  if (other.link.role === "active" || (await other.readTerm())?.role === "active") await demote(other);
+  await writeTerms(site, other);
+}
+
+/** The snapshot keeps what the site wrote after its last copy. */
+async function demote(site: Site): Promise<void> {
+  await site.turnServices("offline");
+  await site.takeSnapshot();
+  await site.setRole("standby");
 }
 
 export const rehearse: Executor<"remote-site.rehearse"> = async (run, request, parts) => {
@@ -57,8 +108,9 @@ export const rehearse: Executor<"remote-site.rehearse"> = async (run, request, p
   const peer = await site.requirePeer();
   if (site.link.role !== "standby" || peer.link.role !== "active")
     throw problemError({ code: "site.not-standby", params: { site: site.name } });
-  await site.acceptCopies(true);
-  await peer.send();
-  await site.applyCopy();
+  const term = numberOf(await peer.readTerm());
+  if (numberOf(await site.readTerm()) > term)
+    throw problemError({ code: "site.has-newer", params: { site: site.name, other: peer.name } });
+  await sendAndApply(peer, site, term);
   await site.turnServices("online").finally(() => site.turnServices("offline"));
 };

@@ -8,7 +8,10 @@ import { useInstant } from "@/components/i18n/use-instant";
 import { usePhrase } from "@/components/i18n/use-phrase";
 import { Badge } from "@/components/ui/badge";
 import { Panel } from "@/components/ui/panel";
+import { endIn } from "@/features/remote-site/model/link-ends";
+import { siteCopies } from "@/features/remote-site/model/site-copies";
 import type { RemoteLink } from "@/features/remote-site/protocol";
+import { ChooseSite } from "@/features/remote-site/ui/choose-site";
 import type { ClusterState } from "@/protocol/console-state";
 
 type End = { cluster: ClusterState; link: RemoteLink };
@@ -28,8 +31,7 @@ function LinkPanel(here: End) {
     ...(peer?.remoteLinks.filter((link) => link.id === id).map((link) => ({ cluster: peer, link })) ?? []),
   ];
   const standby = ends.find(({ link }) => link.role === "standby");
-  const other = ends.find((end) => end !== standby);
-  const isLost = other?.cluster.resources[other.link.resource]?.state !== "online";
+  const { needsChoice } = siteCopies(endIn(here.cluster, id, ""), endIn(peer, id, ""));
   const at = standby?.link.receivedAt ? instant(standby.link.receivedAt) : t("unknownTime");
   const trouble = ends.flatMap(({ cluster, link }) =>
     cluster.attention.filter(
@@ -37,9 +39,9 @@ function LinkPanel(here: End) {
     ),
   )[0];
 
-  const button = (name: "switch" | "force" | "keep" | "rehearse" | "unlink", { cluster, link }: End) => {
+  const button = (name: "switch" | "rehearse" | "unlink", { cluster, link }: End) => {
     const named = { clusterId: cluster.id, resource: link.resource };
-    const values = { site: cluster.name, at };
+    const values = { site: cluster.name };
     const form = {
       title: t("title", { disk }),
       action: t(`${name}.action`, values),
@@ -51,7 +53,7 @@ function LinkPanel(here: End) {
       ) : (
         <ReasonForm
           {...form}
-          draft={(reason) => ({ type: "remote-site.switch", ...named, force: name === "force", reason })}
+          draft={(reason) => ({ type: "remote-site.switch", ...named, force: false, reason })}
         />
       );
     return (
@@ -75,9 +77,16 @@ function LinkPanel(here: End) {
         ) : null}
       </ul>
       <div className="flex flex-wrap gap-2">
-        {standby ? button(isLost ? "force" : "switch", standby) : null}
-        {standby && !isLost ? button("rehearse", standby) : null}
-        {!standby && ends.length > 1 ? button("keep", here) : null}
+        {needsChoice ? (
+          <DialogButton
+            kind="remote-site"
+            element={<ChooseSite clusterId={here.cluster.id} resource={disk} />}
+          >
+            {t("choose.action")}
+          </DialogButton>
+        ) : null}
+        {standby && !needsChoice ? button("switch", standby) : null}
+        {standby && !needsChoice ? button("rehearse", standby) : null}
         {button("unlink", here)}
       </div>
     </Panel>

@@ -1,0 +1,67 @@
+import type { RemoteLink } from "@/features/remote-site/protocol";
+import { type DataCopy, dataCopy } from "@/protocol/application";
+import { phrase } from "@/protocol/phrase";
+
+/** What is known of one end of a link. `link` null: its cluster is unknown to the console, or no longer has the link. */
+export interface SiteEnd {
+  name: string;
+  link: RemoteLink | null;
+  /** Its disk is mounted. */
+  isPresent: boolean;
+}
+
+/** The end that became active later, by the terms on the disks; null: unknown. */
+function laterOf(one: SiteEnd, other: SiteEnd): SiteEnd | null {
+  const [own, theirs] = [one.link?.files?.term, other.link?.files?.term];
+  if (own === undefined || theirs === undefined || own === theirs) return null;
+  return own > theirs ? one : other;
+}
+
+/** The end whose files are the newest; null: unknown, or both have writes of their own. */
+function newestOf(one: SiteEnd, other: SiteEnd): SiteEnd | null {
+  const ends = [one, other];
+  const [active, second] = ends.filter(({ link }) => link?.role === "active");
+  if (second) return null;
+  return (
+    laterOf(one, other) ??
+    active ??
+    ends.find(({ link }) => link?.files?.role === "active") ??
+    ends.find(({ link }) => link === null) ??
+    null
+  );
+}
+
+/** Both copies of a link, and whether a person must choose: no site or two are active, the wrong one is, or it is lost. */
+export function siteCopies(one: SiteEnd, other: SiteEnd): { copies: DataCopy[]; needsChoice: boolean } {
+  const [newest, later] = [newestOf(one, other), laterOf(one, other)];
+  const copies = [one, other].map((end): DataCopy => {
+    const { name: place, link, isPresent } = end;
+    if (end === newest) return dataCopy({ place, isPresent, standing: "newest", servedLast: true });
+    if (!newest) {
+      const evidence = phrase(link?.role === "active" ? "reason.site-diverged" : "reason.site-unknown");
+      return dataCopy({
+        place,
+        isPresent,
+        standing: "unknown",
+        servedLast: later && end === later,
+        evidence,
+      });
+    }
+    // Choosing it keeps its own files, not a copy that it has received.
+    if (newest.isPresent && (link?.role === "active" || newest.link?.role === "standby"))
+      return dataCopy({
+        place,
+        isPresent,
+        standing: "behind",
+        servedLast: false,
+        evidence: phrase("reason.site-older"),
+      });
+    const at = link?.receivedAt ?? null;
+    // A standby is never current: a takeover loses the writes since its last copy.
+    const standing = at !== null ? "behind" : isPresent ? "absent" : "unknown";
+    return dataCopy({ place, isPresent, standing, servedLast: false, writtenAt: at, behindSince: at });
+  });
+  const isServed =
+    newest?.isPresent && newest.link?.role === "active" && newest.link.files?.role !== "standby";
+  return { copies, needsChoice: !isServed };
+}

@@ -1,0 +1,94 @@
+import { expect, it, vi } from "vitest";
+import type { FilesTerm } from "@/features/remote-site/protocol";
+import { Site } from "@/features/remote-site/server/site";
+import { rehearse, switchSites } from "@/features/remote-site/server/switch-sites";
+
+vi.mock("@/features/remote-site/server/site", () => ({ Site: { find: vi.fn() } }));
+
+type Role = FilesTerm["role"];
+
+/** A site whose disk holds one text. */
+class FakeSite {
+  other: FakeSite = this;
+  received: string | null = null;
+  snapshots: string[] = [];
+  readonly link: { role: Role };
+
+  constructor(
+    public role: Role,
+    public data: string,
+    public files: FilesTerm | null,
+  ) {
+    this.link = { role };
+  }
+
+  name = "site";
+  peer = async () => this.other;
+  requirePeer = this.peer;
+  owner = async () => ({});
+  recordsTerms = async () => true;
+  readTerm = async () => this.files;
+  writeTerm = async (files: FilesTerm | null) => Object.assign(this, { files });
+  setRole = async (role: Role) => Object.assign(this, { role });
+  send = async () => Object.assign(this.other, { received: this.data });
+  applyCopy = async () => Object.assign(this, { data: this.received });
+  takeSnapshot = async () => this.snapshots.push(this.data);
+  setFilesAside = this.takeSnapshot;
+  turnServices = async () => {};
+  acceptCopies = this.turnServices;
+  learnNodesOf = this.turnServices;
+  deleteCopies = this.turnServices;
+  requireAgentsAlike = this.turnServices;
+}
+
+function ask(
+  operation: typeof switchSites | typeof rehearse,
+  site: FakeSite,
+  other: FakeSite,
+  force = false,
+) {
+  [site.other, other.other] = [other, site];
+  vi.mocked(Site.find).mockResolvedValue(site as never);
+  return operation({} as never, { force } as never, {} as never);
+}
+const stale = (role: Role) => new FakeSite(role, "old", { term: 1, role: "standby" });
+const newest = (role: Role) => new FakeSite(role, "new", { term: 2, role: "active" });
+
+it("a switch moves the data after a snapshot, and raises the term (L4)", async () => {
+  const [to, from] = [stale("standby"), newest("active")];
+  await ask(switchSites, to, from);
+  expect(to).toMatchObject({ role: "active", data: "new", snapshots: ["old"], files: { term: 3 } });
+  expect(from).toMatchObject({ role: "standby", files: { term: 2, role: "standby" } });
+});
+
+it("a rehearsal takes a snapshot first (L4)", async () => {
+  const to = stale("standby");
+  await ask(rehearse, to, newest("active"));
+  expect(to).toMatchObject({ data: "new", snapshots: ["old"] });
+});
+
+it("if no site is active, the newest files win in both directions (L7)", async () => {
+  for (const [to, from] of [
+    [newest("standby"), stale("standby")],
+    [stale("standby"), newest("standby")],
+  ] as const) {
+    await ask(switchSites, to, from);
+    expect([to.role, to.data, from.role]).toEqual(["active", "new", "standby"]);
+  }
+});
+
+it.each([switchSites, rehearse])(
+  "a stale site that is called active overwrites nothing (L7)",
+  async (operation) => {
+    const to = newest("standby");
+    await expect(ask(operation, to, stale("active"))).rejects.toThrow(/has newer files/);
+    expect(to.data).toBe("new");
+  },
+);
+
+it("without terms and an active site a person must choose, and the chosen site keeps its files (L3)", async () => {
+  const [to, from] = [new FakeSite("standby", "new", null), new FakeSite("standby", "old", null)];
+  await expect(ask(switchSites, to, from)).rejects.toThrow(/No site is active/);
+  await ask(switchSites, to, from, true);
+  expect([to.role, to.data, from.snapshots]).toEqual(["active", "new", ["old"]]);
+});
