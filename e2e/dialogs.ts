@@ -273,6 +273,8 @@ export const triedElsewhere: Record<string, string> = {
   "new-cluster-disk": "features/replicated-disks/failover.lab.test.ts › two empty disks become one",
   "fence-by-reservations": "features/shared-disks/shared-disks.uml.test.ts › by persistent reservations",
   "synchronise-folder": "features/synced-folders/synced-folders.e2e.ts › 10,000 files are copied",
+  "choose-folder-copy": "features/synced-folders/follow-nodes.lab.test.ts › starts on the stale copy",
+  "choose-site": "features/remote-site/remote-site.uml.test.ts › a lost site is taken over",
   "watch-files": "features/synced-folders/synced-folders.e2e.ts › a watched file that differs",
   "new-iscsi-target": "features/iscsi-target/iscsi-target.uml.test.ts › a target lets in its initiator",
   "new-remote-site": "features/remote-site/remote-site.uml.test.ts › sites are linked",

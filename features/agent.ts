@@ -28,6 +28,7 @@ import { measureUse } from "@/features/mutual-standby/agent/measure-use";
 import { patchingExecutors } from "@/features/patching/agent/update-tasks";
 import { readLoad } from "@/features/performance/agent/read-load";
 import type { ApplicationKind } from "@/features/protocol";
+import { readSiteFiles } from "@/features/remote-site/agent/files-term";
 import { siteFollower } from "@/features/remote-site/agent/follow-cluster";
 import { readReceivedCopies } from "@/features/remote-site/agent/received-copies";
 import { remoteSiteExecutors } from "@/features/remote-site/agent/remote-site-tasks";
@@ -50,10 +51,10 @@ import { sendIfDue } from "@/features/snapshots/agent/send-snapshot";
 import { snapshotCommands } from "@/features/snapshots/agent/snapshot-commands";
 import { snapshotExecutors } from "@/features/snapshots/agent/snapshot-tasks";
 import { rescanDisks } from "@/features/storage/agent/rescan-disks";
-import { sweepFolderKeys } from "@/features/synced-folders/agent/folder-keys";
 import { folderExecutors } from "@/features/synced-folders/agent/folder-tasks";
 import { folderFollower } from "@/features/synced-folders/agent/follow-cluster";
 import { readSyncedFolders, readWatchedPaths } from "@/features/synced-folders/agent/read-folders";
+import { sweepFolders } from "@/features/synced-folders/agent/sweep-folders";
 import { syncFolderCommand } from "@/features/synced-folders/agent/sync-command";
 
 /** What features add to the agent. One line per feature in each list. */
@@ -98,6 +99,7 @@ export const featureReaders = {
   iscsiTargets: { units: [], read: readTargets },
   snapshots: { units: [], read: readSnapshots },
   receivedCopies: { units: [], read: readReceivedCopies },
+  siteFiles: { units: [], read: readSiteFiles },
   syncedFolders: { units: [], read: readSyncedFolders },
   watchedPaths: { units: [], read: readWatchedPaths },
   databases: { units: [], read: readDatabases },
@@ -121,11 +123,7 @@ export const clusterFollowers: Record<ApplicationKind, ClusterFollower | { nothi
 export const leaveFeatures: readonly ((timeoutMs: number) => Promise<void>)[] = [disableSbd, keepOwnTime];
 
 /** Runs when the agent starts: completes or undoes what the previous run left unfinished. Never throws. */
-export const recoverFeatures: readonly (() => Promise<void>)[] = [
-  followConsole,
-  undoLeftFault,
-  sweepFolderKeys,
-];
+export const recoverFeatures: readonly (() => Promise<void>)[] = [followConsole, undoLeftFault, sweepFolders];
 
 /** Commands of the agent's program. Each returns the text to print. */
 export const featureCommands: readonly { name: string; about: string; run(): Promise<string> }[] = [

@@ -151,6 +151,7 @@ import {
   remoteSiteAttention,
   remoteSiteCancellations,
   remoteSiteOperations,
+  remoteSiteRemedies,
   remoteSiteReport,
   remoteSiteState,
   remoteSiteTasks,
@@ -221,6 +222,7 @@ import {
   folderReport,
   folderState,
   folderTasks,
+  PLACEMENT_PREFIX,
 } from "@/features/synced-folders/protocol";
 
 /** What features add to the protocol. One line per feature in each list. */
@@ -479,6 +481,7 @@ export const featureRemedies = [
   ...maintenanceWindowRemedies,
   ...performanceRemedies,
   ...folderRemedies,
+  ...remoteSiteRemedies,
   ...priorityRemedies,
   ...standbyRemedies,
   ...scheduledMoveRemedies,
@@ -490,7 +493,7 @@ export const featureRemedies = [
 export const featureSettings = { ...timeSettings, ...backupSettings } as const;
 
 /** How the ids of constraints begin that programs of the nodes add and remove by themselves. */
-export const temporaryConstraints = [DRBD_CONSTRAINT] as const;
+export const temporaryConstraints = [DRBD_CONSTRAINT, PLACEMENT_PREFIX] as const;
 
 /** A node's utilization attributes, from the cluster's options. Agents write them with every change of the CIB. */
 export const nodeUtilization = capacityAttributes;

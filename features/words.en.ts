@@ -99,7 +99,12 @@ import {
   priorityPhrases,
   priorityRemedies,
 } from "@/features/priorities/words.en";
-import { remoteSite, remoteSiteOperationTypes, remoteSitePhrases } from "@/features/remote-site/words.en";
+import {
+  remoteSite,
+  remoteSiteOperationTypes,
+  remoteSitePhrases,
+  remoteSiteRemedies,
+} from "@/features/remote-site/words.en";
 import {
   replicatedDiskOperationTypes,
   replicatedDiskPhrases,
@@ -233,6 +238,7 @@ export const featureRemedies = {
   ...availabilityRemedies,
   ...maintenanceWindowRemedies,
   ...folderRemedies,
+  ...remoteSiteRemedies,
   ...priorityRemedies,
   ...standbyRemedies,
   ...scheduledMoveRemedies,

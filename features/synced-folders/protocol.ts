@@ -1,11 +1,15 @@
 import { z } from "zod";
 import { publicKeySchema } from "@/features/snapshots/protocol";
-import { cibIdSchema, idSchema, ipAddressSchema, nodeNameSchema } from "@/protocol/names";
+import { cibIdSchema, idSchema, ipAddressSchema, nodeNameSchema, textSchema } from "@/protocol/names";
 import { phraseSchema } from "@/protocol/problem";
 
 export const FOLDER_AGENT = "ocf:understudy:synced-folder";
 /** The first agent protocol with the tasks below. */
 export const FOLDERS_SINCE = 7;
+/** The first with `folder.place`. */
+export const PLACEMENT_SINCE = 11;
+/** Of the constraint that holds a folder's placement. The folder's id follows. */
+export const PLACEMENT_PREFIX = "understudy-folder-";
 export const FILES_MAX = 200_000;
 export const WATCHED_LIMITS = { files: 5000, mib: 100 };
 export const PAUSE_SECONDS = { min: 1, max: 3600 };
@@ -55,6 +59,29 @@ export const peerSchema = z.strictObject({
 });
 export type Peer = z.infer<typeof peerSchema>;
 
+const keysSchema = peerSchema.omit({ addresses: true }).array();
+/** The nodes' public keys, in a meta attribute of the resource. Each new list has a higher `serial`. */
+export const nodeKeysSchema = z.strictObject({ serial: z.number().int(), nodes: keysSchema });
+export type NodeKeys = z.infer<typeof nodeKeysSchema>;
+
+/** Where the folder's group may run. A node that is not named has never had a copy. */
+const placementSchema = z.strictObject({
+  /** The node that synchronises the folder, or did so last. */
+  active: z.string(),
+  /** The other nodes that may take over. */
+  current: z.array(z.string()),
+  behind: z.array(
+    z.strictObject({
+      node: z.string(),
+      /** It lacks the writes after this instant. null: unknown, or it has never been complete. */
+      since: z.number().nullable(),
+      /** The active node under which it fell behind. null: an administrator chose another copy. */
+      source: z.string().nullable(),
+    }),
+  ),
+});
+export type Placement = z.infer<typeof placementSchema>;
+
 const copySchema = z.strictObject({
   node: z.string(),
   /** The node has every change that is older. null: unknown, or no round has ended since the group started here. */
@@ -71,7 +98,16 @@ const conflictsSchema = z.strictObject({
 export const folderReport = {
   /** `copies` is empty except on the active node. */
   syncedFolders: z
-    .array(z.strictObject({ id: z.string(), copies: z.array(copySchema), conflicts: conflictsSchema }))
+    .array(
+      z.strictObject({
+        id: z.string(),
+        copies: z.array(copySchema),
+        conflicts: conflictsSchema,
+        /** As this node's CIB has it. */
+        placement: placementSchema.optional(),
+        hasFiles: z.boolean().optional(),
+      }),
+    )
     .optional(),
   /** `digest` is null if the path cannot be read. */
   watchedPaths: z.array(z.strictObject({ path: z.string(), digest: z.string().nullable() })).optional(),
@@ -98,11 +134,15 @@ export const folderState = {
   watchedPaths: z.array(watchedPathSchema).default([]),
 } as const;
 export const folderAttention = {
+  "folder-waits": "fence-device-untested",
   "folder-behind": "fence-device-untested",
   "folder-conflicts": "fence-device-untested",
   "files-differ": "fence-device-untested",
 } as const;
-export const folderRemedies = [z.strictObject({ do: z.literal("storage") })] as const;
+export const folderRemedies = [
+  z.strictObject({ do: z.literal("storage") }),
+  z.strictObject({ do: z.literal("choose-folder-copy"), resource: z.string() }),
+] as const;
 
 const ofCluster = { id: idSchema, clusterId: idSchema };
 export const folderOperations = [
@@ -115,6 +155,14 @@ export const folderOperations = [
   }),
   /** Files and conflict copies stay on all nodes. */
   z.strictObject({ ...ofCluster, type: z.literal("folder.remove"), resource: cibIdSchema }),
+  /** Starts the group on a copy that is behind, because no node with a current copy is up. The other copies are set aside. */
+  z.strictObject({
+    ...ofCluster,
+    type: z.literal("folder.choose-copy"),
+    resource: cibIdSchema,
+    node: nodeNameSchema,
+    reason: textSchema.max(500).default(""),
+  }),
   /** Replaces the group's list of files and folders that must be equal on all nodes. */
   z.strictObject({
     ...ofCluster,
@@ -126,6 +174,7 @@ export const folderOperations = [
 export const folderCancellations = {
   "folder.synchronise": "all-or-nothing",
   "folder.remove": "short",
+  "folder.choose-copy": "short",
   "folder.watch": "short",
 } as const;
 
@@ -188,7 +237,18 @@ export const folderTasks = {
     input: z.strictObject({ path: pathSchema }),
     result: z.strictObject({ exists: z.boolean() }),
   },
-  "folder.make-key": { input: ofFolder, result: z.strictObject({ publicKey: publicKeySchema }) },
+  /** `peers`: the keys of other nodes that this node knows. */
+  "folder.make-key": {
+    input: ofFolder,
+    result: z.strictObject({ publicKey: publicKeySchema, peers: keysSchema.optional() }),
+  },
+  /** Changes the folder's placement. Without a change, only that of a deleted folder is removed. */
+  "folder.place": {
+    input: ofFolder.extend({
+      change: z.strictObject({ do: z.enum(["choose", "forget"]), node: nodeNameSchema }).nullable(),
+    }),
+    result: nothing,
+  },
   "folder.authorize": { input: ofFolder.extend({ peers: z.array(peerSchema).max(32) }), result: nothing },
   /** Fails unless Unison here can talk to Unison on every peer. */
   "folder.connect": { input: ofFolder.extend({ settings: folderSettingsSchema }), result: nothing },

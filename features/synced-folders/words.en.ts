@@ -2,6 +2,7 @@
 export const syncedFolders = {
   verbs: {
     "synchronise-folder": "Synchronise Folder…",
+    "choose-folder-copy": "Choose Copy of Folder…",
     "watch-files": "Watch Files…",
   },
   title: "Synchronised folder {path} ({group})",
@@ -42,6 +43,9 @@ export const syncedFolders = {
     title: "Stop synchronising {path}",
     action: "Stop Synchronising",
     text: "Each node keeps its files and conflict copies. Later changes will be missing after a failover.",
+  },
+  choose: {
+    text: "No node with the current files is up. The group starts on the copy that you choose. When the other nodes return, their files that differ are moved to /var/lib/understudy/conflicts there, and replaced.",
   },
   watch: {
     title: "Watch files",
@@ -104,6 +108,24 @@ export const folderPhrases = {
   "folder.needs-node": "The agent on {node} is not connected, and all nodes are needed. Nothing was changed.",
   "folder.agent-too-old": "The agent on {node} is too old for this. Nothing was changed. Update the agents.",
   "folder.unknown": "{path} is neither synchronised nor watched in this cluster. Nothing was changed.",
+  "revised.folder-keys": "updated the nodes' keys for {path}",
+  "step.folder-keys": "Update the nodes' keys and addresses for {path}",
+  "step.choose-folder-copy": "Use the copy of {path} on {node}",
+  "folder.no-quorum":
+    "This node has no quorum, so it cannot record which copies are current. Nothing was changed.",
+  "folder.no-choice":
+    "{path} needs no choice: a node with a current copy is up, or the state of the copies is unknown. Nothing was changed.",
+  "folder.cannot-choose":
+    "The copy of {path} on {node} cannot be chosen. Nothing was changed. Choose a node that is up, has files in the folder and runs a current agent.",
+  "attention.folder-waits":
+    "{group} cannot start. It waits for {nodes}, because no other node has the current files of {path}.",
+  "reason.folder-no-copy":
+    "No other node has a copy. If the files are lost for good, stop synchronising the folder; the group then starts without them.",
+  "reason.folder-not-current": "{node} is not known to have the current files of {path}.",
+  "reason.folder-served": "The group runs on this node, or ran there last.",
+  "reason.folder-never-complete": "No round has been completed with this node.",
+  "reason.folder-missed-rounds": "This node has missed rounds of the synchronisation.",
+  "reason.folder-stopped": "The group runs, but its synchronisation is stopped.",
   "reason.folder-failed": "The last round failed: {reason}",
   "reason.folder-emptied":
     "The folder is empty or missing on the active node, so the other copies are left as they are. Move the group to restore the files, or create a file in the folder to confirm the deletion.",
@@ -121,7 +143,8 @@ export const folderPhrases = {
 export const folderOperationTypes = {
   "folder/synchronise": "Synchronise folder",
   "folder/remove": "Stop synchronising folder",
+  "folder/choose-copy": "Choose copy of folder",
   "folder/watch": "Watch files",
 };
 
-export const folderRemedies = { storage: "Show Storage" };
+export const folderRemedies = { "choose-folder-copy": "Choose Copy…", storage: "Show Storage" };

@@ -4,6 +4,7 @@ import type * as en from "@/features/synced-folders/words.en";
 export const syncedFolders: typeof en.syncedFolders = {
   verbs: {
     "synchronise-folder": "同步文件夹…",
+    "choose-folder-copy": "选择文件夹副本…",
     "watch-files": "监视文件…",
   },
   title: "同步文件夹 {path}（{group}）",
@@ -42,6 +43,9 @@ export const syncedFolders: typeof en.syncedFolders = {
     title: "停止同步 {path}",
     action: "停止同步",
     text: "各节点保留现有文件和冲突副本。此后的更改在故障转移后将会缺失。",
+  },
+  choose: {
+    text: "持有最新文件的节点均不在线。组将使用所选副本启动。其他节点恢复后，其上不一致的文件会先移至该节点的 /var/lib/understudy/conflicts，再被替换。",
   },
   watch: {
     title: "监视文件",
@@ -98,6 +102,21 @@ export const folderPhrases: typeof en.folderPhrases = {
   "folder.needs-node": "{node} 上的代理未连接，而此操作需要所有节点。未做任何更改。",
   "folder.agent-too-old": "{node} 上的代理版本过旧。未做任何更改。请更新代理。",
   "folder.unknown": "此群集既未同步也未监视 {path}。未做任何更改。",
+  "revised.folder-keys": "更新了 {path} 的节点密钥",
+  "step.folder-keys": "更新 {path} 的节点密钥和地址",
+  "step.choose-folder-copy": "使用 {node} 上的 {path} 副本",
+  "folder.no-quorum": "此节点没有仲裁，无法记录哪些副本是最新的。未做任何更改。",
+  "folder.no-choice": "{path} 无需选择：有持有最新副本的节点在线，或副本状态未知。未做任何更改。",
+  "folder.cannot-choose":
+    "无法选择 {node} 上的 {path} 副本。未做任何更改。请选择在线、文件夹中有文件且代理为最新版本的节点。",
+  "attention.folder-waits": "{group} 无法启动，正在等待 {nodes}：其他节点都没有 {path} 的最新文件。",
+  "reason.folder-no-copy":
+    "其他节点都没有副本。如果文件已永久丢失，请停止同步该文件夹，组将在没有这些文件的情况下启动。",
+  "reason.folder-not-current": "无法确认 {node} 有 {path} 的最新文件。",
+  "reason.folder-served": "组正在此节点上运行，或最后在此节点上运行。",
+  "reason.folder-never-complete": "此节点尚未完成任何一轮同步。",
+  "reason.folder-missed-rounds": "此节点错过了若干轮同步。",
+  "reason.folder-stopped": "组正在运行，但其同步已停止。",
   "reason.folder-failed": "上一轮同步失败：{reason}",
   "reason.folder-emptied":
     "活动节点上的文件夹为空或不存在，因此其他副本保持不变。移动该组可恢复文件；在文件夹中新建一个文件则确认删除。",
@@ -113,7 +132,11 @@ export const folderPhrases: typeof en.folderPhrases = {
 export const folderOperationTypes: typeof en.folderOperationTypes = {
   "folder/synchronise": "同步文件夹",
   "folder/remove": "停止同步文件夹",
+  "folder/choose-copy": "选择文件夹副本",
   "folder/watch": "监视文件",
 };
 
-export const folderRemedies: typeof en.folderRemedies = { storage: "查看存储" };
+export const folderRemedies: typeof en.folderRemedies = {
+  "choose-folder-copy": "选择副本…",
+  storage: "查看存储",
+};

@@ -283,6 +283,7 @@ export const operationRules: { readonly [T in OperationType]: OperationRule<T> }
   "iscsi-target.set-access": definer,
   "folder.synchronise": definer,
   "folder.remove": definer,
+  "folder.choose-copy": { ...definer, dangerous: always },
   "folder.watch": definer,
   "snapshot.take": operator,
   "snapshot.export": operator,

@@ -97,6 +97,10 @@ export function badDiskRequests(
       },
     },
     "folder.remove": ofDisk(),
+    "folder.choose-copy": {
+      good: { clusterId, ...r, ...n, reason: "Lost for good" },
+      bad: { ...on, ...nodes, ...needed, resource: [...notIds, MISSING, unknown] },
+    },
     "folder.watch": {
       good: { clusterId, group: "Web", paths: ["/etc/nginx"] },
       bad: { ...on, group: [...notIds, MISSING], paths: [...notLists, MISSING], "paths.*": notPaths },

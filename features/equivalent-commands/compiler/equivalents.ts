@@ -58,6 +58,7 @@ const equivalents: { [Type in OperationType]: NonNullable<Actions[Type]> | typeo
   "cluster.move-console": "commands.none-console",
   "cluster.release": "commands.none-console",
   "cluster.put-back": "commands.none-restore",
+  "folder.choose-copy": "commands.none-console",
   "node.replace-server": "commands.none-replace",
   "database.add-standby": "commands.none-standby",
   "packages.install": "commands.none-packages",

@@ -1,8 +1,9 @@
 import { existsSync } from "node:fs";
-import { open, readFile, realpath, statfs } from "node:fs/promises";
+import { open, realpath, statfs } from "node:fs/promises";
 import { basename, dirname } from "node:path";
+import { ifMissing } from "@/agent/if-missing";
+import { readHostKey } from "@/agent/ssh/keys";
 import type { Executor } from "@/agent/tasks/task-context";
-import { ifMissing } from "@/features/synced-folders/agent/places";
 import { bytesOf, type Found, walk } from "@/features/synced-folders/agent/tree";
 import { requireOrdinaryFolder } from "@/features/synced-folders/compiler/paths";
 import { problemError } from "@/protocol/phrase";
@@ -23,9 +24,7 @@ export const checkFolder: Executor<"folder.check"> = async (tree) => {
   if (found[0]?.stats.isFile()) throw problemError({ code: "folder.is-file", params: { path } });
   const [database] = await findDatabases(found);
   if (database) throw problemError({ code: "folder.database", params: { path: `${path}/${database}` } });
-  const hostKey = /^\S+ \S+/.exec(
-    await readFile("/etc/ssh/ssh_host_ed25519_key.pub", "utf8").catch(ifMissing("")),
-  )?.[0];
+  const hostKey = await readHostKey();
   if (!hostKey) throw problemError({ code: "folder.no-ssh" });
   const { bavail, bsize } = await statfs(nearest);
   return { exists: found.length > 0, bytes: bytesOf(found), freeBytes: bavail * bsize, hostKey };

@@ -1,34 +1,35 @@
-import { existsSync } from "node:fs";
 import { mkdir } from "node:fs/promises";
-import { basename, dirname } from "node:path";
-import { isDeepStrictEqual } from "node:util";
-import { runCommand } from "@/agent/run-command";
+import { dirname } from "node:path";
+import { ifMissing } from "@/agent/if-missing";
 import type { Executor } from "@/agent/tasks/task-context";
-import { writeAtomically } from "@/agent/write-atomically";
 import { checkFolder } from "@/features/synced-folders/agent/check-folder";
-import { authorize, forget, makeKey } from "@/features/synced-folders/agent/folder-keys";
-import { ifMissing, placesOf, RECORDS } from "@/features/synced-folders/agent/places";
+import { changePlacement } from "@/features/synced-folders/agent/cib-folders";
+import { forget, makeFolderKey, setPeers } from "@/features/synced-folders/agent/folder-keys";
+import { RECORDS } from "@/features/synced-folders/agent/places";
 import { bucketDigests, bucketOf, entriesOf, walk, walkWatched } from "@/features/synced-folders/agent/tree";
 import { readPeers, reasonOf, runUnison } from "@/features/synced-folders/agent/unison";
+import { withChosen, withoutNode } from "@/features/synced-folders/model/placement-changes";
 import type { folderTasks } from "@/features/synced-folders/protocol";
 import { problemError } from "@/protocol/phrase";
 
 export const folderExecutors: { [Type in keyof typeof folderTasks]: Executor<Type> } = {
   "folder.check": checkFolder,
   "folder.check-watched": async ({ path }) => ({ exists: (await walkWatched(path)).length > 0 }),
-  "folder.make-key": async ({ id }) => ({ publicKey: await makeKey(id) }),
+  async "folder.make-key"({ id }) {
+    const peers = await readPeers(id).catch(ifMissing([]));
+    return {
+      publicKey: await makeFolderKey(id),
+      peers: peers.map(({ node, hostKey, publicKey }) => ({ node, hostKey, publicKey })),
+    };
+  },
   async "folder.authorize"({ id, peers }) {
-    const places = placesOf(id);
-    const before = await readPeers(id).catch(ifMissing(null));
-    await writeAtomically(
-      places.knownHosts,
-      peers.map(({ node, hostKey }) => `${node.toLowerCase()} ${hostKey}\n`).join(""),
-      0o600,
+    await setPeers(id, peers);
+    return {};
+  },
+  async "folder.place"({ id, change }) {
+    await changePlacement(id, (before) =>
+      before && change ? { choose: withChosen, forget: withoutNode }[change.do](before, change.node) : before,
     );
-    await writeAtomically(places.peers, JSON.stringify(peers), 0o600);
-    await authorize(id, peers);
-    if (existsSync(places.runtime) && !isDeepStrictEqual(before, peers))
-      await runCommand("systemctl", ["try-restart", "--no-block", basename(places.runtime)]);
     return {};
   },
   async "folder.connect"({ id, settings }) {

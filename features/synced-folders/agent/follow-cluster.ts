@@ -1,8 +1,27 @@
+import { ifMissing } from "@/agent/if-missing";
 import type { ClusterFollower } from "@/agent/tasks/cluster-follower";
-import { forgetFolders } from "@/features/synced-folders/agent/folder-keys";
+import { readStoredFolders } from "@/features/synced-folders/agent/cib-folders";
+import { forget, knownFolders, restartRounds, setPeers } from "@/features/synced-folders/agent/folder-keys";
+import { readProgress } from "@/features/synced-folders/agent/read-folders";
+import { readPeers } from "@/features/synced-folders/agent/unison";
+import { foldersOf, storedKeysOf } from "@/features/synced-folders/compiler/folders";
+import { followedPeers } from "@/features/synced-folders/model/followed-peers";
 
-// UNWRITTEN
+/** The keys of deleted folders are removed by `sweepFolders`. */
 export const folderFollower: ClusterFollower = {
-  async follow() {},
-  leave: forgetFolders,
+  async follow(cluster) {
+    for (const { id, resource } of foldersOf(cluster)) {
+      const peers = await readPeers(id).catch(ifMissing(null));
+      if (!peers) continue;
+      const others = cluster.nodes.filter(({ name }) => name !== cluster.node);
+      await setPeers(id, followedPeers(peers, others, storedKeysOf(cluster, resource)?.nodes ?? []));
+      // Rounds that an older agent started keep its code, and never update the placement.
+      const { placements } = await readStoredFolders();
+      if ((await readProgress(id)).length > 0 && placements.get(id)?.placement.active !== cluster.node)
+        await restartRounds(id);
+    }
+  },
+  async leave() {
+    for (const id of await knownFolders()) await forget(id);
+  },
 };

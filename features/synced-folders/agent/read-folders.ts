@@ -2,11 +2,13 @@ import { readFile } from "node:fs/promises";
 import { uptime } from "node:os";
 import { withoutHanging } from "@/agent/disks/without-hanging";
 import { keptWhileSame } from "@/agent/host/kept";
+import { ifMissing } from "@/agent/if-missing";
 import { readCib } from "@/compiler/cib-model/read";
-import { CIB_FILE, ifMissing, placesOf } from "@/features/synced-folders/agent/places";
+import { CIB_FILE, placesOf } from "@/features/synced-folders/agent/places";
 import type { Progress } from "@/features/synced-folders/agent/sync-command";
-import { digestOf, entriesOf, walk, walkWatched } from "@/features/synced-folders/agent/tree";
+import { digestOf, entriesOf, hasFiles, walk, walkWatched } from "@/features/synced-folders/agent/tree";
 import { foldersOf, WATCHED_ATTRIBUTE, watchedPathsOf } from "@/features/synced-folders/compiler/folders";
+import { placementsIn } from "@/features/synced-folders/compiler/placement";
 import type { FolderCopy } from "@/features/synced-folders/protocol";
 import { phrase } from "@/protocol/phrase";
 
@@ -18,9 +20,14 @@ const readConfigured = keptWhileSame([CIB_FILE], async () => {
     return { folders: [], watched: [] };
   const cib = readCib(xml);
   return {
-    folders: foldersOf(cib).map(({ id }) => {
+    folders: foldersOf(cib).map(({ id, settings: { directory } }) => {
       const { conflicts } = placesOf(id);
-      return { id, conflicts: keptWhileSame([conflicts], () => readConflicts(conflicts)) };
+      return {
+        id,
+        placement: placementsIn(cib.configuration).get(id)?.placement,
+        hasFiles: keptWhileSame([directory], () => hasFiles(directory)),
+        conflicts: keptWhileSame([conflicts], () => readConflicts(conflicts)),
+      };
     }),
     watched: watchedPathsOf(cib).map(({ path }) => ({
       path,
@@ -44,10 +51,12 @@ async function readConflicts(folder: string) {
   };
 }
 
+/** Empty except on the active node. */
+export const readProgress = async (id: string): Promise<Progress[]> =>
+  JSON.parse(await readFile(placesOf(id).progress, "utf8").catch(ifMissing("[]")));
+
 async function readCopies(id: string): Promise<FolderCopy[]> {
-  const progress: Progress[] = JSON.parse(
-    await readFile(placesOf(id).progress, "utf8").catch(ifMissing("[]")),
-  );
+  const progress = await readProgress(id);
   return progress.map(({ node, syncedAt, waits, problem, database }) => ({
     node,
     problem: database ? phrase("reason.folder-database", { path: database }) : problem,
@@ -57,8 +66,10 @@ async function readCopies(id: string): Promise<FolderCopy[]> {
 
 export const readSyncedFolders = withoutHanging(async () =>
   Promise.all(
-    (await readConfigured()).folders.map(async ({ id, conflicts }) => ({
+    (await readConfigured()).folders.map(async ({ id, conflicts, placement, ...folder }) => ({
       id,
+      ...(placement && { placement }),
+      hasFiles: await folder.hasFiles(),
       conflicts: await conflicts(),
       copies: await readCopies(id),
     })),

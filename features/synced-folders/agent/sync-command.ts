@@ -1,20 +1,18 @@
+import { once } from "node:events";
 import { renameSync, writeFileSync } from "node:fs";
-import { mkdir, readdir } from "node:fs/promises";
+import { mkdir } from "node:fs/promises";
 import { uptime } from "node:os";
 import { dirname } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { findDatabases } from "@/features/synced-folders/agent/check-folder";
-import { ifMissing, placesOf } from "@/features/synced-folders/agent/places";
+import { PlacementKeeper } from "@/features/synced-folders/agent/keep-placement";
+import { placesOf } from "@/features/synced-folders/agent/places";
+import { type Memory, runRound } from "@/features/synced-folders/agent/round";
 import { walk } from "@/features/synced-folders/agent/tree";
-import {
-  type Route,
-  readPeers,
-  reasonOf,
-  runUnison,
-  settlePeer,
-} from "@/features/synced-folders/agent/unison";
+import { readPeers } from "@/features/synced-folders/agent/unison";
 import { type Folder, parseFolder } from "@/features/synced-folders/compiler/folders";
 import { requireOrdinaryFolder } from "@/features/synced-folders/compiler/paths";
+import { GRACE_SECONDS } from "@/features/synced-folders/model/is-behind";
 import { phrase } from "@/protocol/phrase";
 import { type Phrase, toProblem } from "@/protocol/problem";
 
@@ -71,7 +69,13 @@ export const syncFolderCommand = {
     const search = () => void leaveOutDatabases().catch((thrown) => console.error(String(thrown)));
     search();
     setInterval(search, FIND_DATABASES_EVERY_MS);
-    await Promise.all(peers.map((peer) => keepEqual(folder, peer, publish, stopping.signal)));
+    const keeper = await PlacementKeeper.start(
+      folder.id,
+      peers.map(({ progress }) => progress.node),
+    );
+    await Promise.all(peers.map((peer) => keepEqual(folder, peer, keeper, publish, stopping.signal)));
+    // The other nodes may all have been evicted.
+    if (!stopping.signal.aborted) await once(stopping.signal, "abort");
     return "Synchronisation has stopped.";
   },
 };
@@ -80,19 +84,30 @@ export const syncFolderCommand = {
 async function keepEqual(
   folder: Folder,
   { addresses, progress }: { addresses: string[]; progress: Progress },
+  keeper: PlacementKeeper,
   publish: () => void,
   signal: AbortSignal,
 ): Promise<void> {
   const memory: Memory = { isMerged: false, isSettled: false };
+  const { node } = progress;
   let failures = 0;
+  let deliveredAt = uptime();
   for (;;) {
     const isLast = signal.aborted;
     const begun = uptime();
     const address = addresses[failures % addresses.length] ?? "";
-    const problem = await runRound(
-      { ...folder, node: progress.node, address, isLasting: true },
-      memory,
-    ).catch((thrown) => phrase("reason.folder-failed", { reason: toProblem(thrown).message }));
+    const route = { ...folder, node, address, isLasting: true };
+    const { problem, isDelivered } = await runRound(route, memory, keeper.mayMerge(node)).catch((thrown) => ({
+      problem: phrase("reason.folder-failed", { reason: toProblem(thrown).message }),
+      isDelivered: false,
+    }));
+    if (isDelivered) deliveredAt = begun;
+    const age = uptime() - deliveredAt;
+    await keeper.record(
+      isDelivered === false && age > folder.settings.pauseSeconds + GRACE_SECONDS
+        ? { node, is: "behind", since: Math.round(Date.now() - age * 1000) }
+        : { node, is: isDelivered ? "current" : "undecided" },
+    );
     if (problem && !progress.problem) console.error(`${progress.node}: ${problem.fallback}`);
     if (problem) failures += 1;
     else {
@@ -110,61 +125,4 @@ async function keepEqual(
     );
     if (signal.aborted && problem) return;
   }
-}
-
-interface Memory {
-  /** This node has fetched what the peer wrote before this node became active. */
-  isMerged: boolean;
-  isSettled: boolean;
-}
-
-/** Returns why the copies are not equal afterwards; null: they are. */
-async function runRound(route: Route, memory: Memory): Promise<Phrase | null> {
-  const { directory, direction } = route.settings;
-  const isOneWay = direction === "one-way";
-  // A crash can truncate files, which then look like changes. So a merge keeps what it replaces.
-  const merge = [
-    "-prefer",
-    directory,
-    "-backup",
-    "Regex .+",
-    "-backupdir",
-    placesOf(route.id).replaced,
-    "-maxbackups",
-    "1",
-    ...(isOneWay ? ["-nodeletion", directory] : []),
-  ];
-  const usual = [isOneWay ? "-force" : "-prefer", directory];
-  const run = async (options: string[]) => {
-    const wasSettled = memory.isSettled;
-    memory.isSettled = false;
-    const output = await runUnison(route, options);
-    memory.isSettled = wasSettled && output.exitCode === 0 && !output.stderr.includes("[BGN]");
-    return output;
-  };
-  let output = await run(memory.isMerged ? usual : merge);
-  const aborted = output.exitCode > 1 ? output.stdout + output.stderr : "";
-  const isEmptied = /completely emptied/.test(aborted);
-  if (isEmptied && (await readdir(directory).catch(ifMissing([]))).length === 0)
-    return phrase("reason.folder-emptied");
-  // Without its records Unison deletes nothing, and treats every difference as a conflict.
-  if (
-    isEmptied ||
-    (output.exitCode > 2 &&
-      /inconsistent state|archives are not identical|loading archive|Archive (format )?mismatch/i.test(
-        aborted,
-      ))
-  )
-    output = await run([...merge, "-ignorearchives"]);
-  // The peer may have crashed.
-  if (output.exitCode > 2 && !isOneWay) memory.isMerged = false;
-  if (!memory.isMerged && output.exitCode <= 1) {
-    memory.isMerged = true;
-    if (output.exitCode === 1) output = await run(usual);
-  }
-  if (!memory.isSettled && output.exitCode <= 2) {
-    await settlePeer(route);
-    memory.isSettled = true;
-  }
-  return output.exitCode === 0 ? null : phrase("reason.folder-failed", { reason: reasonOf(output) });
 }

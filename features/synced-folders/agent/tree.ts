@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { createReadStream, type Stats } from "node:fs";
 import { lstat, readdir, readFile, readlink, stat } from "node:fs/promises";
-import { ifMissing } from "@/features/synced-folders/agent/places";
+import { ifMissing } from "@/agent/if-missing";
 import { CONFLICT_NAME, matcher, TEMPORARY_NAME } from "@/features/synced-folders/compiler/paths";
 import { type Entry, FILES_MAX, type Tree, WATCHED_LIMITS } from "@/features/synced-folders/protocol";
 import { problemError } from "@/protocol/phrase";
@@ -38,6 +38,9 @@ export async function walk(
   await visit(Buffer.from(directory), "");
   return found;
 }
+
+export const hasFiles = async (directory: string): Promise<boolean> =>
+  (await readdir(directory).catch(ifMissing([]))).length > 0;
 
 export const bytesOf = (found: Found[]): number => found.reduce((sum, { stats }) => sum + stats.size, 0);
 

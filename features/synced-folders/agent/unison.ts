@@ -1,5 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { type CommandOutput, runCommand } from "@/agent/run-command";
+import { sshOptions } from "@/agent/ssh/client";
 import { placesOf } from "@/features/synced-folders/agent/places";
 import type { Folder } from "@/features/synced-folders/compiler/folders";
 import { CONFLICT_NAME, excludeExpression } from "@/features/synced-folders/compiler/paths";
@@ -23,16 +24,9 @@ function sshArguments({ id, settings, node, address, isLasting }: Route): string
   const options = {
     HostName: address,
     HostKeyAlias: node.toLowerCase(),
-    Port: settings.port,
     User: "root",
-    BatchMode: "yes",
-    IdentitiesOnly: "yes",
-    IdentityFile: key,
-    UserKnownHostsFile: knownHosts,
-    StrictHostKeyChecking: "yes",
     ConnectTimeout: 5,
     ServerAliveInterval: 3,
-    LogLevel: "ERROR",
     // The path of a socket is limited to 108 bytes.
     ...(isLasting && {
       ControlMaster: "auto",
@@ -40,7 +34,7 @@ function sshArguments({ id, settings, node, address, isLasting }: Route): string
       ControlPath: `${runtime}/${address.slice(-24)}`,
     }),
   };
-  return ["-Fnone", ...Object.entries(options).map(([name, value]) => `-o${name}=${value}`)];
+  return ["-Fnone", ...sshOptions({ keyFile: key, knownHosts, port: settings.port }, options)];
 }
 
 /** Exit codes: 0 equal, 1 files skipped, 2 files failed, 3 aborted. */
@@ -80,6 +74,13 @@ export async function settlePeer(route: Route): Promise<void> {
     input: route.settings.directory,
     timeoutMs: ROUND_MAX_MS,
   });
+}
+
+/** Whether the peer got everything but pipes, sockets and files that were being written. It can then take over. */
+export function hasDelivered({ exitCode, stdout }: CommandOutput): boolean {
+  const count = (text: RegExp) => stdout.match(text)?.length ?? 0;
+  const busy = count(/^has been modified during synchronization/gm);
+  return exitCode < 2 || (exitCode === 2 && busy > 0 && busy === count(/^Failed \[/gm));
 }
 
 /** The lines of Unison or SSH that say what went wrong. */

@@ -5,12 +5,15 @@ import {
   FOLDER_AGENT,
   type FolderSettings,
   folderSettingsSchema,
+  type NodeKeys,
+  nodeKeysSchema,
   watchedPathsSchema,
 } from "@/features/synced-folders/protocol";
 import type { Definition } from "@/protocol/definition";
 import { idSchema } from "@/protocol/names";
 
 export const WATCHED_ATTRIBUTE = "understudy-watched-paths";
+const KEYS_ATTRIBUTE = "understudy-folder-keys";
 
 export interface Folder {
   /** Names keys and records on the nodes. It stays the same when the resource is renamed. */
@@ -79,6 +82,31 @@ export function withFolder(
     ),
   }));
 }
+
+/** null: an older console made the folder. */
+export function storedKeysOf(definition: Configured, resource: string): NodeKeys | null {
+  const member = groupsIn(definition)
+    .flatMap(({ members }) => members)
+    .find((each) => each.element === "primitive" && each.id === resource);
+  if (member?.element !== "primitive") return null;
+  try {
+    return nodeKeysSchema.parse(JSON.parse(valuesOf(member.metaAttributes)[KEYS_ATTRIBUTE] ?? ""));
+  } catch {
+    return null;
+  }
+}
+
+/** A meta attribute, so that the resource does not restart. */
+export const withNodeKeys = (definition: Definition, resource: string, keys: NodeKeys): Definition =>
+  changePrimitive(definition, resource, (primitive) => ({
+    ...primitive,
+    metaAttributes: withValue(
+      primitive.metaAttributes,
+      `${resource}.meta`,
+      KEYS_ATTRIBUTE,
+      JSON.stringify(keys),
+    ),
+  }));
 
 export const watchedPathsOf = (definition: Configured): { group: string; path: string }[] =>
   groupsIn(definition).flatMap(({ id: group, metaAttributes }) => {

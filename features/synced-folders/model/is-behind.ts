@@ -1,7 +1,7 @@
 import type { FolderCopy, FolderSettings } from "@/features/synced-folders/protocol";
 
 /** A round fails whenever a file changes during its transfer, so a short delay is normal. */
-const GRACE_SECONDS = 30;
+export const GRACE_SECONDS = 30;
 
 export const isBehind = (
   { behindSeconds, problem }: FolderCopy,

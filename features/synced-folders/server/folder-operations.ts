@@ -1,11 +1,6 @@
 import { groupsOf } from "@/compiler/editing/cluster-objects";
 import { withoutResource } from "@/compiler/editing/deletion";
-import {
-  type Folder,
-  foldersOf,
-  withFolder,
-  withWatchedPaths,
-} from "@/features/synced-folders/compiler/folders";
+import { foldersOf, withFolder, withWatchedPaths } from "@/features/synced-folders/compiler/folders";
 import { overlap, requireOrdinaryFolder } from "@/features/synced-folders/compiler/paths";
 import {
   FOLDERS_SINCE,
@@ -13,6 +8,8 @@ import {
   type folderCancellations,
   folderPackages,
 } from "@/features/synced-folders/protocol";
+import { exchangeKeys, TASK_S, withPublishedKeys } from "@/features/synced-folders/server/connect-nodes";
+import { placingNode } from "@/features/synced-folders/server/place-folder";
 import type { Definition } from "@/protocol/definition";
 import type { RequestOf } from "@/protocol/operation";
 import { phrase, problemError } from "@/protocol/phrase";
@@ -25,9 +22,7 @@ import type { OperationRun, Participant } from "@/server/operations/engine/opera
 import { Rollback } from "@/server/operations/engine/rollback";
 import { changeDefinition } from "@/server/operations/steps/change-definition";
 import { installOn } from "@/server/operations/steps/on-all-nodes";
-import { waitOffline, waitOnline } from "@/server/operations/steps/wait-resources";
-
-const TASK_S = 300;
+import { waitOnline } from "@/server/operations/steps/wait-resources";
 
 export const folderOperations = ({
   hub,
@@ -42,21 +37,26 @@ export const folderOperations = ({
       const nodes = requireNodes(hub, definition);
       const known = foldersOf(definition).find((each) => each.settings.directory === settings.directory);
       const folder = { id: request.id, resource: freeName(definition, group), group, ...known, settings };
-      const checked = await checkNodes(run, nodes, settings);
+      await checkNodes(run, nodes, settings);
       await installOn(run, nodes, [...folderPackages]);
       const rollback = new Rollback();
       if (!known)
         for (const node of nodes) rollback.add(() => run.task(node, "folder.forget", { id: folder.id }));
       const isOnline = parts.stateOf(clusterId)?.groups[group]?.state === "online";
       const { on } = await run
-        .step(phrase("step.connect-folder"), {}, () => connect(run, definition, checked, folder))
-        .then(() =>
+        .step(phrase("step.connect-folder"), {}, async () => {
+          const keys = await exchangeKeys(run, definition, folder);
+          for (const node of nodes)
+            await run.task(node, "folder.connect", { id: folder.id, settings }, TASK_S);
+          return keys;
+        })
+        .then((keys) =>
           changeDefinition(
             run,
             parts,
             clusterId,
             revisionReason("revised.folder-synchronised", { path: settings.directory }),
-            (before) => withFolder(before, folder),
+            (before) => withPublishedKeys(withFolder(before, folder), folder.id, keys),
           ),
         )
         .catch(async (thrown) => {
@@ -68,21 +68,37 @@ export const folderOperations = ({
   "folder.remove": {
     async execute(run, { clusterId, resource }, parts) {
       const { definition } = await parts.definitions.load(clusterId);
-      const folder = foldersOf(definition).find((each) => each.resource === resource);
-      if (!folder) throw problemError({ code: "folder.unknown", params: { path: resource } });
-      const nodes = requireNodes(hub, definition);
-      const { on } = await changeDefinition(
+      const folder = requireFolder(definition, resource);
+      await changeDefinition(
         run,
         parts,
         clusterId,
         revisionReason("revised.folder-removed", { path: folder.settings.directory }),
         (before) => withoutResource(before, resource),
+        {},
+        { managed: ["folder"] },
       );
-      await waitOffline(run, on, [resource]);
-      for (const node of nodes)
-        await run.step(phrase("step.forget-folder", { node: node.name }), { node: node.name }, () =>
-          run.task(node, "folder.forget", { id: folder.id }, TASK_S),
-        );
+    },
+  },
+  "folder.choose-copy": {
+    subject: ({ node }) => node,
+    async execute(run, { clusterId, resource, node }, parts) {
+      const { definition } = await parts.definitions.load(clusterId);
+      const { id, group, settings } = requireFolder(definition, resource);
+      const params = { path: settings.directory, node };
+      const dataSet = Object.values(parts.stateOf(clusterId)?.applications ?? {})
+        .flatMap(({ dataSets }) => dataSets)
+        .find((each) => each.kind === "folder" && each.resource === resource);
+      if (!dataSet?.needsChoice) throw problemError({ code: "folder.no-choice", params });
+      const copy = dataSet.copies.find(({ place }) => place === node);
+      const on = placingNode(run, parts, clusterId, definition);
+      if (!on || !copy?.isPresent || copy.standing !== "behind")
+        throw problemError({ code: "folder.cannot-choose", params });
+      await run.step(phrase("step.choose-folder-copy", params), { node: on.name }, () =>
+        run.task(on, "folder.place", { id, change: { do: "choose", node } }),
+      );
+      if (groupsOf(definition).some(({ name, online }) => name === group && online))
+        await waitOnline(run, on, [resource]);
     },
   },
   "folder.watch": {
@@ -109,6 +125,12 @@ export const folderOperations = ({
     },
   },
 });
+
+function requireFolder(definition: Definition, resource: string) {
+  const folder = foldersOf(definition).find((each) => each.resource === resource);
+  if (!folder) throw problemError({ code: "folder.unknown", params: { path: resource } });
+  return folder;
+}
 
 const resourcesOf = (definition: Definition) => groupsOf(definition).flatMap(({ resources }) => resources);
 
@@ -157,13 +179,11 @@ function freeName(definition: Definition, group: string): string {
   }
 }
 
-type Checked = { node: Participant; hostKey: string };
-
 async function checkNodes(
   run: OperationRun,
   nodes: Participant[],
   { directory: path, excludes, owners }: FolderSettings,
-): Promise<Checked[]> {
+): Promise<void> {
   const checked = [];
   for (const node of nodes) {
     const found = await run.step(phrase("step.check-folder", { path }), { node: node.name }, () =>
@@ -183,25 +203,4 @@ async function checkNodes(
           free: Math.floor(freeBytes / 2 ** 20),
         },
       });
-  return checked;
-}
-
-/** Any node can become the active one, so each must reach all others. */
-async function connect(
-  run: OperationRun,
-  { networks }: Definition,
-  nodes: Checked[],
-  { id, settings }: Folder,
-): Promise<void> {
-  const interfaces = networks
-    .toSorted((a, b) => Number(b.role === "private") - Number(a.role === "private"))
-    .flatMap((each) => each.interfaces);
-  const all = [];
-  for (const { node, hostKey } of nodes) {
-    const addresses = interfaces.filter((each) => each.node === node.name).map(({ address }) => address);
-    all.push({ node: node.name, hostKey, addresses, ...(await run.task(node, "folder.make-key", { id })) });
-  }
-  for (const { node } of nodes)
-    await run.task(node, "folder.authorize", { id, peers: all.filter((each) => each.node !== node.name) });
-  for (const { node } of nodes) await run.task(node, "folder.connect", { id, settings }, TASK_S);
 }

@@ -1,12 +1,15 @@
 import { foldersOf, watchedPathsOf } from "@/features/synced-folders/compiler/folders";
 import { isBehind } from "@/features/synced-folders/model/is-behind";
 import type { SyncedFolder, WatchedPath } from "@/features/synced-folders/protocol";
+import { folderDataSet } from "@/features/synced-folders/server/folder-data-set";
+import { isUpToDate, newestCopyOf } from "@/protocol/application";
 import { phrase } from "@/protocol/phrase";
-import type { FindTrouble } from "@/server/attention/situation";
+import type { FindTrouble, Situation, Trouble } from "@/server/attention/situation";
 import type { StatePart } from "@/server/clusters/state-parts";
 
-export const syncedFoldersPart: StatePart<SyncedFolder[]> = (definition, { nodes }) => {
-  const state = foldersOf(definition).map(({ id, ...folder }): SyncedFolder => {
+export const syncedFoldersPart: StatePart<SyncedFolder[]> = (definition, evidence) => {
+  const { nodes } = evidence;
+  const folders = foldersOf(definition).map(({ id, ...defined }) => {
     const reports = nodes.map(({ host, definition: { name: node } }) => ({
       node,
       report: host?.syncedFolders?.find((each) => each.id === id),
@@ -14,8 +17,8 @@ export const syncedFoldersPart: StatePart<SyncedFolder[]> = (definition, { nodes
     // Just after a move, the reports of both nodes can claim the folder.
     const [first, second] = reports.filter(({ report }) => report?.copies.length);
     const active = second ? undefined : first;
-    return {
-      ...folder,
+    const folder: SyncedFolder = {
+      ...defined,
       active: active?.node ?? null,
       copies: reports
         .filter((each) => active && each !== active)
@@ -31,10 +34,24 @@ export const syncedFoldersPart: StatePart<SyncedFolder[]> = (definition, { nodes
         report?.conflicts.count ? [{ node, ...report.conflicts }] : [],
       ),
     };
+    return { folder, dataSet: folderDataSet(id, folder, evidence) };
   });
+  const state = folders.map(({ folder }) => folder);
+  const dataGaps = folders.flatMap(({ folder: { group, settings }, dataSet }) =>
+    dataSet.copies
+      // Without any knowledge, a group that is offline could not be moved at all.
+      .filter((copy) => !isUpToDate(copy) && (copy.standing !== "unknown" || newestCopyOf(dataSet)))
+      .map(({ place: node }) => ({
+        group,
+        node,
+        reason: phrase("reason.folder-not-current", { path: settings.directory, node }),
+      })),
+  );
   return {
     state,
-    degraded: null,
+    dataSets: folders.map(({ dataSet }) => dataSet),
+    dataGaps,
+    degraded: dataGaps[0]?.reason ?? null,
     nextFailureCosts: state.some(({ copies, settings }) => copies.some((copy) => isBehind(copy, settings))),
   };
 };
@@ -58,7 +75,10 @@ export const folderTroubles: FindTrouble = ({ cluster, now }) => {
     const path = settings.directory;
     const resource = cluster.resources[name];
     const isSilent =
-      !active && resource?.state === "online" && now - (resource.since ?? now) > REPORTED_WITHIN_MS;
+      !active &&
+      Object.keys(cluster.nodes).length > 1 &&
+      resource?.state === "online" &&
+      now - (resource.since ?? now) > REPORTED_WITHIN_MS;
     const phrases = [
       ...(isSilent ? [phrase("attention.folder-silent", { path })] : []),
       ...copies
@@ -85,9 +105,36 @@ export const folderTroubles: FindTrouble = ({ cluster, now }) => {
       .map(({ path, group }) => phrase("attention.files-differ", { path, group }));
     return { kind: "files-differ", about: { kind: "group", name }, phrases } as const;
   });
-  return [...folders, ...groups].flatMap(({ phrases: [first, ...causes], ...item }) =>
+  const warnings = [...folders, ...groups].flatMap(({ phrases: [first, ...causes], ...item }): Trouble[] =>
     first
       ? [{ ...item, level: "at-risk", phrase: first, causes, since: null, remedies: [{ do: "storage" }] }]
       : [],
   );
+  return [...waitingFolders(cluster), ...warnings];
 };
+
+const waitingFolders = ({ applications, syncedFolders, groups }: Situation["cluster"]): Trouble[] =>
+  Object.values(applications)
+    .flatMap(({ dataSets }) => dataSets)
+    .flatMap((dataSet): Trouble[] => {
+      const folder = syncedFolders.find(({ resource }) => resource === dataSet.resource);
+      if (!folder || !dataSet.needsChoice) return [];
+      const { group, resource, settings } = folder;
+      const awaited = dataSet.copies.filter(isUpToDate).map(({ place }) => place);
+      const canChoose = dataSet.copies.some(({ isPresent, standing }) => isPresent && standing === "behind");
+      const params = { group, path: settings.directory, nodes: awaited.join(", ") };
+      return [
+        {
+          kind: "folder-waits",
+          level: "down",
+          about: { kind: "resource", name: resource },
+          phrase: phrase("attention.folder-waits", params),
+          causes: canChoose ? [] : [phrase("reason.folder-no-copy")],
+          since: groups[group]?.since ?? null,
+          remedies: [
+            ...awaited.map((node) => ({ do: "power-on", node }) as const),
+            canChoose ? { do: "choose-folder-copy", resource } : { do: "storage" },
+          ],
+        },
+      ];
+    });

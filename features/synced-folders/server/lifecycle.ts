@@ -1,12 +1,100 @@
-import type { FeatureLifecycle } from "@/server/operations/engine/commander";
+import { foldersOf } from "@/features/synced-folders/compiler/folders";
+import { FOLDERS_SINCE, folderPackages } from "@/features/synced-folders/protocol";
+import {
+  exchangeKeys,
+  hostKeyOf,
+  TASK_S,
+  withPublishedKeys,
+} from "@/features/synced-folders/server/connect-nodes";
+import { placingNode } from "@/features/synced-folders/server/place-folder";
+import type { Definition } from "@/protocol/definition";
+import { phrase, problemError } from "@/protocol/phrase";
+import { revisionReason } from "@/protocol/revision-summary";
+import {
+  type ClusterParts,
+  type FeatureLifecycle,
+  participantsOf,
+} from "@/server/operations/engine/commander";
+import type { Afterwards, LifecycleEvents } from "@/server/operations/engine/lifecycle";
+import type { OperationRun } from "@/server/operations/engine/operation-run";
+import { changeDefinition } from "@/server/operations/steps/change-definition";
+import { installOn } from "@/server/operations/steps/on-all-nodes";
 
 export const folderLifecycle: FeatureLifecycle = {
-  addNode: { nothing: "UNWRITTEN" },
-  evictNode: { nothing: "UNWRITTEN" },
-  replaceServer: { nothing: "UNWRITTEN" },
-  changeAddresses: { nothing: "UNWRITTEN" },
-  maintenance: { nothing: "UNWRITTEN" },
-  destroy: { nothing: "UNWRITTEN" },
-  release: { nothing: "UNWRITTEN" },
-  deleteApplication: { nothing: "UNWRITTEN" },
+  addNode: admitServer,
+  replaceServer: async (run, parts, event) =>
+    event.isNewMachine ? admitServer(run, parts, event) : undefined,
+  evictNode:
+    async (run, parts, { clusterId, after, node }) =>
+    async () => {
+      await reconnect(run, after);
+      await forgetCopies(run, parts, clusterId, after, node.name);
+    },
+  changeAddresses:
+    async (run, _parts, { after }) =>
+    () =>
+      reconnect(run, after),
+  maintenance: { nothing: "The rounds and the placement do not depend on Pacemaker's monitors." },
+  destroy: { nothing: "Each agent deletes its keys and records when it leaves." },
+  release: { nothing: "The nodes synchronise without the console." },
+  deleteApplication:
+    async (run, parts, { clusterId, after, claim: { id } }) =>
+    async () => {
+      const on = placingNode(run, parts, clusterId, after);
+      if (on) await run.task(on, "folder.place", { id, change: null });
+      for (const node of participantsOf(after).filter((each) => run.isConnected(each)))
+        await run.step(phrase("step.forget-folder", { node: node.name }), { node: node.name }, () =>
+          run.task(node, "folder.forget", { id }, TASK_S),
+        );
+    },
 };
+
+/** The new server is barred from the groups before it joins, and until the active node has filled its folders. */
+async function admitServer(
+  run: OperationRun,
+  parts: ClusterParts,
+  { clusterId, before, after, node }: LifecycleEvents["addNode"],
+): Promise<Afterwards | undefined> {
+  const folders = foldersOf(after);
+  if (folders.length === 0) return undefined;
+  if (run.isOlderThan(node, FOLDERS_SINCE))
+    throw problemError({ code: "folder.agent-too-old", params: { node: node.name } });
+  for (const folder of folders)
+    await run.step(
+      phrase("step.check-folder", { path: folder.settings.directory }),
+      { node: node.name },
+      () => hostKeyOf(run, node, folder),
+    );
+  await installOn(run, [node], [...folderPackages]);
+  await forgetCopies(run, parts, clusterId, before, node.name);
+  return async () => {
+    for (const folder of folders) {
+      const keys = await run.step(phrase("step.folder-keys", { path: folder.settings.directory }), {}, () =>
+        exchangeKeys(run, after, folder),
+      );
+      const reason = revisionReason("revised.folder-keys", { path: folder.settings.directory });
+      await changeDefinition(run, parts, clusterId, reason, (now) => withPublishedKeys(now, folder.id, keys));
+    }
+  };
+}
+
+/** Also reaches older agents, which do not follow the cluster by themselves. */
+async function reconnect(run: OperationRun, definition: Definition): Promise<void> {
+  for (const folder of foldersOf(definition))
+    await run.step(phrase("step.folder-keys", { path: folder.settings.directory }), {}, () =>
+      exchangeKeys(run, definition, folder),
+    );
+}
+
+async function forgetCopies(
+  run: OperationRun,
+  parts: ClusterParts,
+  clusterId: string,
+  definition: Definition,
+  node: string,
+): Promise<void> {
+  const on = placingNode(run, parts, clusterId, definition);
+  if (!on) return;
+  for (const { id } of foldersOf(definition))
+    await run.task(on, "folder.place", { id, change: { do: "forget", node } });
+}

@@ -1,0 +1,59 @@
+import { readdir } from "node:fs/promises";
+import { isDeepStrictEqual } from "node:util";
+import { runCommand } from "@/agent/run-command";
+import { changePlacement, readStoredFolders } from "@/features/synced-folders/agent/cib-folders";
+import { placesOf } from "@/features/synced-folders/agent/places";
+import {
+  firstPlacement,
+  mayMerge,
+  type Verdict,
+  withVerdicts,
+} from "@/features/synced-folders/model/placement-changes";
+import type { Placement } from "@/features/synced-folders/protocol";
+
+/** On the active node: keeps the folder's placement in line with the outcome of the rounds. */
+export class PlacementKeeper {
+  readonly #verdicts: Map<string, Verdict>;
+
+  private constructor(
+    private readonly id: string,
+    private readonly self: string,
+    /** An older agent's change of the CIB deletes the constraint. It is then written again from this. */
+    private last: Placement,
+    peers: string[],
+  ) {
+    this.#verdicts = new Map(peers.map((node) => [node, { node, is: "undecided" }]));
+  }
+
+  static async start(id: string, peers: string[]): Promise<PlacementKeeper> {
+    const self = (await runCommand("crm_node", ["--name"])).stdout.trim();
+    const hasRecords = (await readdir(placesOf(id).records)).some((name) => /^ar[0-9a-f]{32}$/.test(name));
+    const keeper = new PlacementKeeper(id, self, firstPlacement(self, peers, hasRecords), peers);
+    // Not from the file, which may still lack the choice of a copy that has started the group here.
+    await keeper.#write();
+    return keeper;
+  }
+
+  mayMerge(peer: string): boolean {
+    return mayMerge(this.last, this.self, peer);
+  }
+
+  async record(verdict: Verdict): Promise<void> {
+    this.#verdicts.set(verdict.node, verdict);
+    const stored = (await readStoredFolders()).placements.get(this.id)?.placement;
+    if (stored && isDeepStrictEqual(stored, this.#judged(stored))) this.last = stored;
+    else await this.#write();
+  }
+
+  #judged(placement: Placement): Placement {
+    return withVerdicts(placement, this.self, [...this.#verdicts.values()]);
+  }
+
+  /** A failure does not stop the rounds. The next round tries again. */
+  async #write(): Promise<void> {
+    await changePlacement(this.id, (before) => {
+      this.last = this.#judged(before ?? this.last);
+      return this.last;
+    }).catch((thrown) => console.error(`The placement was not written: ${thrown}`));
+  }
+}

@@ -1,0 +1,210 @@
+// Long test: it waits for copies to fall behind, and adds, replaces and evicts a node.
+import { describe, expect, it } from "vitest";
+import { type DiskScene, setDiskScene } from "@/e2e/disk-scene";
+import { installOffered, readPackageLists } from "@/lab/install-offered";
+import type { LabHost } from "@/lab/lab";
+import { joinServer, joinServers } from "@/lab/stand/join-servers";
+import { makeWebCluster } from "@/lab/stand/stand";
+import { until } from "@/lab/stand/until";
+import { groupAddress } from "@/lab/stand/web-cluster";
+
+const FOLDER = "/srv/web";
+const slow = { timeout: 120_000, interval: 1000 };
+const CONFLICTS = "find /var/lib/understudy/conflicts -type f -exec cat {} + | sort";
+const KEYS = "cat /root/.ssh/authorized_keys";
+const PLACEMENT = `cibadmin --query --xpath "//rsc_location[@rsc-pattern]/rule[1]"`;
+
+let scene: DiskScene;
+let active: LabHost;
+let standby: LabHost;
+setDiskScene(
+  "folder-nodes",
+  { kernel: "machine", servers: 3 },
+  (ready) => {
+    scene = ready;
+  },
+  async (stand) => {
+    await Promise.all(stand.lab.hosts.map((host) => installOffered(host, ["openssh-server", "unison"])));
+    for (const host of stand.lab.hosts) await host.run(["systemctl", "enable", "--now", "ssh"]);
+    return (await makeWebCluster(stand, { name: "web", hosts: ["alpha", "bravo"] })).id;
+  },
+);
+
+const sh = async (host: LabHost, script: string) =>
+  (
+    await host.run(["sh", "-ec", `mkdir -p ${FOLDER}; cd ${FOLDER}; ${script}`], { timeoutMs: 120_000 })
+  ).trim();
+const eventually = (host: LabHost, script: string) => expect.poll(() => sh(host, script).catch(String), slow);
+const cluster = async () => (await scene.stand.client.state()).clusters[scene.clusterId];
+const standings = async () =>
+  Object.fromEntries(
+    (await cluster())?.applications.Web?.dataSets[0]?.copies.map(({ place, standing }) => [
+      place,
+      standing,
+    ]) ?? [],
+  );
+const operate = (request: object) =>
+  scene.stand.client.operate({ clusterId: scene.clusterId, ...request } as never, { seconds: 300 });
+const named = (node: string) => ({ node, confirmName: node, reason: "Test" });
+const LOCATE = "crm_resource --resource Web-Sync --locate";
+
+async function findActive(): Promise<void> {
+  const { lab } = scene.stand;
+  const name = await until("the folder has an active node", 180, async () => {
+    return /running on: (\S+)/.exec(await sh(lab.host("alpha"), LOCATE))?.[1];
+  });
+  [active, standby] = [lab.host(name), lab.host(name === "alpha" ? "bravo" : "alpha")];
+}
+const isProtected = () =>
+  expect.poll(standings, slow).toMatchObject({ [active.name]: "newest", [standby.name]: "current" });
+
+describe("a synchronised folder", { timeout: 480_000 }, () => {
+  it("has a current standby after its first round, and its placement is no change by another tool", async () => {
+    for (const name of ["alpha", "bravo"])
+      await sh(scene.stand.lab.host(name), "echo old >page; echo deleted >gone");
+    await operate({ type: "folder.synchronise", group: "Web", settings: { directory: FOLDER } });
+    await findActive();
+    await isProtected();
+    expect(await sh(active, PLACEMENT)).toContain(standby.name);
+    expect((await cluster())?.drift).toBeNull();
+  });
+
+  it("returns from a power cut of all nodes by itself", async () => {
+    await Promise.all([active.crash(), standby.crash()]);
+    await Promise.all([active.start(), standby.start()]);
+    await Promise.all([active, standby].map((host) => sh(host, "systemctl start pacemaker")));
+    await findActive();
+    await sh(active, "echo 1 >after-cut");
+    await eventually(standby, "cat after-cut").toBe("1");
+    await isProtected();
+  });
+
+  it("does not go to a stale node, also with the agents off (L3)", async () => {
+    await sh(standby, "systemctl stop ssh");
+    await sh(active, "systemctl restart 'understudy-folder-*'; echo new >page; rm gone; echo upload >upload");
+    await expect.poll(standings, slow).toMatchObject({ [standby.name]: "behind" });
+    await expect(operate({ type: "group.move", group: "Web", node: standby.name })).rejects.toThrow(/data/);
+    await expect(operate({ type: "node.evict", ...named(active.name) })).rejects.toThrow(/current/);
+    for (const host of [active, standby]) await sh(host, "systemctl stop understudy-agent");
+    await sh(active, "systemctl stop pacemaker");
+    await sh(standby, "systemctl start ssh; crm_resource --wait");
+    expect(await sh(standby, "crm_resource --resource Web --locate 2>&1")).not.toContain("running on");
+    await sh(standby, "systemctl start understudy-agent");
+  });
+
+  it("starts on the stale copy when a person chooses it, and the other copy is set aside (L4)", async () => {
+    const { screen, stand, clusterId } = scene;
+    await screen.page.goto(`${stand.console.url}/clusters/${clusterId}`);
+    await screen.shows(`It waits for ${active.name}`, "folder-waits");
+    await screen.press("Choose Copy…");
+    const choice = screen.dialog.getByRole("radio", { name: standby.name });
+    expect(await choice.isChecked()).toBe(false);
+    await choice.check();
+    await screen.dialog.getByLabel(/^I accept the loss.*writes after/).check();
+    await screen.commit(`Use the Copy of ${standby.name}`);
+    [active, standby] = [standby, active];
+    await eventually(standby, CONFLICTS).toBe("new\nupload");
+    for (const host of [active, standby])
+      expect(await sh(host, "ls; cat page")).toBe("after-cut\ngone\npage\nold");
+    await sh(standby, "systemctl start pacemaker understudy-agent");
+    await isProtected();
+  });
+
+  it("fills an added node, whose old files never reach the others (L5)", async () => {
+    const charlie = scene.stand.lab.host("charlie");
+    await sh(charlie, "echo stale >page; echo ancient >ancient");
+    await operate({
+      type: "cluster.add-node",
+      serverId: (await joinServers(scene.stand.client, [charlie])).get("charlie"),
+      interfaces: {
+        private: { adapter: "eth1", address: charlie.addresses.private },
+        public: { adapter: "eth0", address: charlie.addresses.public },
+      },
+      plugs: { "power-switch": "charlie" },
+    });
+    await expect.poll(standings, slow).toMatchObject({ charlie: "current" });
+    for (const host of [active, charlie])
+      expect(await sh(host, "ls; cat page")).toBe("after-cut\ngone\npage\nold");
+    expect(await sh(charlie, CONFLICTS)).toBe("ancient\nstale");
+  });
+
+  it("fills a replaced server, and a node that was away learns its key (L5)", async () => {
+    const { client, lab } = scene.stand;
+    const charlie = lab.host("charlie");
+    const ownKey = () => sh(charlie, "cat /var/lib/understudy/folders/*/key.pub");
+    const [oldKey, oldServer] = [await ownKey(), (await cluster())?.nodes.charlie?.serverId];
+    await sh(charlie, "systemctl stop understudy-agent pacemaker corosync ssh");
+    await charlie.run([
+      "sh",
+      "-c",
+      `rm -rf ${FOLDER} /etc/corosync/corosync.conf /etc/corosync/authkey /var/lib/pacemaker/cib/* /root/.ssh /etc/ssh/ssh_host_* \
+        /var/lib/understudy/folders /etc/understudy/identity.json /etc/machine-id; systemd-machine-id-setup; ssh-keygen -A; systemctl start ssh`,
+    ]);
+    await joinServer(client, charlie);
+    const serverId = await client.waitForState(
+      "the new server has joined",
+      60,
+      ({ servers, clusters }) =>
+        Object.values(servers).find(
+          ({ id, hostname, report }) =>
+            hostname === "charlie" &&
+            id !== oldServer &&
+            report &&
+            clusters[scene.clusterId]?.nodes.charlie?.state === "down",
+        )?.id,
+    );
+    await sh(standby, "systemctl stop understudy-agent");
+    await until(
+      "the agent is off",
+      60,
+      async () => (await cluster())?.nodes[standby.name]?.agent === "silent",
+    );
+    await operate({ type: "node.replace-server", serverId, ...named("charlie") });
+    await eventually(charlie, "cat page").toBe("old");
+    await expect.poll(standings, slow).toMatchObject({ charlie: "current" });
+    expect(await sh(standby, KEYS)).toContain(oldKey);
+    await sh(standby, "systemctl start understudy-agent");
+    for (const host of [active, standby]) {
+      await eventually(host, KEYS).toContain(await ownKey());
+      expect(await sh(host, KEYS)).not.toContain(oldKey);
+    }
+  });
+
+  it("revokes an evicted node's key and farm membership, and Go Back restores neither (L5, L7)", async () => {
+    const { lab } = scene.stand;
+    const charlie = lab.host("charlie");
+    for (const host of lab.hosts) {
+      await readPackageLists(host);
+      await sh(host, "systemd-run python3 -m http.server 8080");
+    }
+    for (const host of lab.hosts) await eventually(host, "ss -Hltn sport = :8080").not.toBe("");
+    await operate({
+      type: "farm.create",
+      name: "Site",
+      address: groupAddress(lab, 5),
+      mechanism: "shares",
+      settings: {
+        servers: ["alpha", "bravo", "charlie"],
+        rules: [{ protocol: "tcp", from: 8080, to: 8080 }],
+        check: { kind: "tcp", port: 8080 },
+      },
+    });
+    const revision = (await cluster())?.revision;
+    const key = await sh(charlie, "cat /var/lib/understudy/folders/*/key.pub");
+    await operate({ type: "node.evict", ...named("charlie") });
+    await operate({ type: "folder.watch", group: "Web", paths: ["/etc/hostname"] });
+    await operate({ type: "configuration.revert", revision, expectedRevision: (await cluster())?.revision });
+    for (const host of [active, standby]) expect(await sh(host, KEYS)).not.toContain(key);
+    expect(await sh(charlie, `${KEYS}; ls /var/lib/understudy/folders; cat page`)).toBe("old");
+    await eventually(active, "cibadmin --query --scope configuration").not.toContain("charlie");
+    await expect.poll(async () => (await cluster())?.groups.Site?.state, slow).toBe("online");
+    await isProtected();
+  });
+
+  it("leaves no keys, records or constraint when it is removed (L5)", async () => {
+    await operate({ type: "folder.remove", resource: "Web-Sync" });
+    for (const host of [active, standby])
+      expect(await sh(host, `${KEYS}; ls /var/lib/understudy/folders; cat page`)).toBe("old");
+    expect(await sh(active, "cibadmin --query --scope configuration")).not.toContain("understudy-folder");
+  });
+});

@@ -1,0 +1,66 @@
+import { randomUUID } from "node:crypto";
+import { expect, it } from "vitest";
+import { readCib } from "@/compiler/cib-model/read";
+import { withoutTemporaryConstraints } from "@/compiler/temporary-constraints";
+import { placementsIn, placementXml } from "@/features/synced-folders/compiler/placement";
+import {
+  firstPlacement,
+  mayMerge,
+  withChosen,
+  withoutNode,
+  withVerdicts,
+} from "@/features/synced-folders/model/placement-changes";
+import type { Placement } from "@/features/synced-folders/protocol";
+
+const away: Placement = { active: "a", current: ["b"], behind: [{ node: "c", since: 10, source: "a" }] };
+const failedOver = withVerdicts(away, "b", [
+  { node: "a", is: "behind", since: 50 },
+  { node: "c", is: "behind", since: 50 },
+]);
+
+it("a node stays behind since its own last round, whichever node is active", () =>
+  expect(failedOver).toEqual({
+    active: "b",
+    current: [],
+    behind: [{ node: "a", since: 50, source: "b" }, ...away.behind],
+  }));
+
+it("a brief failure changes nothing, and only a complete round makes a node current", () => {
+  const judged = (is: "undecided" | "current") =>
+    withVerdicts(
+      away,
+      "a",
+      ["b", "c"].map((node) => ({ node, is })),
+    );
+  expect(judged("undecided")).toEqual(away);
+  expect(judged("current").current).toEqual(["b", "c"]);
+});
+
+it("unsent files of the former active node are fetched, and those of stale or new nodes are not", () =>
+  expect(["a", "c", "new"].map((peer) => mayMerge(failedOver, "b", peer))).toEqual([true, false, false]));
+
+it("a new folder merges all nodes and bars them until then; a folder of an older agent keeps failing over", () => {
+  expect(firstPlacement("a", ["b"], false).current).toEqual([]);
+  expect(mayMerge(firstPlacement("a", ["b"], false), "a", "b")).toBe(true);
+  expect(firstPlacement("a", ["b"], true).current).toEqual(["b"]);
+});
+
+it("after a choice only the chosen node may serve, and nothing is fetched from the others", () => {
+  const chosen = withChosen(away, "c");
+  expect(chosen).toMatchObject({ active: "c", current: [] });
+  expect(["a", "b"].map((peer) => mayMerge(chosen, "c", peer))).toEqual([false, false]);
+});
+
+it("a replaced server is no longer current, but the last current node is never forgotten", () => {
+  expect(withoutNode(away, "a")).toMatchObject({ active: "b", current: [] });
+  expect(withoutNode(failedOver, "b")).toEqual(failedOver);
+});
+
+it("a placement is read back from the CIB, and is no part of a definition (L7)", () => {
+  const [id, placed] = [randomUUID(), { group: "Web.1", placement: withChosen(away, "b") }];
+  const { configuration } = readCib(
+    `<cib><configuration><constraints>${placementXml(id, placed)}</constraints></configuration></cib>`,
+  );
+  expect(placementsIn(configuration).get(id)).toEqual(placed);
+  expect(withoutTemporaryConstraints(configuration).constraints).toEqual([]);
+});

@@ -1,0 +1,87 @@
+import { isBehind } from "@/features/synced-folders/model/is-behind";
+import type { Placement, SyncedFolder } from "@/features/synced-folders/protocol";
+import { type DataCopy, type DataSet, dataCopy, isUpToDate } from "@/protocol/application";
+import { phrase } from "@/protocol/phrase";
+import type { Evidence, NodeEvidence } from "@/server/clusters/evidence";
+
+type Facts = Pick<DataCopy, "standing"> & Partial<DataCopy>;
+
+/** How the copies of a folder stand: by its placement in the CIB, and by the rounds of the active node. */
+export function folderDataSet(id: string, folder: SyncedFolder, evidence: Evidence): DataSet {
+  const { nodes, chosen } = evidence;
+  const placement = placementOf(id, evidence);
+  const pacemaker = chosen?.pacemaker.quorate ? chosen.pacemaker : null;
+  const resources = pacemaker?.resources ?? [];
+  const [syncing] = resources.find(({ name }) => name === folder.resource)?.nodes ?? [];
+  const [serving] = resources.flatMap(({ group, nodes: on }) => (group === folder.group ? on : []));
+  const newest = serving ?? folder.active ?? placement?.active;
+  const isStopped = serving !== undefined && syncing === undefined && folder.active === null;
+  const copies = nodes.map((node) => {
+    const place = node.definition.name;
+    const facts: Facts =
+      place === newest
+        ? { standing: "newest", evidence: phrase("reason.folder-served") }
+        : standbyFacts(place, reportOf(id, node)?.hasFiles, folder, placement, isStopped);
+    return dataCopy({ place, isPresent: node.live, servedLast: newest ? place === newest : null, ...facts });
+  });
+  const isOnline = (name: string) => pacemaker?.nodes.some((each) => each.name === name && each.online);
+  const isWaiting =
+    pacemaker !== null &&
+    placement !== null &&
+    !serving &&
+    ![placement.active, ...placement.current].some(isOnline);
+  return {
+    kind: "folder",
+    resource: folder.resource,
+    places: "nodes",
+    copies,
+    needsChoice: isWaiting && !copies.some((copy) => isUpToDate(copy) && isOnline(copy.place)),
+    canErase: false,
+  };
+}
+
+/** `isStopped`: the group runs without its synchronisation, so the placement is no longer updated. */
+function standbyFacts(
+  node: string,
+  hasFiles: boolean | undefined,
+  { active, copies, settings }: SyncedFolder,
+  placement: Placement | null,
+  isStopped: boolean,
+): Facts {
+  const copy = copies.find((each) => each.node === node);
+  const late = placement?.behind.find((each) => each.node === node);
+  const isBarred = placement !== null && placement.active !== node && !placement.current.includes(node);
+  if (isBarred) {
+    const isNew = !late || (late.since === null && late.source !== null);
+    if (isNew && copy && !copy.problem) return { standing: "copying" };
+    if (hasFiles === false) return { standing: "absent", evidence: copy?.problem ?? null };
+    return {
+      standing: "behind",
+      behindSince: late?.since ?? null,
+      evidence:
+        copy?.problem ?? phrase(isNew ? "reason.folder-never-complete" : "reason.folder-missed-rounds"),
+    };
+  }
+  if (isStopped) return { standing: "unknown", evidence: phrase("reason.folder-stopped") };
+  // An older agent does not update the placement.
+  if (placement?.active !== active && copy && isBehind(copy, settings))
+    return { standing: "behind", evidence: copy.problem };
+  if (placement) return { standing: "current", evidence: copy?.problem ?? null };
+  return { standing: typeof copy?.behindSeconds === "number" ? "current" : "unknown" };
+}
+
+const reportOf = (id: string, { host }: NodeEvidence) => host?.syncedFolders?.find((each) => each.id === id);
+
+/** A node outside the quorate partition may have an old CIB. Its placement counts only if all nodes agree. */
+function placementOf(id: string, { nodes, chosen }: Evidence): Placement | null {
+  const members = nodes.filter(({ view }) => view?.pacemaker?.quorate && view.pacemaker.dc !== null);
+  const all = nodes.map((node) => reportOf(id, node)?.placement ?? null);
+  if (members.length === 0)
+    return new Set(all.map((each) => JSON.stringify(each))).size === 1 ? (all[0] ?? null) : null;
+  const reported = members
+    .toSorted(
+      (a, b) => Number(b.definition.name === chosen?.node) - Number(a.definition.name === chosen?.node),
+    )
+    .flatMap((node) => reportOf(id, node)?.placement ?? []);
+  return reported[0] ?? null;
+}

@@ -1,0 +1,110 @@
+import { randomUUID } from "node:crypto";
+import { describe, expect, it } from "vitest";
+import { withFolder } from "@/features/synced-folders/compiler/folders";
+import { type FolderCopy, folderSettingsSchema, type Placement } from "@/features/synced-folders/protocol";
+import { syncedFoldersPart } from "@/features/synced-folders/server/folder-state";
+import { collectEvidence } from "@/server/clusters/evidence";
+import { sampleDefinition, sampleReports, sampleResource } from "@/server/clusters/sample-reports";
+
+const id = randomUUID();
+const settings = folderSettingsSchema.parse({ directory: "/srv/web" });
+const definition = withFolder(sampleDefinition, { id, settings, resource: "Web-Sync", group: "Web" });
+const both: Placement = { active: "beta", current: ["alpha"], behind: [] };
+const alone: Placement = {
+  active: "beta",
+  current: [],
+  behind: [{ node: "alpha", since: 500, source: "beta" }],
+};
+
+interface Scene {
+  placement?: Placement;
+  /** What beta reports of alpha. Missing: beta is off. */
+  round?: Partial<FolderCopy>;
+  isQuorate?: boolean;
+  syncs?: boolean;
+  hasFiles?: boolean;
+}
+
+function conclude({ placement, round, isQuorate = true, syncs = true, hasFiles = true }: Scene) {
+  const reports = sampleReports(1000);
+  for (const report of Object.values(reports)) {
+    const { host, view } = report;
+    if (!host || !view?.pacemaker) continue;
+    const isBeta = host.hostname === "beta";
+    const copies = isBeta && syncs ? [{ node: "alpha", behindSeconds: 2, problem: null, ...round }] : [];
+    host.syncedFolders = [
+      { id, copies, conflicts: { count: 0, folder: "", newest: [] }, placement, hasFiles },
+    ];
+    report.connected = !isBeta || round !== undefined;
+    view.pacemaker.quorate = isQuorate;
+    view.pacemaker.resources = [
+      sampleResource("Address", round ? "beta" : null),
+      sampleResource("Web-Sync", round && syncs ? "beta" : null),
+    ];
+    for (const node of view.pacemaker.nodes) node.online = node.name === "alpha" || round !== undefined;
+  }
+  const { dataSets, dataGaps } = syncedFoldersPart(
+    definition,
+    collectEvidence(definition, reports, 1000, false),
+  );
+  const [{ copies = [], needsChoice = undefined } = {}] = dataSets ?? [];
+  return {
+    standings: copies.map(({ standing }) => standing),
+    gaps: dataGaps?.map(({ node }) => node),
+    needsChoice,
+    copies,
+  };
+}
+
+describe("the copies of a folder on alpha and beta", () => {
+  it.each<[string, Scene, string[], string[], boolean]>([
+    ["both are equal", { placement: both, round: {} }, ["current", "newest"], [], false],
+    ["alpha missed rounds", { placement: alone, round: {} }, ["behind", "newest"], ["alpha"], false],
+    [
+      "alpha is new",
+      { placement: { ...alone, behind: [] }, round: {} },
+      ["copying", "newest"],
+      ["alpha"],
+      false,
+    ],
+    ["beta is off and alpha can take over", { placement: both }, ["current", "newest"], [], false],
+    ["beta is off and alpha is stale", { placement: alone }, ["behind", "newest"], ["alpha"], true],
+    [
+      "beta is off and alpha is empty",
+      { placement: alone, hasFiles: false },
+      ["absent", "newest"],
+      ["alpha"],
+      true,
+    ],
+    [
+      "alpha is alone with an old CIB (L3)",
+      { placement: both, isQuorate: false },
+      ["unknown", "unknown"],
+      [],
+      false,
+    ],
+    [
+      "only the synchronisation is stopped (L3)",
+      { placement: both, round: {}, syncs: false },
+      ["unknown", "newest"],
+      ["alpha"],
+      false,
+    ],
+    ["an older agent keeps them equal", { round: {} }, ["current", "newest"], [], false],
+    [
+      "an older agent cannot reach alpha",
+      { round: { behindSeconds: 900 } },
+      ["behind", "newest"],
+      ["alpha"],
+      false,
+    ],
+  ])("%s", (_, scene, standings, gaps, needsChoice) =>
+    expect(conclude(scene)).toMatchObject({ standings, gaps, needsChoice }),
+  );
+
+  it("a stale copy says since when it lacks writes, and the newest that its node is off", () =>
+    expect(conclude({ placement: alone }).copies).toMatchObject([
+      { behindSince: 500 },
+      { isPresent: false },
+    ]));
+});
