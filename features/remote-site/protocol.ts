@@ -67,9 +67,7 @@ const remoteLinkSchema = linkSchema.omit({ peers: true }).extend({
 export type RemoteLink = z.infer<typeof remoteLinkSchema>;
 export const remoteSiteState = { remoteLinks: z.array(remoteLinkSchema).default([]) } as const;
 export const remoteSiteAttention = { "remote-site-behind": "fence-device-untested" } as const;
-export const remoteSiteRemedies = [
-  z.strictObject({ do: z.literal("choose-site"), resource: z.string() }),
-] as const;
+export const remoteSiteRemedies = [z.strictObject({ do: z.literal("choose-site") })] as const;
 
 const resource = cibIdSchema.describe("mounts the disk");
 const ofDisk = { id: idSchema, clusterId: idSchema, resource };

@@ -72,7 +72,9 @@ describe("a synchronised folder", { timeout: 480_000 }, () => {
   it("returns from a power cut of all nodes by itself", async () => {
     await Promise.all([active.crash(), standby.crash()]);
     await Promise.all([active.start(), standby.start()]);
-    await Promise.all([active, standby].map((host) => sh(host, "systemctl start pacemaker")));
+    await Promise.all(
+      [active, standby].map((host) => eventually(host, "systemctl start pacemaker").toBe("")),
+    );
     await findActive();
     await sh(active, "echo 1 >after-cut");
     await eventually(standby, "cat after-cut").toBe("1");

@@ -141,7 +141,7 @@ export const folderAttention = {
 } as const;
 export const folderRemedies = [
   z.strictObject({ do: z.literal("storage") }),
-  z.strictObject({ do: z.literal("choose-folder-copy"), resource: z.string() }),
+  z.strictObject({ do: z.literal("choose-folder-copy"), group: z.string() }),
 ] as const;
 
 const ofCluster = { id: idSchema, clusterId: idSchema };

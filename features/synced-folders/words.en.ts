@@ -45,7 +45,7 @@ export const syncedFolders = {
     text: "Each node keeps its files and conflict copies. Later changes will be missing after a failover.",
   },
   choose: {
-    text: "No node with the current files is up. The group starts on the copy that you choose. When the other nodes return, their files that differ are moved to /var/lib/understudy/conflicts there, and replaced.",
+    text: "No node with the current files is up. The group starts on the copy that you choose. When the other nodes return, their files that differ are kept there as conflict copies, and replaced.",
   },
   watch: {
     title: "Watch files",

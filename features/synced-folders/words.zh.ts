@@ -45,7 +45,7 @@ export const syncedFolders: typeof en.syncedFolders = {
     text: "各节点保留现有文件和冲突副本。此后的更改在故障转移后将会缺失。",
   },
   choose: {
-    text: "持有最新文件的节点均不在线。组将使用所选副本启动。其他节点恢复后，其上不一致的文件会先移至该节点的 /var/lib/understudy/conflicts，再被替换。",
+    text: "持有最新文件的节点均不在线。组将使用所选副本启动。其他节点恢复后，其上不一致的文件会先保留为冲突副本，再被替换。",
   },
   watch: {
     title: "监视文件",

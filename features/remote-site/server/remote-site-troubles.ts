@@ -29,7 +29,7 @@ export function watchRemoteSites({ clusters }: Pick<FeatureParts, "clusters">): 
           phrase: first,
           causes,
           since: null,
-          remedies: canChoose ? [{ do: "choose-site", resource: link.resource }] : [],
+          remedies: canChoose ? [{ do: "choose-site" }] : [],
         },
       ];
     }),

@@ -133,7 +133,7 @@ const waitingFolders = ({ applications, syncedFolders, groups }: Situation["clus
           since: groups[group]?.since ?? null,
           remedies: [
             ...awaited.map((node) => ({ do: "power-on", node }) as const),
-            canChoose ? { do: "choose-folder-copy", resource } : { do: "storage" },
+            canChoose ? { do: "choose-folder-copy", group } : { do: "storage" },
           ],
         },
       ];

@@ -2,10 +2,21 @@ import { lazyDialog } from "@/components/dialogs/lazy-dialog";
 import { clusterReady } from "@/components/verbs/availability";
 import type { Verb } from "@/components/verbs/verb";
 import { clusterDialog } from "@/components/verbs/verb-actions";
+import type { Target } from "@/components/verbs/verb-target";
+import { applicationWith } from "@/protocol/application";
 
 const chooseCopy = lazyDialog("choose-folder-copy", () =>
   import("@/features/synced-folders/ui/choose-folder-copy").then((m) => m.ChooseFolderCopy),
 );
+
+/** The first of the group's folders that needs a choice. */
+function waitingFolder({ cluster, place }: Target): { clusterId: string; resource: string } | null {
+  if (!cluster || place?.kind !== "group") return null;
+  const dataSet = applicationWith(cluster.applications, place.name)?.dataSets.find(
+    ({ kind, needsChoice }) => kind === "folder" && needsChoice,
+  );
+  return dataSet ? { clusterId: cluster.id, resource: dataSet.resource } : null;
+}
 
 export const folderVerbs: readonly Verb[] = [
   {
@@ -24,25 +35,13 @@ export const folderVerbs: readonly Verb[] = [
     id: "choose-folder-copy",
     label: "syncedFolders.verbs.choose-folder-copy",
     asks: "folder.choose-copy",
-    on: ["resource"],
+    on: ["group"],
     section: "state",
-    unavailable: (target) => {
-      const { cluster, place } = target;
-      const needsChoice = Object.values(cluster?.applications ?? {})
-        .flatMap(({ dataSets }) => dataSets)
-        .some(
-          (each) =>
-            each.kind === "folder" &&
-            each.needsChoice &&
-            place?.kind === "resource" &&
-            each.resource === place.name,
-        );
-      return clusterReady(target) ?? (needsChoice ? null : "data-agrees");
+    unavailable: (target) => clusterReady(target) ?? (waitingFolder(target) ? null : "data-agrees"),
+    run: (target) => {
+      const folder = waitingFolder(target);
+      return folder ? { do: "dialog", dialog: chooseCopy(folder) } : null;
     },
-    run: ({ place }) =>
-      place?.kind === "resource"
-        ? { do: "dialog", dialog: chooseCopy({ clusterId: place.clusterId, resource: place.name }) }
-        : null,
   },
   {
     id: "watch-files",
