@@ -113,7 +113,7 @@ export const databaseAttention = {
 } as const;
 export const databaseRemedies = [
   z.strictObject({ do: z.literal("promote-database"), resource: z.string() }),
-  z.strictObject({ do: z.literal("add-standby"), resource: z.string() }),
+  z.strictObject({ do: z.literal("add-standby"), group: z.string() }),
   z.strictObject({ do: z.literal("copy-database"), resource: z.string() }),
   z.strictObject({ do: z.literal("release-database-log"), group: z.string() }),
 ] as const;

@@ -205,6 +205,8 @@ export const databasePhrases = {
   "replication.two-copies":
     "{database} already has two copies, which is the limit for MariaDB. Evict or replace one of their nodes first.",
   "replication.standby-away": "{node} is not up, so it cannot take a copy. Start or resume it first.",
+  "replication.not-owner":
+    "{node} is not a possible owner of {database}. Add it to the possible owners first.",
   "replication.network-gone":
     "The database replicates over a network that the cluster no longer has. Add that network again first.",
   "replication.old-agent":

@@ -1,4 +1,5 @@
 import { groupsOf } from "@/compiler/editing/cluster-objects";
+import { possibleOwnersOf } from "@/compiler/editing/possible-owners";
 import { replicationNetworkOf } from "@/features/database-replication/compiler/replication-network";
 import {
   type DatabaseSource,
@@ -38,6 +39,8 @@ export async function addStandby(
   requireCurrentAgents(run, participantsOf(definition), database);
   if (!run.isConnected(on) || cluster()?.nodes[on.name]?.state !== "up")
     throw problemError({ code: "replication.standby-away", params: about });
+  if ([groups[0] ?? database, database].some((id) => !possibleOwnersOf(definition, id).includes(on.name)))
+    throw problemError({ code: "replication.not-owner", params: { ...about, database } });
   const state = cluster()?.databases.find(({ name }) => name === database);
   if (!state?.primary) throw problemError({ code: "replication.no-primary", params: { database } });
   if (state.copies.some(({ node, record }) => node === on.name && record))
@@ -60,6 +63,11 @@ export async function addStandby(
       await enrol();
     }),
   );
+  // An older resource agent fails on a node without a copy, and Pacemaker does not try again by itself.
+  if (cluster()?.resources[database]?.failCounts.some(({ node }) => node === on.name))
+    await run.step(phrase("step.clean", { resource: database }), about, () =>
+      run.task(on, "failures.clean", { resource: database, node: on.name }),
+    );
   await run.check(phrase("step.copy-database", about), about, async () => {
     const isReady = await becomes(cluster, database, WATCHED_SECONDS, ({ copies }) =>
       copies.some(({ node, canTakeOver }) => node === on.name && canTakeOver),

@@ -31,15 +31,14 @@ export const databaseNotProtected: FindTrouble = (situation) =>
 type Advice = Pick<Trouble, "level" | "phrase" | "causes" | "remedies">;
 
 function withoutStandby(each: ReplicatedDatabase, situation: Situation): Advice {
-  const { name: database, copies, primary } = each;
+  const { name: database, copies, primary, groups } = each;
   const { nodes } = situation.cluster;
   const empty = hasRoomForCopy(each)
     ? copies.filter(({ node, record }) => record === null && nodes[node]?.state === "up")
     : [];
   const standbys = copies.filter(({ node, record }) => node !== primary && record !== null);
   const waitsFor = copies.find(({ node }) => node === primary)?.report?.waitsFor ?? [];
-  const offer = (remedy: "add-standby" | "copy-database", isUseful: boolean) =>
-    isUseful ? [{ do: remedy, resource: database }] : [];
+  const hasFailed = standbys.some(({ report }) => report?.error);
   return {
     level: "at-risk",
     phrase: phrase("reason.database-alone", { database }),
@@ -54,11 +53,8 @@ function withoutStandby(each: ReplicatedDatabase, situation: Situation): Advice 
       ...empty.map(({ node }) => phrase("reason.database-no-copy", { node, database })),
     ],
     remedies: [
-      ...offer("add-standby", empty.length > 0),
-      ...offer(
-        "copy-database",
-        standbys.some(({ report }) => report?.error),
-      ),
+      ...(empty.length > 0 ? [{ do: "add-standby", group: groups[0] ?? database } as const] : []),
+      ...(hasFailed ? [{ do: "copy-database", resource: database } as const] : []),
     ],
   };
 }

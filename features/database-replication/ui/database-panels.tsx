@@ -19,7 +19,7 @@ const tones = {
   unknown: "unknown",
 } as const;
 const verbs = ["database-mode", "copy-database", "release-database-log", "delete-database"] as const;
-const onResource: readonly string[] = ["promote-database", "add-standby", "copy-database"];
+const onResource: readonly string[] = ["promote-database", "copy-database"];
 
 /** On the Storage page: each replicated database with its nodes and commands. */
 export function DatabasePanels({ cluster }: { cluster: ClusterState }) {

@@ -66,6 +66,7 @@ export const databaseVerbs: readonly Verb[] = [
     asks: "database.add-standby",
     section: "state",
     ...onDatabase(lazyDialog("add-standby", () => dialogs().then((m) => m.AddStandby))),
+    on: ["group"],
   },
   {
     id: "copy-database",
