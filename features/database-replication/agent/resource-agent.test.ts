@@ -14,6 +14,8 @@ it.each([
     "password_after_eviction",
   ],
   ["the password changes only when no older agent is left", "password_with_old_agent"],
+  ["a standby is not promoted beside a primary", "second_primary"],
+  ["a leaving node is read-only before its settings go, and its database is not started", "leaving_node"],
   ["commits do not wait for a replaced server", "replaced_server"],
   [
     "a former primary whose peer is gone waits for every node, because any may be its heir (L3)",

@@ -1,7 +1,11 @@
 import { expect, it } from "vitest";
 import type { CopyRecord, CopyReport } from "@/features/database-replication/protocol";
 import { dataSetOf } from "@/features/database-replication/server/copy-standings";
-import { concludeDatabase, type Witnessed } from "@/features/database-replication/server/database-state";
+import {
+  concludeDatabase,
+  remembered,
+  type Witnessed,
+} from "@/features/database-replication/server/database-state";
 
 type Facts = Partial<Witnessed> & { isOff?: boolean };
 
@@ -102,6 +106,12 @@ it.each<[string, Facts, Facts, string]>([
     served({ successors: [] }),
     "unknown unknown",
   ],
+  [
+    "the last known primary is off, and the other node has no record (L3)",
+    { record: undefined },
+    off(record({ wasPrimary: true })),
+    "unknown unknown",
+  ],
   ["both copies end at the same position", {}, served({}, 1000), "current newest"],
   ["the last primary's data went back in time (L2)", {}, served({}, 500), "newest unknown"],
   ["the database is offline", { role: null }, { ...served(), role: null }, "behind newest"],
@@ -127,4 +137,13 @@ it("the last primary loses nothing, however long ago it was a standby", () => {
       },
     ],
   });
+});
+
+it("a promotion outdates what is remembered of silent nodes", () => {
+  const before = concludeDatabase({ name: "Shop", engine: "postgresql", mode: "synchronous", groups: [] }, [
+    { node: "alpha", role: null, report: null, record: record({ wasPrimary: true }) },
+    { node: "bravo", role: "primary", report: null, record: record() },
+  ]);
+  expect(remembered(before, "alpha")?.wasPrimary).toBe(false);
+  expect(remembered(before, "bravo")).toBeUndefined();
 });

@@ -104,7 +104,6 @@ function possibleSuccessors(
   copies: readonly DatabaseCopy[],
   present: readonly string[],
 ): string[] {
-  if (!present.includes(last.node)) return [];
   const successors = last.record?.successors;
   return copies
     .filter((copy) => copy !== last && hasCopy(copy, last))

@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import type { Inspection } from "@/features/database-replication/protocol";
-import { requireCopyable } from "@/features/database-replication/server/database-checks";
+import { requireCopyable, requireNewestKnown } from "@/features/database-replication/server/database-checks";
+import { dataCopy, type Standing } from "@/protocol/application";
 
 const empty: Inspection = {
   version: "15",
@@ -39,3 +40,20 @@ it.each<[Partial<Inspection>, string]>([
   [{ freeBytes: 2 ** 30 }, "it needs 2048 MB and has 1024 MB free"],
   [{ settings: { port: "b" } }, "differ between alpha and bravo: port"],
 ])("refuses a standby with %j", (standby, sentence) => expect(check(standby)).toThrow(sentence));
+
+it("refuses a deletion while a node that may have the newest data is away (L3)", () => {
+  const deleting = (standing: Standing) => () =>
+    requireNewestKnown({
+      kind: "database",
+      resource: "Shop",
+      places: "nodes",
+      needsChoice: false,
+      canErase: true,
+      copies: [
+        dataCopy({ place: "alpha", standing, isPresent: true }),
+        dataCopy({ place: "bravo", standing: "unknown", isPresent: false }),
+      ],
+    });
+  expect(deleting("unknown")).toThrow("bravo is not up");
+  expect(deleting("newest")).not.toThrow();
+});

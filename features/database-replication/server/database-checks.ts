@@ -7,6 +7,7 @@ import {
   type Inspection,
 } from "@/features/database-replication/protocol";
 import { FOLLOWS_SINCE } from "@/protocol/agent-protocol";
+import { type DataSet, newestCopyOf } from "@/protocol/application";
 import type { Definition, NetworkDefinition } from "@/protocol/definition";
 import { problemError } from "@/protocol/phrase";
 import { isHostAddress } from "@/protocol/subnet";
@@ -42,6 +43,13 @@ export function requireCurrentAgents(
 ): void {
   const old = nodes.find((node) => run.isOlderThan(node, FOLLOWS_SINCE));
   if (old) throw problemError({ code: "replication.old-agent", params: { node: old.name, database } });
+}
+
+/** A deletion removes the records that would tell later whether the absent node has the newest data. */
+export function requireNewestKnown(dataSet: DataSet | undefined): void {
+  if (!dataSet || newestCopyOf(dataSet)) return;
+  const away = dataSet.copies.find(({ isPresent, standing }) => !isPresent && standing !== "absent");
+  if (away) throw problemError({ code: "replication.node-away", params: { node: away.place } });
 }
 
 export function replicationAddresses(

@@ -4,7 +4,9 @@ import { findResource } from "@/compiler/editing/find-resource";
 import { atField } from "@/compiler/field-problems";
 import { databaseClaims } from "@/features/database-replication/compiler/database-claims";
 import { addStandby } from "@/features/database-replication/server/add-standby";
+import { findDataSet } from "@/features/database-replication/server/copy-standings";
 import { createDatabase } from "@/features/database-replication/server/create-database";
+import { requireNewestKnown } from "@/features/database-replication/server/database-checks";
 import { type DatabaseTarget, loadDatabase } from "@/features/database-replication/server/load-database";
 import { tellNewest } from "@/features/database-replication/server/tell-newest";
 import { waitForState } from "@/features/database-replication/server/wait-for-state";
@@ -58,6 +60,7 @@ async function deleteDatabase(
   ];
   if (others.length > 0)
     throw problemError({ code: "replication.has-dependents", params: { names: others.join(", ") } });
+  requireNewestKnown(findDataSet(parts.stateOf(target.clusterId)?.applications ?? {}, name));
   await tellNewest(run, parts.stateOf(target.clusterId), name);
   await changeDefinition(
     run,

@@ -65,11 +65,21 @@ function witnessed(
   const report = host?.databases?.find((each) => each.engine === engine) ?? null;
   const record = live
     ? host?.databaseRecords && (host.databaseRecords.find((each) => each.engine === engine) ?? null)
-    : before?.copies.find((each) => each.node === node)?.record;
+    : remembered(before, node);
   if (!chosen) return { node, report, record, role: "unknown" };
   const instance = chosen.pacemaker.resources.find((each) => each.name === name && each.nodes.includes(node));
   if (instance?.role === "promoted") return { node, report, record, role: "primary" };
   return { node, report, record, role: instance ? "standby" : null };
+}
+
+/** The last record of a silent node, unless a promotion has outdated it. */
+export function remembered(
+  before: ReplicatedDatabase | undefined,
+  node: string,
+): CopyRecord | null | undefined {
+  const record = before?.copies.find((each) => each.node === node)?.record;
+  if (!record || !before?.primary || record.wasPrimary === (before.primary === node)) return record;
+  return record.wasPrimary ? { ...record, wasPrimary: false } : undefined;
 }
 
 /** A standby counts only if Pacemaker, the primary and the standby itself agree. One objection is enough. */

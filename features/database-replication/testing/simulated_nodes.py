@@ -3,12 +3,15 @@ import json
 import os
 import sys
 import tempfile
+from contextlib import suppress
 from pathlib import Path
-from unittest.mock import MagicMock
+from unittest.mock import MagicMock, call
 
 import database_actions
 import database_host
+import database_lifecycle
 import database_node
+import database_primary
 import database_standby
 from database_node import Node
 
@@ -30,7 +33,7 @@ def pacemaker(program: str, *arguments: str) -> str:
     return "".join(f'host="{name}" value="{value}"\n' for name, value in announcements.items())
 
 
-database_node.run = pacemaker
+database_node.run = database_lifecycle.run = pacemaker
 database_host.write = database_standby.write = lambda path, text: path.write_text(text)
 database_standby.spawn = lambda _action: 0
 database_node.ENGINES["postgresql"] = lambda settings: engines[settings["node"]]
@@ -149,6 +152,24 @@ def unknown_successor() -> None:
     assert not said("alpha")["eligible"]
     monitor("charlie", "alpha")
     assert said("alpha")["eligible"]
+
+
+def second_primary() -> None:
+    set_up("alpha", "bravo")
+    database_primary.DEMOTION_SECONDS = 0
+    with suppress(database_host.Failure):
+        database_actions.promote(on("bravo"))
+    engines["bravo"].promote.assert_not_called()
+    del announcements["alpha"]
+    database_actions.promote(on("bravo"))
+    engines["bravo"].promote.assert_called_once()
+
+
+def leaving_node() -> None:
+    set_up("alpha", "bravo")
+    engines["alpha"].reset_mock()
+    database_actions.REQUESTS["retire"](on("alpha"), {})
+    assert engines["alpha"].mock_calls == [call.stop(), call.set_retired(True), call.uninstall()]
 
 
 def maintenance(paused: list[str]) -> None:

@@ -3,8 +3,10 @@ import shutil
 from pathlib import Path
 
 from database_host import Failure, Json, is_port_taken, refusal, run, succeeds
+from database_mariadb import MariaDB
 from database_members import access_settings, free_number, members_of, seed_of, set_members
 from database_node import ENGINES, Node
+from database_postgresql import PostgreSQL
 from database_standby import ROOM_FACTOR, cancel_rejoin
 from database_watch import record_of
 
@@ -62,20 +64,28 @@ def follow(node: Node, request: Json) -> Json:
     return {}
 
 
-def dismantle(node: Node) -> None:
-    """Leaves an ordinary, stopped database. An unfinished copy gives way to the folder that it was to replace."""
+def disconnect(node: Node) -> None:
+    """Leaves a stopped, read-only database. An unfinished copy gives way to the folder that it was to replace."""
     engine, kept = node.engine, node.history.get("keptIn")
     cancel_rejoin(node)
     engine.stop()
     if node.history.get("isCopying") and kept and Path(kept).exists():
         shutil.rmtree(engine.data, ignore_errors=True)
         Path(kept).rename(engine.data)
+    engine.set_retired(True)
     engine.uninstall()
+
+
+def reopen(engine: PostgreSQL | MariaDB, may_be_damaged: bool) -> None:
+    """Makes a disconnected database writable, and drops the account."""
+    engine.set_retired(False)
+    if engine.pid():
+        return
     try:
         engine.launch_unreachable()
         engine.drop_account()
     except Failure:
-        if not node.history.get("isIncomplete"):
+        if not may_be_damaged:
             raise
     finally:
         engine.stop()
@@ -91,9 +101,10 @@ def forget(node: Node) -> None:
 def release(node: Node, _request: Json) -> Json:
     """The database is deleted, or its cluster destroyed: the data stays, writable."""
     if node.settings:
-        dismantle(node)
-    elif found := ENGINES[node.kind].find():
-        ENGINES[node.kind](found).set_retired(False)
+        disconnect(node)
+        reopen(node.engine, bool(node.history.get("isIncomplete")))
+    elif (found := ENGINES[node.kind].find()) and (engine := ENGINES[node.kind](found)).is_retired():
+        reopen(engine, False)
     forget(node)
     return {}
 
@@ -109,14 +120,12 @@ def catch_up(node: Node, request: Json) -> Json:
 def retire(node: Node, _request: Json) -> Json:
     """The node leaves a cluster in which the database may go on: the data stays, read-only."""
     if node.settings:
-        # A damaged copy must not keep the node in its cluster.
-        succeeds(lambda: dismantle(node))
-        node.engine.set_retired(True)
+        disconnect(node)
     forget(node)
     return {}
 
 
-def erase(node: Node, _request: Json) -> Json:
+def erase(node: Node, request: Json) -> Json:
     """Leaves an empty database. What the node had before it got its copy (`FOLDER.original-TIME`) stays."""
     if node.history.get("generations"):
         data = node.engine.data
@@ -128,7 +137,7 @@ def erase(node: Node, _request: Json) -> Json:
                 shutil.rmtree(folder)
         node.engine.make_empty()
     elif node.settings:
-        dismantle(node)
+        release(node, request)
     forget(node)
     return {}
 

@@ -193,6 +193,9 @@ class MariaDB:
         """The settings are equal already, and the accounts come with the data."""
         self.set_retired(False)
 
+    def is_retired(self) -> bool:
+        return RETIRED.exists()
+
     def set_retired(self, is_retired: bool) -> None:
         if is_retired:
             write(RETIRED, "# This node has left its cluster. To write here, delete this file.\n[mariadbd]\nread_only = 1\n")

@@ -265,8 +265,7 @@ class PostgreSQL:
             where slot_name ~ '^understudy_' and slot_name <> all('{{{",".join(map(self.slot, nodes))}}}')""")
 
     def uninstall(self) -> None:
-        for file in [*self.etc.glob("conf.d/understudy-*.conf"), self.etc / "understudy.pgpass",
-                     self.data / "standby.signal"]:
+        for file in [*self.etc.glob("conf.d/understudy-*.conf"), self.etc / "understudy.pgpass"]:
             file.unlink(missing_ok=True)
         self.set_access([], [])
         self.set_start("manual", "auto")

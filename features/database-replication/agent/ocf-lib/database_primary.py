@@ -3,10 +3,11 @@ import os
 import time
 from contextlib import suppress
 
-from database_host import Failure, Json
+from database_host import Failure, Json, wait_until
 from database_node import Node
 
 LAG_LIMIT_SECONDS = 5
+DEMOTION_SECONDS = 10
 GENERATIONS_KEPT = 20
 
 
@@ -25,6 +26,9 @@ def has_given_up(node: Node, peer: str) -> bool:
 def promote(node: Node) -> None:
     if not node.own.get("eligible"):
         raise Failure("this node may lack committed transactions")
+    # The announcement of a demotion can still be on its way.
+    if node.primary and not wait_until(lambda: not Node(node.kind).primary, DEMOTION_SECONDS):
+        raise Failure(f"{node.primary} is the primary, and two must not accept writes")
     node.engine.apply_received()
     known = [number for said in node.announced.values() for number in said["generations"]]
     generation = max(int(time.time()), max(known, default=0) + 1)
