@@ -146,6 +146,7 @@ export const replicatedDisks = {
     mountedAt: "Last mounted: {at}",
     files: "Files changed last:",
     someFiles: "Files changed last (only a part of the disk was searched):",
+    notReplayed: "Files written just before a crash are on the disk, but are not listed.",
     filesUnknown: "The files of this copy cannot be read.",
     snapshot: "Take a snapshot of the other copy before it is overwritten",
   },

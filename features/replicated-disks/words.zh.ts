@@ -144,6 +144,7 @@ export const replicatedDisks: typeof en = {
     mountedAt: "上次挂载：{at}",
     files: "最近更改的文件：",
     someFiles: "最近更改的文件（仅搜索了部分磁盘）：",
+    notReplayed: "宕机前刚写入的文件仍在磁盘上，但不会在此列出。",
     filesUnknown: "无法读取此副本中的文件。",
     snapshot: "覆盖前为另一副本创建快照",
   },

@@ -67,7 +67,11 @@ export function ChooseData({ clusterId, resource }: DiskProps) {
                 {t("written", { size: sizeText(copy.writtenAloneKib * 1024, locale) })}
               </p>
             ) : null}
-            {contents.isPending ? <Spinner /> : <CopyFacts content={contentOn(place)} />}
+            {contents.isPending ? (
+              <Spinner />
+            ) : (
+              <CopyFacts content={contentOn(place)} isMounted={copy.inUse} />
+            )}
           </>
         );
       }}

@@ -4,13 +4,21 @@ import { useInstant } from "@/components/i18n/use-instant";
 import type { CopyContent } from "@/features/replicated-disks/protocol";
 
 /** When a copy was put into use, and its newest files. */
-export function CopyFacts({ content }: { content: CopyContent | null | undefined }) {
+export function CopyFacts({
+  content,
+  isMounted,
+}: {
+  content: CopyContent | null | undefined;
+  isMounted: boolean;
+}) {
   const t = useTranslations("replicatedDisks.choose");
   const instant = useInstant();
   return (
     <div className="my-1 text-ink-soft text-xs">
       {content?.mountedAt ? <p>{t("mountedAt", { at: instant(content.mountedAt) })}</p> : null}
-      <p>{t(!content?.lastChanged ? "filesUnknown" : content.isPartial ? "someFiles" : "files")}</p>
+      {content?.lastChanged?.length === 0 ? null : (
+        <p>{t(!content?.lastChanged ? "filesUnknown" : content.isPartial ? "someFiles" : "files")}</p>
+      )}
       <ul className="break-all pl-3">
         {content?.lastChanged?.map(({ path, at }) => (
           <li key={path}>
@@ -18,6 +26,7 @@ export function CopyFacts({ content }: { content: CopyContent | null | undefined
           </li>
         ))}
       </ul>
+      {content?.lastChanged && !isMounted ? <p>{t("notReplayed")}</p> : null}
     </div>
   );
 }
