@@ -222,3 +222,97 @@ it(
   },
   LONG_MS,
 );
+
+const readNodes = async () => Object.values((await stand.client.state()).clusters[clusterId]?.nodes ?? {});
+const readHosts = async () => (await readNodes()).map(({ name }) => stand.lab.host(name));
+const waitMoreProtected = () =>
+  stand.client.waitForState("the second disk is protected", 120, ({ clusters }) =>
+    clusters[clusterId]?.replicatedDisks.some(
+      ({ name, state }) => name === "More-Copy" && state === "protected",
+    ),
+  );
+
+it(
+  "the replication follows its network to other addresses (L5)",
+  async () => {
+    const [nodes, hosts] = [await readNodes(), await readHosts()];
+    await stand.lab.addSpareNetwork();
+    for (const host of hosts) {
+      await host.plug("private");
+      await host.run(["lvcreate", "--name", "more", "--size", "64m", "lab"]);
+    }
+    const disks = hosts.map(({ name: node }) => ({ node, device: "/dev/lab/more" }));
+    await stand.client.operate(
+      {
+        type: "replicated-disk.create",
+        clusterId,
+        name: "More",
+        mountPoint: "/srv/more",
+        network: "private",
+        disks,
+      },
+      { seconds: 400 },
+    );
+    await waitMoreProtected();
+    const { revision } = await stand.client.waitForState(
+      "the nodes report the new adapter",
+      60,
+      ({ clusters, servers }) =>
+        nodes.every(({ serverId }) =>
+          servers[serverId]?.report?.interfaces.some(({ name }) => name === "eth2"),
+        ) && clusters[clusterId],
+    );
+    const edit = {
+      type: "set-network",
+      network: "private",
+      name: "private",
+      description: "",
+      enabled: true,
+      role: "private",
+      subnet: stand.lab.host("alpha").addresses.spare.replace(/\d+$/, "0/24"),
+    } as const;
+    const interfaces = hosts.map(({ name: node, addresses }) => ({
+      node,
+      adapter: "eth2",
+      address: addresses.spare,
+    }));
+    await stand.client.operate(
+      {
+        type: "configuration.change",
+        clusterId,
+        expectedRevision: revision,
+        edits: [{ ...edit, interfaces }],
+      },
+      { seconds: 300 },
+    );
+    for (const host of hosts) {
+      expect(await host.run(["drbdsetup", "show", "More"])).toContain(`${host.addresses.spare}:`);
+      await until("both copies are complete", 120, async () =>
+        (await host.run(["drbdadm", "dstate", "More"])).startsWith("UpToDate/UpToDate"),
+      );
+      await until(
+        "no constraint is left",
+        60,
+        async () => !(await constraintsOn(host)).includes("drbd-fence"),
+      );
+    }
+  },
+  LONG_MS,
+);
+
+it(
+  "a destroyed cluster leaves ordinary disks, and none of DRBD's files (L5)",
+  async () => {
+    const hosts = await readHosts();
+    await waitMoreProtected();
+    await stand.client.operate(
+      { type: "cluster.destroy", clusterId, confirmName: "disks", reason: "A test" },
+      { seconds: 300 },
+    );
+    for (const host of hosts) {
+      expect(await host.run(["ls", "/etc/drbd.d"])).toBe("global_common.conf\n");
+      await host.run(["mount", "-o", "ro", "/dev/lab/more", "/media"]);
+    }
+  },
+  LONG_MS,
+);

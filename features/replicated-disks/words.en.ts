@@ -219,6 +219,8 @@ export const replicatedDiskPhrases = {
     "The cluster still uses {drbd} after {seconds} s. No data was overwritten. Check why its services do not stop.",
   "disk.not-known-failed":
     "DRBD does not run on {node}, but its disk of {disk} is not known to have failed. Nothing was changed. Resume the node or start its cluster service first.",
+  "disk.not-erased":
+    "The replication has ended, but {device} was not erased: it cannot be read, or is not DRBD's copy. Check the device, and erase it by hand.",
   "disk.numbers-used":
     "{drbd} needs the device number {minor} and the port {port}, but another DRBD resource on this server uses one of them. Nothing was changed.",
   "disk.names-differ":

@@ -210,6 +210,8 @@ export const replicatedDiskPhrases: Record<keyof typeof enPhrases, string> = {
   "disk.still-in-use": "{seconds} 秒后群集仍在使用 {drbd}。没有数据被覆盖。请检查其服务为何没有停止。",
   "disk.not-known-failed":
     "{node} 上没有运行 DRBD，但无法确认其 {disk} 的磁盘已故障。未做任何更改。请先恢复该节点或启动其群集服务。",
+  "disk.not-erased":
+    "复制已结束，但 {device} 未被擦除：该设备无法读取，或不是 DRBD 的副本。请检查该设备并手动擦除。",
   "disk.numbers-used":
     "{drbd} 需要设备号 {minor} 和端口 {port}，但此服务器上的另一个 DRBD 资源已占用其中之一。未做任何更改。",
   "disk.names-differ":

@@ -75,9 +75,12 @@ const releaseCopy: Executor<"drbd.release-copy"> = async ({ drbd, data, device: 
   const own = await stopOwnDisk(drbd);
   const device = own ?? given;
   if (device && data === undefined) await removeSignature(device);
-  if (own && data === "erase" && (await hasMetadata(own))) await eraseSignatures(own);
+  const isErased = own !== null && data === "erase" && (await hasMetadata(own));
+  if (isErased) await eraseSignatures(own);
   if (own !== null) await forgetDisk(drbd);
   await forgetUnfinished(drbd);
+  if (data === "erase" && !isErased)
+    throw problemError({ code: "disk.not-erased", params: { device: device ?? drbd } });
   return {};
 };
 

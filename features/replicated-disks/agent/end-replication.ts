@@ -2,6 +2,7 @@ import { rm } from "node:fs/promises";
 import { signaturesOn } from "@/agent/disks/file-system";
 import { runCommand } from "@/agent/run-command";
 import { forgetComparison } from "@/features/replicated-disks/agent/comparisons";
+import { noteNetwork } from "@/features/replicated-disks/agent/noted-network";
 import { fileOf, ownDisks, readOwnFile, setupIn } from "@/features/replicated-disks/agent/own-file";
 import { isDrbdLoaded } from "@/features/replicated-disks/agent/read-drbd";
 import { volumesIfUp } from "@/features/replicated-disks/agent/volumes";
@@ -34,6 +35,7 @@ export async function removeSignature(device: string): Promise<void> {
 export async function forgetDisk(drbd: string): Promise<void> {
   await rm(fileOf(drbd), { force: true });
   await forgetComparison(drbd);
+  await noteNetwork(drbd, null);
   if (await isHandlerUnused()) await rm(FENCE_PEER_FILE, { force: true });
 }
 

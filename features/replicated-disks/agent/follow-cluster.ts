@@ -1,9 +1,14 @@
 import { readFile } from "node:fs/promises";
+import os from "node:os";
 import { readUnfinishedDisks } from "@/agent/disks/unfinished-disks";
-import type { ClusterFollower } from "@/agent/tasks/cluster-follower";
+import type { ClusterFollower, FollowedCluster } from "@/agent/tasks/cluster-follower";
 import { forgetDisk, isUp } from "@/features/replicated-disks/agent/end-replication";
-import { ownDisks, writeHandler } from "@/features/replicated-disks/agent/own-file";
+import { setCopies } from "@/features/replicated-disks/agent/membership-tasks";
+import { noteNetwork, readNetwork } from "@/features/replicated-disks/agent/noted-network";
+import { ownDisks, requireOwnFile, writeHandler } from "@/features/replicated-disks/agent/own-file";
+import { layoutIn } from "@/features/replicated-disks/compiler/edit-drbd-file";
 import { FENCE_PEER_FILE, fencePeerScript } from "@/features/replicated-disks/compiler/fence-peer";
+import { followAddresses } from "@/features/replicated-disks/compiler/follow-addresses";
 import { drbdClonesIn } from "@/features/replicated-disks/model/drbd-clones";
 
 /** This server cannot tell whether its copy is the newest, so the device keeps DRBD's signature and counts as old. */
@@ -12,15 +17,24 @@ async function forgetAllBut(kept: readonly string[]): Promise<void> {
     if (!kept.includes(drbd) && !(await isUp(drbd))) await forgetDisk(drbd);
 }
 
+/** Completes a change of addresses that was interrupted. */
+async function adaptAddresses(drbd: string, cluster: FollowedCluster): Promise<void> {
+  const copies = layoutIn(await requireOwnFile(drbd))?.copies ?? [];
+  const wanted = followAddresses(copies, os.hostname(), cluster, await readNetwork(drbd));
+  await noteNetwork(drbd, wanted?.network ?? null);
+  if (wanted?.copies.some((copy) => !copies.includes(copy))) await setCopies({ drbd, copies: wanted.copies });
+}
+
 export const replicatedDiskFollower: ClusterFollower = {
-  async follow({ configuration }) {
+  async follow(cluster) {
     if ((await ownDisks()).length === 0) return;
     // Earlier releases wrote another handler.
     if ((await readFile(FENCE_PEER_FILE, "utf8").catch(() => "")) !== fencePeerScript) await writeHandler();
     await forgetAllBut([
-      ...drbdClonesIn(configuration).map(({ drbd }) => drbd),
+      ...drbdClonesIn(cluster.configuration).map(({ drbd }) => drbd),
       ...(await readUnfinishedDisks()).map(({ name }) => name),
     ]);
+    for (const drbd of await ownDisks()) await adaptAddresses(drbd, cluster);
   },
   leave: () => forgetAllBut([]),
 };

@@ -14,6 +14,7 @@ import {
 import { isApart, volumesOf } from "@/features/replicated-disks/agent/volumes";
 import { drbdFile } from "@/features/replicated-disks/compiler/drbd-file";
 import { layoutIn, withCopies, withSettings } from "@/features/replicated-disks/compiler/edit-drbd-file";
+import type { TaskInput } from "@/protocol/agent-task";
 import { problemError } from "@/protocol/phrase";
 
 const SLOW = { timeoutMs: 120_000 };
@@ -35,7 +36,7 @@ const prepareCopy: Executor<"drbd.prepare-copy"> = async ({ drbd, minor, port, c
   return {};
 };
 
-const setCopies: Executor<"drbd.set-copies"> = async ({ drbd, copies }) => {
+export const setCopies = async ({ drbd, copies }: TaskInput<"drbd.set-copies">) => {
   const file = await requireOwnFile(drbd);
   const addresses = new Set(layoutIn(file)?.copies.map(({ address }) => address));
   const isRunning = await isUp(drbd);

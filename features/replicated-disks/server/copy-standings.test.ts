@@ -42,9 +42,10 @@ function conclusionOf(...moments: Moment[]) {
       const node = index === 0 ? alpha : beta;
       const own = { ...setup, ...(node === "missing" && { deviceBytes: null }) };
       report.connected = node !== "off";
+      const hasFile = typeof node === "string" ? node !== "new" : node.setup;
       Object.assign(report.host ?? {}, {
         drbd: typeof node === "string" ? [] : [node],
-        drbdCopies: [{ resource: "Data", allowedOn, ...(node !== "new" && { setup: own }) }],
+        drbdCopies: [{ resource: "Data", allowedOn, ...(node !== "off" && hasFile && { setup: own }) }],
       });
     }
     const evidence = collectEvidence(definition, reports, NOW, false);
@@ -109,6 +110,11 @@ describe("the newest copy is not decided by a node's opinion of itself (L2)", ()
   it("a report from before the connection was lost does not make a copy current again", () => {
     const late: Moment = ["off", connected("Secondary")];
     expect(conclusionOf(well, cut, late).standings).toBe("newest behind");
+  });
+
+  it("a missing constraint proves nothing of a disk that may have no handler (L3)", () => {
+    const adopted = { ...alone("UpToDate"), setup: undefined };
+    expect(conclusionOf(["off", adopted]).standings).toBe("unknown unknown");
   });
 
   it("the generations tell which copy went on", () => {

@@ -21,7 +21,7 @@ export interface Place {
   isInUse: boolean;
   /** The handler's constraint names it. */
   isNamed: boolean;
-  /** The handler's constraint forbids its use. null: no agent reports the constraint. */
+  /** The handler's constraint forbids its use. null: no agent reports it, or a disk of other tools may have no handler. */
   isBarred: boolean | null;
 }
 
@@ -69,7 +69,7 @@ export function placesOf(
       isInUse: volume ? volume.role === "Primary" : host === null && Boolean(isPromotedOn(node)),
       // Without the console's wrapper, the handler writes the host name.
       isNamed: Boolean(allowedOn) && (is(node) || is(host?.hostname)),
-      isBarred: allowedOn === undefined ? null : allowedOn !== null && !is(node),
+      isBarred: allowedOn ? !is(node) : allowedOn === null && isMadeHere ? false : null,
     };
   });
 }

@@ -119,7 +119,7 @@ it("a changed address of the replication network reaches both files, or is refus
   });
   const input = { drbd: "Data", copies: [copies[0], { ...copies[1], address }] };
   const after = moved(network?.name);
-  expect(await hook("changeAddresses", { after })).toEqual({
+  expect(await hook("changeAddresses", { after })).toMatchObject({
     "drbd.set-copies beta": input,
     "drbd.set-copies alpha": input,
   });

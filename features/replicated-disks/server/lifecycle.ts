@@ -8,6 +8,7 @@ import type { Definition } from "@/protocol/definition";
 import { phrase, problemError } from "@/protocol/phrase";
 import { type Phrase, toProblem } from "@/protocol/problem";
 import { isSameAddress } from "@/protocol/subnet";
+import { FOLLOW_SECONDS, followInput } from "@/server/applications/follow-task";
 import { type FeatureLifecycle, participantsOf } from "@/server/operations/engine/commander";
 import type { Afterwards } from "@/server/operations/engine/lifecycle";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
@@ -95,6 +96,9 @@ export const replicatedDiskLifecycle: FeatureLifecycle = {
             params: { disk: disk.name, node: node.name },
           });
       }
+      // The nodes note the network while their addresses still match it, so that they catch up after an interruption.
+      for (const { node } of found)
+        await run.task(node, "cluster.follow", followInput(before, node.name), FOLLOW_SECONDS);
       // The standby first: its orderly disconnection does not pause the writes.
       for (const { node } of found.toSorted((a, b) => Number(a.inUse) - Number(b.inUse)))
         changes.push(async () => {

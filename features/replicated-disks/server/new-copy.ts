@@ -21,10 +21,16 @@ export function addressBeside(
   after: Definition,
   node: string,
 ): string | null {
-  const network = before.networks.find(({ interfaces }) =>
+  const index = before.networks.findIndex(({ interfaces }) =>
     interfaces.some(({ address }) => isSameAddress(address, given)),
   );
-  const now = after.networks.find(({ name }) => name === network?.name);
+  const isRenamed = ({ name }: { name: string }, at: number) =>
+    at === index &&
+    before.networks.length === after.networks.length &&
+    !before.networks.some((each) => each.name === name);
+  const now =
+    after.networks.find(({ name }) => name === before.networks[index]?.name) ??
+    after.networks.find(isRenamed);
   return now?.interfaces.find((each) => each.node === node)?.address ?? null;
 }
 
