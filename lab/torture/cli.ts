@@ -3,6 +3,8 @@ import { missingForLab } from "@/lab/fitness";
 import { build } from "@/lab/stand/build";
 import { installSystemPackages } from "@/lab/system-packages";
 import { tortureDisks } from "@/lab/torture/disks/torture-disks";
+import { coverage } from "@/lab/torture/month/coverage";
+import { playMonth, subjects } from "@/lab/torture/month/play-month";
 import { planRound, planRounds } from "@/lab/torture/plan";
 import { summary } from "@/lab/torture/report";
 import { run } from "@/lab/torture/run";
@@ -30,7 +32,15 @@ const program = new Command("torture")
       "uml: faults of a replicated disk, on hosts with their own kernel",
     ).choices(["uml"]),
   )
+  .addOption(
+    new Option(
+      "--month [kind]",
+      "ordinary commands and faults against an application with data; each round is one step",
+    ).choices(Object.keys(subjects)),
+  )
   .option("--folder <path>", "where the report goes", "test-results");
+
+type Kind = keyof typeof subjects;
 
 interface Options {
   rounds: number;
@@ -42,6 +52,8 @@ interface Options {
   fast: boolean;
   folder: string;
   kernel?: "uml";
+  /** true: every kind. */
+  month?: Kind | true;
 }
 
 const say = (line: string) => console.log(line);
@@ -56,6 +68,7 @@ program.action(async ({ rounds, from, only, minutes, withoutFencing, folder, ...
   const missing = await missingForLab();
   if (missing.length > 0) throw new Error(missing.join("\n"));
   await build(say);
+  if (given.month) return tortureMonth(given.month, { seed, steps: rounds, minutes });
   const stopping = new AbortController();
   process.once("SIGINT", () => {
     say("this round is played to its end, so that nothing stays broken; Ctrl-C again ends at once");
@@ -86,6 +99,16 @@ program.action(async ({ rounds, from, only, minutes, withoutFencing, folder, ...
     say("Without fencing no two owners were seen: the checkers prove nothing.");
   process.exitCode = (withoutFencing ? twoOwners : violated + report.broken.length === 0) ? 0 : 1;
 });
+
+async function tortureMonth(month: Kind | true, options: { seed: number; steps: number; minutes?: number }) {
+  const excused = Object.values(coverage).filter((each) => typeof each !== "string").length;
+  say(`${Object.keys(coverage).length - excused} types of operations are played, ${excused} are excused`);
+  for (const kind of month === true ? (Object.keys(subjects) as Kind[]) : [month]) {
+    const { played, acknowledged, violations } = await playMonth({ ...options, kind, say });
+    say(`${kind}: ${played} steps, ${acknowledged} acknowledged writes, ${violations.length} violations`);
+    if (violations.length > 0) process.exitCode = 1;
+  }
+}
 
 program.parseAsync().catch((thrown) => {
   console.error(thrown instanceof Error ? thrown.message : String(thrown));

@@ -65,7 +65,7 @@ function pair(chance: () => number): FaultId[] {
   return [first, second];
 }
 
-function oneOf<T>(list: readonly T[], chance: () => number): T {
+export function oneOf<T>(list: readonly T[], chance: () => number): T {
   const found = list[Math.floor(chance() * list.length)];
   if (found === undefined) throw new Error("nothing to choose from");
   return found;

@@ -1,0 +1,98 @@
+import { installOffered } from "@/lab/install-offered";
+import { APPLICATION, linesOf, type Place, type Subject } from "@/lab/torture/month/subject";
+
+const TABLE = "create table entries (id int primary key);";
+
+const engines = {
+  postgresql: {
+    server: "postgresql",
+    client: "postgresql-client",
+    local: ["runuser", "-u", "postgres", "--", "psql", "-XAtq", "-vON_ERROR_STOP=1"],
+    seed: `create user shop password 'shop'; create database shop owner shop;\n\\c shop\nset role shop; ${TABLE}`,
+    remote: (address: string) => [
+      "psql",
+      "-XAtq",
+      "-vON_ERROR_STOP=1",
+      `postgresql://shop:shop@${address}/shop`,
+    ],
+    traces:
+      "grep -rl understudy /etc/postgresql; find /etc/postgresql /var/lib/postgresql -name '*understudy*'",
+  },
+  mariadb: {
+    server: "mariadb-server",
+    client: "mariadb-client",
+    local: ["mariadb", "-BN"],
+    seed: `create database shop; grant all on shop.* to shop identified by 'shop'; use shop; ${TABLE}`,
+    remote: (address: string) => [
+      "mariadb",
+      "-BNn",
+      "--skip-reconnect",
+      "-h",
+      address,
+      "-ushop",
+      "-pshop",
+      "shop",
+    ],
+    traces: "find /etc/mysql /var/lib/mysql -name '*understudy*'",
+  },
+} as const;
+
+/** Runs the clients, and never joins the cluster. */
+export const CLIENT_HOST = "delta";
+
+/** A synchronously replicated database. */
+export function databaseSubject(engine: keyof typeof engines): Subject {
+  const { server, client, local, seed, remote, traces } = engines[engine];
+  const ask = ({ stand, address }: Place, input: string) =>
+    stand.lab.host(CLIENT_HOST).exec(["timeout", "4", ...remote(address)], { input });
+  return {
+    async prepare(host) {
+      await host.resizeDisk(3 * 2 ** 30);
+      await installOffered(host, [host.name === CLIENT_HOST ? client : server]);
+      if (host.name !== CLIENT_HOST) await host.run(["systemctl", "disable", engine]);
+    },
+    async create({ stand, clusterId, address }, source, isFirst) {
+      if (isFirst) {
+        await source.run(["systemctl", "start", engine], { timeoutMs: 120_000 });
+        await source.run([...local], { input: seed });
+      }
+      await stand.client.operate(
+        {
+          type: "database.create",
+          clusterId,
+          name: APPLICATION,
+          engine,
+          address,
+          source: source.name,
+          network: "private",
+          // MariaDB has no identifier by which the console would recognise a former copy.
+          setAside: !isFirst && engine === "mariadb",
+        },
+        { seconds: 400 },
+      );
+    },
+    async write(place, entries) {
+      const { stdout } = await ask(
+        place,
+        entries.map((id) => `insert into entries values (${id}); select ${id};\n`).join(""),
+      );
+      return [...stdout.matchAll(/^(\d+)\n/gm)].map(([, id]) => Number(id));
+    },
+    async read(place) {
+      const { code, stdout, stderr } = await ask(place, "select id from entries");
+      if (code !== 0) throw new Error(stderr);
+      return stdout.split("\n").filter(Boolean).map(Number);
+    },
+    mayLoseSeconds: ({ databases }) => databases[0]?.lossSeconds ?? 0,
+    choose: (clusterId, resource, node) => ({
+      type: "database.promote",
+      clusterId,
+      resource,
+      node,
+      acceptLoss: true,
+      reason: "recommended",
+    }),
+    addCopy: (clusterId, resource, node) => ({ type: "database.add-standby", clusterId, resource, node }),
+    leftovers: (host) => linesOf(host, `${traces}; find /var/lib/understudy-databases -name '*.json'`),
+  };
+}

@@ -1,0 +1,58 @@
+import { installOffered } from "@/lab/install-offered";
+import type { LabHost } from "@/lab/lab";
+import { addressResource } from "@/lab/stand/web-cluster";
+import { APPLICATION, linesOf, type Place, type Subject } from "@/lab/torture/month/subject";
+
+const FOLDER = "/srv/entries";
+/** Agents read how far a copy is behind with every host report. */
+const REPORT_SECONDS = 10;
+
+/** Runs a script on the host that has the application's address, as its service would. Returns the lines of its output. */
+async function asService({ stand, address }: Place, script: string): Promise<string[]> {
+  const hasAddress = `ip -o address | grep -qF ' ${address}/'`;
+  const run = async (host: LabHost) =>
+    (await host.running()) ? linesOf(host, `${hasAddress} && cd ${FOLDER} && ${script}`).catch(() => []) : [];
+  return (await Promise.all(stand.lab.hosts.map(run))).flat();
+}
+
+/** A folder that is synchronised one way, with one file per entry. */
+export const folderSubject: Subject = {
+  async prepare(host) {
+    await installOffered(host, ["openssh-server"]);
+    await host.run(["systemctl", "enable", "--now", "ssh"], { timeoutMs: 60_000 });
+  },
+  async create({ stand: { client }, clusterId, address }, source) {
+    await source.run(["mkdir", "-p", FOLDER]);
+    const resources = [{ name: `${APPLICATION}-Address`, ...addressResource(address, false) }];
+    await client.operate({
+      type: "group.create",
+      clusterId,
+      group: { name: APPLICATION, preferredOwners: [source.name], resources },
+    });
+    await client.operate(
+      { type: "folder.synchronise", clusterId, group: APPLICATION, settings: { directory: FOLDER } },
+      { seconds: 400 },
+    );
+  },
+  write: async (place, entries) =>
+    (await asService(place, `for id in ${entries.join(" ")}; do echo $id >$id && echo $id; done`)).map(
+      Number,
+    ),
+  async read(place) {
+    const lines = await asService(place, "echo answers && ls");
+    if (lines.length === 0) throw new Error("no node has the address");
+    return lines.map(Number).filter((id) => !Number.isNaN(id));
+  },
+  mayLoseSeconds: ({ syncedFolders }) =>
+    REPORT_SECONDS +
+    Math.max(0, ...syncedFolders.flatMap(({ copies }) => copies.map((copy) => copy.behindSeconds ?? 0))),
+  choose: (clusterId, resource, node) => ({
+    type: "folder.choose-copy",
+    clusterId,
+    resource,
+    node,
+    reason: "recommended",
+  }),
+  leftovers: (host) =>
+    linesOf(host, "grep synced-folder /root/.ssh/authorized_keys; ls /var/lib/understudy/folders"),
+};

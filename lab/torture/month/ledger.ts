@@ -1,0 +1,61 @@
+import { setTimeout as pause } from "node:timers/promises";
+
+const BATCH = 5;
+const PAUSE_MS = 400;
+
+/** Writes numbered entries all the time, and remembers when each was acknowledged. */
+export class Ledger {
+  /** Entry → time on the monotonic clock. */
+  readonly #acknowledged = new Map<number, number>();
+  /** Periods whose entries the console said could be lost. */
+  readonly #excused: [from: number, to: number][] = [];
+  #next = 1;
+  #lastAt = Number.NEGATIVE_INFINITY;
+  #writing: Promise<void> | null = null;
+  #isStopping = false;
+  total = 0;
+
+  constructor(private readonly write: (entries: number[]) => Promise<number[]>) {}
+
+  start(): void {
+    this.#isStopping = false;
+    this.#writing ??= (async () => {
+      while (!this.#isStopping) {
+        await this.writeBatch();
+        await pause(PAUSE_MS);
+      }
+    })();
+  }
+
+  async stop(): Promise<void> {
+    this.#isStopping = true;
+    await this.#writing;
+    this.#writing = null;
+  }
+
+  async writeBatch(): Promise<void> {
+    const began = performance.now();
+    const entries = await this.write(Array.from({ length: BATCH }, () => this.#next++)).catch(() => []);
+    for (const id of entries) this.#acknowledged.set(id, performance.now());
+    this.total += entries.length;
+    if (entries.length > 0) this.#lastAt = began;
+  }
+
+  /** Whether a write that began after this time was acknowledged. */
+  hasWrittenSince = (at: number): boolean => this.#lastAt > at;
+
+  excuse(from: number, to: number): void {
+    this.#excused.push([from, to]);
+  }
+
+  /** Acknowledged entries that are missing without an excuse. Each missing entry is judged once. */
+  async takeLoss(read: () => Promise<number[]>): Promise<number[]> {
+    const expected = [...this.#acknowledged];
+    const present = new Set(await read());
+    const missing = expected.filter(([id]) => !present.has(id));
+    for (const [id] of missing) this.#acknowledged.delete(id);
+    return missing
+      .filter(([, at]) => !this.#excused.some(([from, to]) => from <= at && at <= to))
+      .map(([id]) => id);
+  }
+}

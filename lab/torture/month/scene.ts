@@ -1,0 +1,87 @@
+import type { LabHost } from "@/lab/lab";
+import { until } from "@/lab/stand/until";
+import { Ledger } from "@/lab/torture/month/ledger";
+import type { Place, Request, Subject } from "@/lab/torture/month/subject";
+import type { Application, DataSet } from "@/protocol/application";
+import type { ClusterState } from "@/protocol/console-state";
+import { ProblemError } from "@/protocol/problem";
+
+export const SERVERS = ["alpha", "bravo", "charlie"];
+
+/** Errors that say that nothing was changed. */
+const refusal =
+  /^(safety\.|application\.|disk\.(only-here|not-on-target)$|replication\.(node-away|old-agent)$)/;
+
+/** A cluster with one application under a writer, and what was done to it. */
+export class Scene {
+  readonly ledger: Ledger;
+  readonly violations: string[] = [];
+  /** Hosts whose replication cable is out, and hosts whose agent is stopped. */
+  readonly unplugged = new Set<string>();
+  readonly agentless = new Set<string>();
+  /** Evicted hosts that have not been checked for leftovers yet. */
+  readonly evicted = new Set<string>();
+
+  constructor(
+    readonly place: Place,
+    readonly subject: Subject,
+    readonly say: (line: string) => void,
+  ) {
+    this.ledger = new Ledger((entries) => subject.write(place, entries));
+  }
+
+  host(name: string): LabHost {
+    return this.place.stand.lab.host(name);
+  }
+
+  async cluster(): Promise<ClusterState> {
+    const cluster = (await this.place.stand.client.state()).clusters[this.place.clusterId];
+    if (!cluster) throw new Error("the console has lost the cluster");
+    return cluster;
+  }
+
+  async now(): Promise<{ cluster: ClusterState; application: Application; dataSet: DataSet }> {
+    const cluster = await this.cluster();
+    const application = Object.values(cluster.applications).find(({ dataSets }) => dataSets.length > 0);
+    const dataSet = application?.dataSets[0];
+    if (!application || !dataSet) throw new Error("the cluster has no application with data");
+    return { cluster, application, dataSet };
+  }
+
+  violated(what: string): void {
+    this.violations.push(what);
+    this.say(`  VIOLATION: ${what}`);
+  }
+
+  /** Returns whether the operation succeeded. A refusal must leave the revision as it was. */
+  async ask(request: Request): Promise<boolean> {
+    const { revision } = await this.cluster();
+    try {
+      await this.place.stand.client.operate(request, { seconds: 400 });
+      this.say(`  ${request.type}: done`);
+      return true;
+    } catch (thrown) {
+      if (!(thrown instanceof ProblemError)) throw thrown;
+      const { code, message } = thrown.problem;
+      this.say(`  ${request.type}: ${code}: ${message}`);
+      if (code === "internal.unexpected") this.violated(`${request.type} failed with an internal error`);
+      if (refusal.test(code) && (await this.cluster()).revision !== revision)
+        this.violated(`${request.type} was refused, but changed the cluster`);
+      return false;
+    }
+  }
+
+  /** Whether a client can write within this time. */
+  serves(seconds: number): Promise<boolean> {
+    const since = performance.now();
+    return until("a write", seconds, async () => this.ledger.hasWrittenSince(since)).catch(() => false);
+  }
+
+  async requireNoLeftovers(name: string): Promise<void> {
+    let left: string[] = [];
+    await until("no leftovers", 90, async () => {
+      left = await this.subject.leftovers(this.host(name));
+      return left.length === 0;
+    }).catch(() => this.violated(`${name} has leftovers: ${left.join("; ")}`));
+  }
+}
