@@ -189,8 +189,8 @@ function useFactsByKind() {
     if (group) {
       const application = applicationWith(cluster.applications, name);
       return [
-        ...ofGroup(place.clusterId, group),
         ...(application?.kinds.length ? ofApplication(application) : []),
+        ...ofGroup(place.clusterId, group),
       ];
     }
     const resource = place.kind === "resource" && cluster.resources[name];

@@ -25,7 +25,7 @@ export const applicationData = {
   node: {
     abandon: "{node} is lost for good. I give up the data that only {node} has.",
     evict:
-      "{node} has a copy of this data. The copy stays on the server and is not updated afterwards. The server's access to the other copies ends.",
+      "{node} has a copy of this data. The copy stays on the server and is not updated afterwards. Keys and accounts that the console made for it are removed.",
     confirmOff:
       "These applications start only on a node with current data. If only {node} has it, they stay down until you switch {node} on or choose another copy.",
   },
