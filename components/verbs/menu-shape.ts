@@ -43,7 +43,7 @@ const objectMenus: Partial<Record<Place["kind"], MenuShape>> = {
   resource: [
     ["bring-online", "take-offline", "clean"],
     maintenance,
-    ["why", submenu("more", "history")],
+    ["why", submenu("show", "history"), submenu("more")],
     ["rename", "delete", "properties"],
   ],
   node: [

@@ -11,7 +11,7 @@ export const logVerbs: readonly Verb[] = [
     section: "look",
     menus: {
       group: { before: "more" },
-      resource: { before: "more" },
+      resource: { before: "history" },
       node: { before: "more" },
       "unfinished-cluster": { before: "events" },
       view: { before: "why" },
