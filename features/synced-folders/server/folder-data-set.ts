@@ -24,7 +24,9 @@ export function folderDataSet(id: string, folder: SyncedFolder, evidence: Eviden
         : standbyFacts(place, reportOf(id, node)?.hasFiles, folder, placement, isStopped);
     return dataCopy({ place, isPresent: node.live, servedLast: newest ? place === newest : null, ...facts });
   });
-  const isOnline = (name: string) => pacemaker?.nodes.some((each) => each.name === name && each.online);
+  // A node that runs only Corosync is online and pending.
+  const isOnline = (name: string) =>
+    pacemaker?.nodes.some((each) => each.name === name && each.online && !each.pending);
   const isWaiting =
     pacemaker !== null &&
     placement !== null &&

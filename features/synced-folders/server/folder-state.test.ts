@@ -23,9 +23,17 @@ interface Scene {
   isQuorate?: boolean;
   syncs?: boolean;
   hasFiles?: boolean;
+  isPending?: boolean;
 }
 
-function conclude({ placement, round, isQuorate = true, syncs = true, hasFiles = true }: Scene) {
+function conclude({
+  placement,
+  round,
+  isQuorate = true,
+  syncs = true,
+  hasFiles = true,
+  isPending = false,
+}: Scene) {
   const reports = sampleReports(1000);
   for (const report of Object.values(reports)) {
     const { host, view } = report;
@@ -41,7 +49,8 @@ function conclude({ placement, round, isQuorate = true, syncs = true, hasFiles =
       sampleResource("Address", round ? "beta" : null),
       sampleResource("Web-Sync", round && syncs ? "beta" : null),
     ];
-    for (const node of view.pacemaker.nodes) node.online = node.name === "alpha" || round !== undefined;
+    for (const node of view.pacemaker.nodes)
+      if (node.name === "beta" && !round) Object.assign(node, { online: isPending, pending: isPending });
   }
   const { dataSets, dataGaps } = syncedFoldersPart(
     definition,
@@ -68,6 +77,7 @@ describe("the copies of a folder on alpha and beta", () => {
       false,
     ],
     ["beta is off and alpha can take over", { placement: both }, ["current", "newest"], [], false],
+    ["beta runs only Corosync", { placement: alone, isPending: true }, ["behind", "newest"], ["alpha"], true],
     ["beta is off and alpha is stale", { placement: alone }, ["behind", "newest"], ["alpha"], true],
     [
       "beta is off and alpha is empty",
