@@ -28,18 +28,25 @@ export function lineOf({ publicKey, command, addresses }: Grant): string {
   return `restrict,from="${addresses.join(",")}",command="${command}" ${publicKey}`;
 }
 
+interface OwnLine {
+  owner: string;
+  command: string;
+  /** Missing: an older agent wrote the line without addresses. */
+  from: string | undefined;
+}
+
 /** null: a foreign line. */
-function parseLine(line: string): { owner: string; command: string } | null {
-  const [, , command = "", , mark] = OWN_LINE.exec(line) ?? [];
+function parseLine(line: string): OwnLine | null {
+  const [, from, command = "", , mark] = OWN_LINE.exec(line) ?? [];
   const owner = mark ?? FOLDER_COMMAND.exec(command)?.[1];
-  return owner ? { owner, command } : null;
+  return owner ? { owner, command, from } : null;
 }
 
 /** Latin-1 keeps the bytes of foreign lines in any encoding. */
 const readText = (file: string): Promise<string> => readFile(file, "latin1").catch(ifMissing(""));
 
 /** The folders and links that have keys here, each with its command. */
-export const readOwners = async (file = ROOT_KEYS): Promise<{ owner: string; command: string }[]> =>
+export const readOwners = async (file = ROOT_KEYS): Promise<OwnLine[]> =>
   (await readText(file)).split("\n").flatMap((line) => parseLine(line) ?? []);
 
 /** Replaces the keys of `owner`, the id of a folder or link. All other lines stay as they are. */

@@ -118,6 +118,7 @@ export const remoteSiteTasks = {
     input: ofLink.extend({
       keys: z.array(publicKeySchema).max(32),
       hosts: z.array(hostSchema).max(32).optional(),
+      narrows: z.boolean().optional().describe("also if the link's keys work from any address so far"),
     }),
     result: nothing,
   },

@@ -75,6 +75,8 @@ export const remoteSitePhrases = {
     "No site is active, and the disks do not record which was active last. Nothing was changed. Choose the active site on the Storage page.",
   "site.agents-differ":
     "The agents at {site} have different versions. Nothing was changed. Finish updating them, then switch.",
+  "step.site-keys-open":
+    "{site} connects from other addresses than its own, as behind NAT. Its keys are accepted from any address.",
   "site.copy-older": "This site's files are newer than the copy. They were not changed.",
   "site.files-superseded": "This site's files are from before the last switch, so they are not sent.",
   "step.apply-copy": "Replace the files at {site} with the newest copy",

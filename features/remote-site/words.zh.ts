@@ -71,6 +71,7 @@ export const remoteSitePhrases: typeof en.remoteSitePhrases = {
   "site.newest-unknown":
     "没有活动站点，且磁盘上没有记录哪个站点最后处于活动状态。未做任何更改。请在“存储”页面选择活动站点。",
   "site.agents-differ": "{site} 的各代理版本不一致。未做任何更改。请先完成代理更新，再切换。",
+  "step.site-keys-open": "{site} 的连接来自其自身以外的地址（例如经过 NAT），因此其密钥可从任意地址使用。",
   "site.copy-older": "此站点的文件比该副本新，文件未被更改。",
   "site.files-superseded": "此站点的文件来自上次切换之前，因此不会发送。",
   "step.apply-copy": "用最新副本替换 {site} 上的文件",

@@ -7,23 +7,30 @@ import { idSchema } from "@/protocol/names";
 import { problemError } from "@/protocol/phrase";
 
 const RRSYNC = "/usr/bin/rrsync";
-/** An older console names no addresses. A newer one narrows the keys when this agent connects to it. */
 const ANY_ADDRESS = ["0.0.0.0/0", "::/0"];
 
-/** Lets exactly these nodes write to the link's folder of copies. A node is listed once for each of its addresses. */
+/**
+ * Lets exactly these nodes write to the link's folder of copies. A node is listed once for each of its addresses. Keys that
+ * work from any address stay so unless `narrows`: only the console can test whether the link survives it.
+ */
 export async function acceptFrom(
   disk: ClusterDisk,
   link: string,
   peers: readonly { host: string | undefined; publicKey: string }[],
+  narrows = false,
 ): Promise<void> {
   const folder = copiesFolder(disk, link);
   // The SSH server passes the folder to a shell.
   if (!/^[\w./-]+$/.test(folder))
     throw problemError({ code: "site.odd-mount-point", params: { mountPoint: disk.mountPoint } });
+  const staysOpen =
+    !narrows &&
+    (await readOwners()).some(({ owner, from }) => owner === link && (from ?? "/0").endsWith("/0"));
   const addressesByKey = new Map<string, string[]>();
   for (const { host, publicKey } of peers) {
     // Without UseDNS, the SSH server matches no names.
-    const addresses = host ? (await lookup(host, { all: true })).map(({ address }) => address) : ANY_ADDRESS;
+    const addresses =
+      host && !staysOpen ? (await lookup(host, { all: true })).map(({ address }) => address) : ANY_ADDRESS;
     addressesByKey.set(publicKey, [...(addressesByKey.get(publicKey) ?? []), ...addresses]);
   }
   await authorize(

@@ -34,12 +34,13 @@ export const remoteSiteExecutors: { [Type in keyof typeof remoteSiteTasks]: Exec
     if (!hostKey) throw problemError({ code: "site.no-ssh" });
     return { hostKey };
   },
-  async "remote-site.authorize"({ id, resource, keys, hosts }) {
+  async "remote-site.authorize"({ id, resource, keys, hosts, narrows = false }) {
     const disk = await requireClusterDisk(resource);
     await acceptFrom(
       disk,
       id,
       keys.map((publicKey, i) => ({ publicKey, host: hosts?.[i] })),
+      narrows,
     );
     if (keys.length > 0 && (await isMounted(disk))) await openCopies({ id, resource });
     return {};

@@ -56,9 +56,9 @@ export async function linkSites(
     for (const site of [active, standby]) {
       rollback.add(() => site.deleteCopies());
       rollback.add(() => site.setRole(null));
-      await site.acceptCopies(true);
     }
-    for (const site of [active, standby]) await site.checkWayToPeer();
+    await standby.admit(active);
+    await active.admit(standby);
     await writeTerms(active, standby);
     await standby.setRole("standby");
     await active.setRole("active");

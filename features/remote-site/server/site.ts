@@ -11,7 +11,6 @@ import { peersOf } from "@/features/remote-site/server/site-peers";
 import { TRANSFER_S } from "@/features/snapshots/protocol";
 import type { Definition } from "@/protocol/definition";
 import { phrase, problemError } from "@/protocol/phrase";
-import { toProblem } from "@/protocol/problem";
 import { revisionReason } from "@/protocol/revision-summary";
 import { type ClusterParts, participantsOf } from "@/server/operations/engine/commander";
 import type { ExecutorParts } from "@/server/operations/engine/operation-kind";
@@ -152,22 +151,45 @@ export class Site<Parts extends ClusterParts = ExecutorParts> {
       await this.run.task(owner, "remote-site.write-term", { ...this.#ofLink, files });
   }
 
-  /** A node that is off is left out, because a switch must also work in an emergency. */
-  async acceptCopies(accepts: boolean): Promise<void> {
+  /**
+   * A node that is off is left out, because a switch must also work in an emergency. `from`: the addresses that keys may be used
+   * from; `as-before` does not narrow keys that work from any address.
+   */
+  async acceptCopies(accepts: boolean, from: "own" | "any" | "as-before" = "as-before"): Promise<void> {
     const { run } = this;
     const peers = accepts ? this.link.peers : [];
     const keys = peers.map(({ publicKey }) => publicKey);
+    const limit = from === "any" ? {} : { hosts: peers.map(({ host }) => host), narrows: from === "own" };
     for (const node of this.#connected)
       await run.task(node, "remote-site.authorize", {
         ...this.#ofLink,
         keys,
-        ...(!run.isOlderThan(node, TERMS_SINCE) && { hosts: peers.map(({ host }) => host) }),
+        ...(!run.isOlderThan(node, TERMS_SINCE) && limit),
       });
   }
 
-  async checkWayToPeer(): Promise<void> {
+  /** Limits the sender's keys to its addresses, unless its connections then fail, as they do behind NAT. */
+  async admit(sender: Site<Parts>): Promise<void> {
+    await this.acceptCopies(true, "own");
+    if (
+      await sender.#checkWayToPeer().then(
+        () => true,
+        () => false,
+      )
+    )
+      return;
+    await this.acceptCopies(true, "any");
+    await sender.#checkWayToPeer().catch(async (thrown) => {
+      await this.acceptCopies(true, "own");
+      throw thrown;
+    });
+    const warning = phrase("step.site-keys-open", { site: sender.name });
+    await this.run.check(warning, {}, async () => ({ state: "warning", finding: null }));
+  }
+
+  async #checkWayToPeer(): Promise<void> {
     const { run } = this;
-    for (const node of participantsOf(this.place.definition))
+    for (const node of this.#connected)
       await run.step(phrase("step.check-destination", { node: node.name }), { node: node.name }, () =>
         run.task(node, "snapshot.check-destination", { destination: destinationOf(this.link) }, 120),
       );
@@ -188,7 +210,7 @@ export class Site<Parts extends ClusterParts = ExecutorParts> {
     );
   }
 
-  /** The snapshot before a copy is applied (L4). `isUrgent`: a lack of room must not prevent a takeover. */
+  /** The snapshot before a copy is applied (L4). `isUrgent`: its failure must not prevent a takeover. */
   async setFilesAside({ isUrgent = false } = {}): Promise<void> {
     const { run, resource } = this;
     const owner = await this.owner();
@@ -198,8 +220,7 @@ export class Site<Parts extends ClusterParts = ExecutorParts> {
         run.task(owner, "snapshot.take", { resource, ...purpose }, 400),
       )
       .catch((thrown) => {
-        const isFull = ["snapshot.no-room", "snapshot.pool-full"].includes(toProblem(thrown).code);
-        if (!isUrgent || !isFull) throw thrown;
+        if (!isUrgent) throw thrown;
       });
   }
 

@@ -37,7 +37,8 @@ class FakeSite {
   turnServices = async () => {};
   acceptCopies = this.turnServices;
   learnNodesOf = this.turnServices;
-  deleteCopies = this.turnServices;
+  admit = this.turnServices;
+  deleteCopies = async () => Object.assign(this, { received: null });
   requireAgentsAlike = this.turnServices;
 }
 
@@ -91,4 +92,18 @@ it("without terms and an active site a person must choose, and the chosen site k
   await expect(ask(switchSites, to, from)).rejects.toThrow(/No site is active/);
   await ask(switchSites, to, from, true);
   expect([to.role, to.data, from.snapshots]).toEqual(["active", "new", ["old"]]);
+});
+
+it("a demoted site's disk says so before its role does", async () => {
+  const [kept, demoted] = [newest("active"), new FakeSite("active", "old", { term: 1, role: "active" })];
+  demoted.setRole = () => Promise.reject(new Error("interrupted"));
+  await expect(ask(switchSites, kept, demoted)).rejects.toThrow("interrupted");
+  expect(demoted.files?.role).toBe("standby");
+});
+
+it("a takeover deletes no copy that it has not applied (L4)", async () => {
+  const [site, lost] = [Object.assign(newest("standby"), { received: "copy" }), stale("active")];
+  lost.owner = () => Promise.reject(new Error("not mounted"));
+  await ask(switchSites, site, lost, true);
+  expect(site).toMatchObject({ role: "active", data: "new", received: "copy" });
 });

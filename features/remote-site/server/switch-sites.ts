@@ -8,11 +8,15 @@ import { Rollback } from "@/server/operations/engine/rollback";
 export const switchSites: Executor<"remote-site.switch"> = async (run, request, parts) => {
   const site = await Site.find(run, parts, request);
   await site.owner();
+  let keepsCopies = false;
   if (site.link.role === "active") await keepActive(site, await site.requirePeer());
-  else if (request.force) await takeOver(site);
+  else if (request.force) keepsCopies = (await takeOver(site)) === "own-files";
   else await switchTo(site, await site.requirePeer());
   // They are older than the disk from now on.
-  await site.turnServices("online").finally(() => site.deleteCopies());
+  await site.turnServices("online").finally(() => keepsCopies || site.deleteCopies());
+  // The way back. The switch is done, and a warning appears if no copy arrives.
+  const peer = await site.peer();
+  if (peer?.link.role === "standby") await peer.admit(site).catch(() => null);
 };
 
 /** Never applies older files over newer ones, whatever roles the definitions name (L7). */
@@ -45,6 +49,7 @@ async function handOver(from: Site, to: Site): Promise<void> {
     rollback.add(() => from.setRole("active"));
     await from.setRole("standby");
     rollback.add(() => writeTerms(from, to));
+    rollback.add(() => to.setRole("standby"));
     await activate(to, from);
   } catch (thrown) {
     throw await rollback.after(thrown);
@@ -55,7 +60,7 @@ async function sendAndApply(from: Site, to: Site, term: number): Promise<void> {
   // Either site may have been unreachable when the other's nodes changed.
   await to.learnNodesOf(from);
   await from.learnNodesOf(to);
-  await to.acceptCopies(true);
+  await to.admit(from);
   await from.send();
   await to.turnServices("offline");
   await to.setFilesAside();
@@ -68,7 +73,7 @@ async function activate(site: Site, other: Site): Promise<void> {
 }
 
 /** The choice of a standby's data. Refused while an active site still has its disk, as nothing need be lost then. */
-async function takeOver(site: Site): Promise<void> {
+async function takeOver(site: Site): Promise<"own-files" | "last-copy"> {
   const peer = await site.peer();
   const files = await site.readTerm();
   if (peer && (await peer.owner().catch(() => null))) {
@@ -77,7 +82,8 @@ async function takeOver(site: Site): Promise<void> {
       throw problemError({ code: "site.peer-works", params: { site: peer.name } });
     // No site is active, or the wrong one. A copy that this site has received may be older than its files.
     await demote(peer);
-    return activate(site, peer);
+    await activate(site, peer);
+    return "own-files";
   }
   if (files?.role !== "active") {
     await site.turnServices("offline");
@@ -86,6 +92,7 @@ async function takeOver(site: Site): Promise<void> {
   }
   await site.writeTerm({ term: numberOf(files) + 2, role: "active" });
   await site.setRole("active");
+  return files?.role === "active" ? "own-files" : "last-copy";
 }
 
 /** A lost site has come back as active, or its files are newer than its role says. */
@@ -98,8 +105,12 @@ async function keepActive(site: Site, other: Site): Promise<void> {
 
 /** The snapshot keeps what the site wrote after its last copy. */
 async function demote(site: Site): Promise<void> {
+  await site.requireAgentsAlike();
   await site.turnServices("offline");
   await site.takeSnapshot();
+  // Before the role: a standby whose disk says that it is active would take over without its last copy.
+  const files = await site.readTerm();
+  if (files) await site.writeTerm({ ...files, role: "standby" });
   await site.setRole("standby");
 }
 

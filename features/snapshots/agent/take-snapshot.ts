@@ -26,7 +26,8 @@ async function take(disk: ClusterDisk, purpose: Snapshot["purpose"]): Promise<st
   requireRoom(facts, sizeMib);
   // Names count in seconds.
   if (facts.snapshots.some(({ name }) => Date.now() - timeOf(name) < 1000)) await pause(1000);
-  const { hook } = settings;
+  // The services of a standby site are stopped, so there is nothing to freeze.
+  const hook = purpose === "before-switch" ? null : settings.hook;
   if (hook) await requireHook(hook);
   const call = async (action: string) => hook && (await runCommand(hook, [action, disk.mountPoint], SLOW));
   try {
