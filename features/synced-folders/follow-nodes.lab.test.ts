@@ -12,7 +12,7 @@ const FOLDER = "/srv/web";
 const slow = { timeout: 120_000, interval: 1000 };
 const CONFLICTS = "find /var/lib/understudy/conflicts -type f -exec cat {} + | sort";
 const KEYS = "cat /root/.ssh/authorized_keys";
-const PLACEMENT = `cibadmin --query --xpath "//rsc_location[@rsc-pattern]/rule[1]"`;
+const PLACEMENT = `cibadmin --query --xpath "//rsc_location[@rsc-pattern]"`;
 
 let scene: DiskScene;
 let active: LabHost;
@@ -65,7 +65,7 @@ describe("a synchronised folder", { timeout: 480_000 }, () => {
     await operate({ type: "folder.synchronise", group: "Web", settings: { directory: FOLDER } });
     await findActive();
     await isProtected();
-    expect(await sh(active, PLACEMENT)).toContain(standby.name);
+    expect(await sh(active, PLACEMENT)).toContain(`value="${standby.name}"`);
     expect((await cluster())?.drift).toBeNull();
   });
 

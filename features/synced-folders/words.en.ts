@@ -45,7 +45,7 @@ export const syncedFolders = {
     text: "Each node keeps its files and conflict copies. Later changes will be missing after a failover.",
   },
   choose: {
-    text: "No node with the current files is up. The group starts on the copy that you choose. When the other nodes return, their files that differ are kept there as conflict copies, and replaced.",
+    text: "No node with the current files can run the group. The group starts on the copy that you choose. When the other nodes return, their files that differ are kept there as conflict copies, and replaced.",
   },
   watch: {
     title: "Watch files",
@@ -114,11 +114,14 @@ export const folderPhrases = {
   "folder.no-quorum":
     "This node has no quorum, so it cannot record which copies are current. Nothing was changed.",
   "folder.no-choice":
-    "{path} needs no choice: a node with a current copy is up, or the state of the copies is unknown. Nothing was changed.",
+    "{path} needs no choice: a node with a current copy can run its group, or the state of the copies is unknown. Nothing was changed.",
   "folder.cannot-choose":
     "The copy of {path} on {node} cannot be chosen. Nothing was changed. Choose a node that is up, has files in the folder and runs a current agent.",
   "attention.folder-waits":
     "{group} cannot start. It waits for {nodes}, because no other node has the current files of {path}.",
+  "attention.folder-lost": "{group} cannot start. The last current copy of {path} has left the cluster.",
+  "reason.folder-not-placed":
+    "The cluster could not record which nodes are current, so a failover may go wrong: {reason}",
   "reason.folder-no-copy":
     "No other node has a copy. If the files are lost for good, stop synchronising the folder; the group then starts without them.",
   "reason.folder-not-current": "{node} is not known to have the current files of {path}.",

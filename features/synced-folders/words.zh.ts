@@ -45,7 +45,7 @@ export const syncedFolders: typeof en.syncedFolders = {
     text: "各节点保留现有文件和冲突副本。此后的更改在故障转移后将会缺失。",
   },
   choose: {
-    text: "持有最新文件的节点均不在线。组将使用所选副本启动。其他节点恢复后，其上不一致的文件会先保留为冲突副本，再被替换。",
+    text: "持有最新文件的节点都无法运行该组。组将使用所选副本启动。其他节点恢复后，其上不一致的文件会先保留为冲突副本，再被替换。",
   },
   watch: {
     title: "监视文件",
@@ -106,10 +106,12 @@ export const folderPhrases: typeof en.folderPhrases = {
   "step.folder-keys": "更新 {path} 的节点密钥和地址",
   "step.choose-folder-copy": "使用 {node} 上的 {path} 副本",
   "folder.no-quorum": "此节点没有仲裁，无法记录哪些副本是最新的。未做任何更改。",
-  "folder.no-choice": "{path} 无需选择：有持有最新副本的节点在线，或副本状态未知。未做任何更改。",
+  "folder.no-choice": "{path} 无需选择：有持有最新副本的节点可以运行该组，或副本状态未知。未做任何更改。",
   "folder.cannot-choose":
     "无法选择 {node} 上的 {path} 副本。未做任何更改。请选择在线、文件夹中有文件且代理为最新版本的节点。",
   "attention.folder-waits": "{group} 无法启动，正在等待 {nodes}：其他节点都没有 {path} 的最新文件。",
+  "attention.folder-lost": "{group} 无法启动：{path} 的最后一个最新副本已离开群集。",
+  "reason.folder-not-placed": "群集无法记录哪些节点持有最新副本，故障转移可能出错：{reason}",
   "reason.folder-no-copy":
     "其他节点都没有副本。如果文件已永久丢失，请停止同步该文件夹，组将在没有这些文件的情况下启动。",
   "reason.folder-not-current": "无法确认 {node} 有 {path} 的最新文件。",

@@ -10,9 +10,12 @@ import {
   withVerdicts,
 } from "@/features/synced-folders/model/placement-changes";
 import type { Placement } from "@/features/synced-folders/protocol";
+import { toProblem } from "@/protocol/problem";
 
 /** On the active node: keeps the folder's placement in line with the outcome of the rounds. */
 export class PlacementKeeper {
+  /** Why the CIB lacks the last verdicts; null: it has them. */
+  failure: string | null = null;
   readonly #verdicts: Map<string, Verdict>;
 
   private constructor(
@@ -41,7 +44,7 @@ export class PlacementKeeper {
   async record(verdict: Verdict): Promise<void> {
     this.#verdicts.set(verdict.node, verdict);
     const stored = (await readStoredFolders()).placements.get(this.id)?.placement;
-    if (stored && isDeepStrictEqual(stored, this.#judged(stored))) this.last = stored;
+    if (stored && isDeepStrictEqual(stored, this.#judged(stored))) [this.last, this.failure] = [stored, null];
     else await this.#write();
   }
 
@@ -51,9 +54,12 @@ export class PlacementKeeper {
 
   /** A failure does not stop the rounds. The next round tries again. */
   async #write(): Promise<void> {
-    await changePlacement(this.id, (before) => {
+    this.failure = await changePlacement(this.id, (before) => {
       this.last = this.#judged(before ?? this.last);
       return this.last;
-    }).catch((thrown) => console.error(`The placement was not written: ${thrown}`));
+    }).then(
+      () => null,
+      (thrown) => toProblem(thrown).message,
+    );
   }
 }

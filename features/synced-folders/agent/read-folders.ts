@@ -57,11 +57,16 @@ export const readProgress = async (id: string): Promise<Progress[]> =>
 
 async function readCopies(id: string): Promise<FolderCopy[]> {
   const progress = await readProgress(id);
-  return progress.map(({ node, syncedAt, waits, problem, database }) => ({
-    node,
-    problem: database ? phrase("reason.folder-database", { path: database }) : problem,
-    behindSeconds: syncedAt === null || database ? null : Math.ceil(Math.max(uptime() - syncedAt, ...waits)),
-  }));
+  return progress.map(({ node, syncedAt, waits, problem, database, placementFailure: reason }) => {
+    const lasting = database
+      ? phrase("reason.folder-database", { path: database })
+      : reason && phrase("reason.folder-not-placed", { reason });
+    return {
+      node,
+      problem: lasting || problem,
+      behindSeconds: syncedAt === null || lasting ? null : Math.ceil(Math.max(uptime() - syncedAt, ...waits)),
+    };
+  });
 }
 
 export const readSyncedFolders = withoutHanging(async () =>

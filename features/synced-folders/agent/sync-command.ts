@@ -18,6 +18,8 @@ import { type Phrase, toProblem } from "@/protocol/problem";
 
 const ROUNDS_REMEMBERED = 5;
 const RETRY_SECONDS = 2;
+/** A round that takes longer makes its peer count as behind until it ends. */
+const LONG_ROUND_MS = 10 * 60_000;
 /** Keeps Unison's command line short. */
 const LEFT_OUT_MAX = 400;
 const FIND_DATABASES_EVERY_MS = 5 * 60_000;
@@ -32,6 +34,8 @@ export interface Progress {
   problem: Phrase | null;
   /** A database file that appeared in the folder after it was checked. */
   database?: string;
+  /** Why the placement could not be written. */
+  placementFailure?: string | null;
 }
 
 export const syncFolderCommand = {
@@ -92,20 +96,24 @@ async function keepEqual(
   const { node } = progress;
   let failures = 0;
   let deliveredAt = uptime();
+  const behind = () =>
+    ({ node, is: "behind", since: Math.round(Date.now() - (uptime() - deliveredAt) * 1000) }) as const;
   for (;;) {
     const isLast = signal.aborted;
     const begun = uptime();
     const address = addresses[failures % addresses.length] ?? "";
+    const tooLong = setTimeout(() => keeper.record(behind()).catch(console.error), LONG_ROUND_MS);
     const route = { ...folder, node, address, isLasting: true };
     const { problem, isDelivered } = await runRound(route, memory, keeper.mayMerge(node)).catch((thrown) => ({
       problem: phrase("reason.folder-failed", { reason: toProblem(thrown).message }),
       isDelivered: false,
     }));
+    clearTimeout(tooLong);
     if (isDelivered) deliveredAt = begun;
     const age = uptime() - deliveredAt;
     await keeper.record(
       isDelivered === false && age > folder.settings.pauseSeconds + GRACE_SECONDS
-        ? { node, is: "behind", since: Math.round(Date.now() - age * 1000) }
+        ? behind()
         : { node, is: isDelivered ? "current" : "undecided" },
     );
     if (problem && !progress.problem) console.error(`${progress.node}: ${problem.fallback}`);
@@ -118,6 +126,7 @@ async function keepEqual(
       progress.syncedAt = begun;
     }
     progress.problem = problem;
+    progress.placementFailure = keeper.failure;
     publish();
     if (isLast) return;
     await pause((problem ? RETRY_SECONDS : folder.settings.pauseSeconds) * 1000, null, { signal }).catch(

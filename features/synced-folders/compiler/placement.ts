@@ -4,8 +4,7 @@ import type { Location } from "@/protocol/cib-model/constraints";
 import { isNative } from "@/protocol/cib-model/native-part";
 import type { Definition } from "@/protocol/definition";
 
-/** No node has this attribute. Its value in a rule notes since when a node is behind, and where its files came from. */
-const NOTE = "understudy-behind";
+const NOTE = /^behind=(\S+) since=(\d*) source=(\S*)$/;
 
 export interface GroupPlacement {
   group: string;
@@ -21,29 +20,24 @@ export function placementXml(
   { group, placement: { active, current, behind } }: GroupPlacement,
 ): string {
   const name = PLACEMENT_PREFIX + id;
-  const rule = (suffix: string, conditions: [attribute: string, operation: string, value: string][]) => ({
-    name: "rule",
-    attributes: Object.entries({ id: `${name}.${suffix}`, score: "-INFINITY" }),
-    content: conditions.map(([attribute, operation, value], i) => ({
-      name: "expression",
-      attributes: Object.entries({ id: `${name}.${suffix}.${i}`, attribute, operation, value }),
-      content: [],
-    })),
-  });
+  // Pacemaker 3 allows one rule. Notes are conditions that are always true, because no node has such a name.
+  const notes = behind.map(
+    ({ node, since, source }) => `behind=${node} since=${since ?? ""} source=${source ?? ""}`,
+  );
+  const conditions = [active, ...current, ...notes].map((value, i) => ({
+    name: "expression",
+    attributes: Object.entries({ id: `${name}.${i}`, attribute: "#uname", operation: "ne", value }),
+    content: [],
+  }));
   return writeXml({
     name: "rsc_location",
     attributes: Object.entries({ id: name, "rsc-pattern": `^${group.replaceAll(".", "[.]")}$` }),
     content: [
-      rule(
-        "current",
-        [active, ...current].map((node) => ["#uname", "ne", node]),
-      ),
-      ...behind.map(({ node, since, source }, i) =>
-        rule(`behind-${i}`, [
-          ["#uname", "eq", node],
-          [NOTE, "ne", `since=${since ?? ""} source=${source ?? ""}`],
-        ]),
-      ),
+      {
+        name: "rule",
+        attributes: Object.entries({ id: `${name}.rule`, score: "-INFINITY" }),
+        content: conditions,
+      },
     ],
   });
 }
@@ -62,15 +56,14 @@ export function placementsIn({
 }
 
 function parsePlacement({ resourcePattern = "", rules }: Location): GroupPlacement | null {
-  const [[active, ...current] = [], ...notes] = rules.map((rule) =>
-    isNative(rule)
-      ? []
-      : rule.conditions.flatMap((each) => (each.element === "expression" ? (each.value ?? []) : [])),
-  );
+  const values = rules
+    .flatMap((rule) => (isNative(rule) ? [] : rule.conditions))
+    .flatMap((each) => (each.element === "expression" ? (each.value ?? []) : []));
+  const [active, ...current] = values.filter((value) => !NOTE.test(value));
   if (!active) return null;
-  const behind = notes.map(([node = "", note = ""]) => {
-    const [, since, source] = /^since=(\d*) source=(.*)$/.exec(note) ?? [];
-    return { node, since: since ? Number(since) : null, source: source || null };
+  const behind = values.flatMap((value) => {
+    const [, node, since, source] = NOTE.exec(value) ?? [];
+    return node ? [{ node, since: since ? Number(since) : null, source: source || null }] : [];
   });
   return { group: resourcePattern.replace(/[$^[\]]/g, ""), placement: { active, current, behind } };
 }

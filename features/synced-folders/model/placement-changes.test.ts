@@ -51,9 +51,9 @@ it("after a choice only the chosen node may serve, and nothing is fetched from t
   expect(["a", "b"].map((peer) => mayMerge(chosen, "c", peer))).toEqual([false, false]);
 });
 
-it("a replaced server is no longer current, but the last current node is never forgotten", () => {
+it("a replaced server is no longer current, and without the last current node all are barred", () => {
   expect(withoutNode(away, "a")).toMatchObject({ active: "b", current: [] });
-  expect(withoutNode(failedOver, "b")).toEqual(failedOver);
+  expect(withoutNode(failedOver, "b")).toEqual({ ...failedOver, active: "(none)" });
 });
 
 it("a placement is read back from the CIB, and is no part of a definition (L7)", () => {
@@ -61,6 +61,7 @@ it("a placement is read back from the CIB, and is no part of a definition (L7)",
   const { configuration } = readCib(
     `<cib><configuration><constraints>${placementXml(id, placed)}</constraints></configuration></cib>`,
   );
+  expect(placementXml(id, placed).match(/<rule /g)).toHaveLength(1);
   expect(placementsIn(configuration).get(id)).toEqual(placed);
   expect(withoutTemporaryConstraints(configuration).constraints).toEqual([]);
 });

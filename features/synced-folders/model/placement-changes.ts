@@ -35,10 +35,13 @@ export function withVerdicts(before: Placement, active: string, verdicts: readon
 export const mayMerge = ({ active, current, behind }: Placement, self: string, peer: string): boolean =>
   [active, ...current].includes(peer) || behind.some(({ node, source }) => node === peer && source === self);
 
-/** For a node that has left, or whose server is new. The last current node stays, so that no stale one takes over. */
+/** In place of the active node when the last current copy has left. It bars all nodes until a person chooses a copy. */
+const NOBODY = "(none)";
+
+/** For a node that has left, or whose server is new. */
 export function withoutNode(before: Placement, node: string): Placement {
-  const [active, ...current] = [before.active, ...before.current].filter((each) => each !== node);
-  return active ? { active, current, behind: before.behind.filter((each) => each.node !== node) } : before;
+  const [active = NOBODY, ...current] = [before.active, ...before.current].filter((each) => each !== node);
+  return { active, current, behind: before.behind.filter((each) => each.node !== node) };
 }
 
 /** An administrator has chosen this node's copy. All others will be set aside and overwritten. */
@@ -46,6 +49,6 @@ export const withChosen = ({ active, current, behind }: Placement, chosen: strin
   active: chosen,
   current: [],
   behind: [...[active, ...current].map((node) => ({ node, since: null })), ...behind]
-    .filter(({ node }) => node !== chosen)
+    .filter(({ node }) => node !== chosen && node !== NOBODY)
     .map(({ node, since }) => ({ node, since, source: null })),
 });

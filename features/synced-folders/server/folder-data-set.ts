@@ -1,13 +1,21 @@
+import { groupsOf } from "@/compiler/editing/cluster-objects";
+import { possibleOwnersOf } from "@/compiler/editing/possible-owners";
 import { isBehind } from "@/features/synced-folders/model/is-behind";
 import type { Placement, SyncedFolder } from "@/features/synced-folders/protocol";
 import { type DataCopy, type DataSet, dataCopy, isUpToDate } from "@/protocol/application";
+import type { Definition } from "@/protocol/definition";
 import { phrase } from "@/protocol/phrase";
 import type { Evidence, NodeEvidence } from "@/server/clusters/evidence";
 
 type Facts = Pick<DataCopy, "standing"> & Partial<DataCopy>;
 
 /** How the copies of a folder stand: by its placement in the CIB, and by the rounds of the active node. */
-export function folderDataSet(id: string, folder: SyncedFolder, evidence: Evidence): DataSet {
+export function folderDataSet(
+  id: string,
+  folder: SyncedFolder,
+  definition: Definition,
+  evidence: Evidence,
+): DataSet {
   const { nodes, chosen } = evidence;
   const placement = placementOf(id, evidence);
   const pacemaker = chosen?.pacemaker.quorate ? chosen.pacemaker : null;
@@ -24,22 +32,41 @@ export function folderDataSet(id: string, folder: SyncedFolder, evidence: Eviden
         : standbyFacts(place, reportOf(id, node)?.hasFiles, folder, placement, isStopped);
     return dataCopy({ place, isPresent: node.live, servedLast: newest ? place === newest : null, ...facts });
   });
-  // A node that runs only Corosync is online and pending.
-  const isOnline = (name: string) =>
-    pacemaker?.nodes.some((each) => each.name === name && each.online && !each.pending);
-  const isWaiting =
+  const isWanted = groupsOf(definition).some(({ name, online }) => name === folder.group && online);
+  const needsChoice =
+    isWanted &&
     pacemaker !== null &&
     placement !== null &&
     !serving &&
-    ![placement.active, ...placement.current].some(isOnline);
+    !copies.some((copy) => isUpToDate(copy) && canRun(folder.group, copy.place, definition, pacemaker));
   return {
     kind: "folder",
     resource: folder.resource,
     places: "nodes",
     copies,
-    needsChoice: isWaiting && !copies.some((copy) => isUpToDate(copy) && isOnline(copy.place)),
+    needsChoice,
     canErase: false,
   };
+}
+
+/** Pacemaker's INFINITY: the fail count after a failed start. */
+const FAILED_FOR_GOOD = 1_000_000;
+
+function canRun(
+  group: string,
+  node: string,
+  definition: Definition,
+  { nodes, resources, failCounts }: NonNullable<Evidence["chosen"]>["pacemaker"],
+): boolean {
+  const members = resources.filter((each) => each.group === group).map(({ name }) => name);
+  return (
+    // A node that runs only Corosync is online and pending.
+    nodes.some(({ name, online, pending, standby }) => name === node && online && !pending && !standby) &&
+    possibleOwnersOf(definition, group).includes(node) &&
+    !failCounts.some(
+      (each) => each.node === node && members.includes(each.resource) && each.count >= FAILED_FOR_GOOD,
+    )
+  );
 }
 
 /** `isStopped`: the group runs without its synchronisation, so the placement is no longer updated. */

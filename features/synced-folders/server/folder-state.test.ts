@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 import { withFolder } from "@/features/synced-folders/compiler/folders";
 import { type FolderCopy, folderSettingsSchema, type Placement } from "@/features/synced-folders/protocol";
 import { syncedFoldersPart } from "@/features/synced-folders/server/folder-state";
+import type { ClusterView } from "@/protocol/cluster-view";
 import { collectEvidence } from "@/server/clusters/evidence";
 import { sampleDefinition, sampleReports, sampleResource } from "@/server/clusters/sample-reports";
 
@@ -16,6 +17,8 @@ const alone: Placement = {
   behind: [{ node: "alpha", since: 500, source: "beta" }],
 };
 
+type Pacemaker = NonNullable<ClusterView["pacemaker"]>;
+
 interface Scene {
   placement?: Placement;
   /** What beta reports of alpha. Missing: beta is off. */
@@ -26,14 +29,10 @@ interface Scene {
   isPending?: boolean;
 }
 
-function conclude({
-  placement,
-  round,
-  isQuorate = true,
-  syncs = true,
-  hasFiles = true,
-  isPending = false,
-}: Scene) {
+function conclude(
+  { placement, round, isQuorate = true, syncs = true, hasFiles = true, isPending = false }: Scene,
+  ...changes: ((view: Pacemaker) => unknown)[]
+) {
   const reports = sampleReports(1000);
   for (const report of Object.values(reports)) {
     const { host, view } = report;
@@ -51,6 +50,7 @@ function conclude({
     ];
     for (const node of view.pacemaker.nodes)
       if (node.name === "beta" && !round) Object.assign(node, { online: isPending, pending: isPending });
+    for (const change of changes) change(view.pacemaker);
   }
   const { dataSets, dataGaps } = syncedFoldersPart(
     definition,
@@ -111,6 +111,18 @@ describe("the copies of a folder on alpha and beta", () => {
   ])("%s", (_, scene, standings, gaps, needsChoice) =>
     expect(conclude(scene)).toMatchObject({ standings, gaps, needsChoice }),
   );
+
+  it.each<[string, (view: Pacemaker) => unknown]>([
+    ["is in standby", ({ nodes }) => Object.assign(nodes[1] ?? {}, { standby: true })],
+    [
+      "cannot start the group",
+      ({ failCounts }) => failCounts.push({ resource: "Address", node: "beta", count: 1e6, at: 0 }),
+    ],
+  ])("a choice is offered if the only current node is up, but %s", (_, hinder) => {
+    const up = ({ nodes }: Pacemaker) => Object.assign(nodes[1] ?? {}, { online: true });
+    expect(conclude({ placement: alone }, up).needsChoice).toBe(false);
+    expect(conclude({ placement: alone }, up, hinder).needsChoice).toBe(true);
+  });
 
   it("a stale copy says since when it lacks writes, and the newest that its node is off", () =>
     expect(conclude({ placement: alone }).copies).toMatchObject([

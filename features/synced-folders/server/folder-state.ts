@@ -34,7 +34,7 @@ export const syncedFoldersPart: StatePart<SyncedFolder[]> = (definition, evidenc
         report?.conflicts.count ? [{ node, ...report.conflicts }] : [],
       ),
     };
-    return { folder, dataSet: folderDataSet(id, folder, evidence) };
+    return { folder, dataSet: folderDataSet(id, folder, definition, evidence) };
   });
   const state = folders.map(({ folder }) => folder);
   const dataGaps = folders.flatMap(({ folder: { group, settings }, dataSet }) =>
@@ -120,19 +120,22 @@ const waitingFolders = ({ applications, syncedFolders, groups }: Situation["clus
       const folder = syncedFolders.find(({ resource }) => resource === dataSet.resource);
       if (!folder || !dataSet.needsChoice) return [];
       const { group, resource, settings } = folder;
-      const awaited = dataSet.copies.filter(isUpToDate).map(({ place }) => place);
+      const awaited = dataSet.copies.filter(isUpToDate);
       const canChoose = dataSet.copies.some(({ isPresent, standing }) => isPresent && standing === "behind");
-      const params = { group, path: settings.directory, nodes: awaited.join(", ") };
+      const params = { group, path: settings.directory, nodes: awaited.map(({ place }) => place).join(", ") };
       return [
         {
           kind: "folder-waits",
           level: "down",
           about: { kind: "resource", name: resource },
-          phrase: phrase("attention.folder-waits", params),
+          phrase: phrase(awaited.length > 0 ? "attention.folder-waits" : "attention.folder-lost", params),
           causes: canChoose ? [] : [phrase("reason.folder-no-copy")],
           since: groups[group]?.since ?? null,
           remedies: [
-            ...awaited.map((node) => ({ do: "power-on", node }) as const),
+            ...awaited
+              .filter(({ isPresent }) => !isPresent)
+              .map(({ place: node }) => ({ do: "power-on", node }) as const),
+            ...(awaited.some(({ isPresent }) => isPresent) ? [{ do: "show-why", name: group } as const] : []),
             canChoose ? { do: "choose-folder-copy", group } : { do: "storage" },
           ],
         },
