@@ -103,13 +103,14 @@ export const commands = {
   /** Deletes the application, and makes it again from the copy that the console named. */
   "delete-application": {
     weight: 1,
+    // MariaDB is set up on exactly two nodes.
+    isPossible: (turn) => nodeCount(turn) === 2,
     async play({ scene, clusterId }) {
       if (!(await protectAgain(scene)))
         return scene.violated("the application could not be protected again from the console");
       const { cluster, application, dataSet } = await scene.now();
       const newest = newestCopyOf(dataSet);
-      // MariaDB is set up on exactly two nodes.
-      if (!newest || nodeCount({ cluster }) !== 2) return;
+      if (!newest) return scene.violated("no copy is shown as the newest");
       if (
         !(await scene.ask({
           type: "application.delete",
