@@ -37,7 +37,7 @@ const objectMenus: Partial<Record<Place["kind"], MenuShape>> = {
   group: [
     ["bring-online", "take-offline", "move-group"],
     maintenance,
-    ["why", submenu("more", "new-resource", "history")],
+    ["why", submenu("show", "history"), submenu("more", "new-resource")],
     ["rename", "delete", "properties"],
   ],
   resource: [

@@ -3,6 +3,7 @@ import type { Place } from "@/components/frame/place";
 import type { Verb, VerbAction } from "@/components/verbs/verb";
 import { targetOf } from "@/components/verbs/verb-target";
 import { applicationSchema } from "@/protocol/application";
+import { attentionSchema } from "@/protocol/attention";
 import type { ClusterState } from "@/protocol/console-state";
 
 const clusterId = Object.keys(exampleState.clusters)[0] ?? "";
@@ -17,9 +18,23 @@ const application = applicationSchema.parse({
   endpoints: [],
   dataSets: [],
 });
+/** Some verbs open their dialog only while there is something to choose. */
+const undecidedSites = attentionSchema.parse({
+  id: "remote-site-behind:Disk",
+  kind: "remote-site-behind",
+  level: "down",
+  about: { kind: "resource", name: "Disk" },
+  phrase: { code: "example", params: {}, fallback: "Both sites are active." },
+  causes: [],
+  since: null,
+  remedies: [{ do: "choose-site" }],
+  acknowledged: null,
+});
 const state = {
   ...exampleState,
-  clusters: { [clusterId]: { ...cluster, applications: { Database: application } } },
+  clusters: {
+    [clusterId]: { ...cluster, applications: { Database: application }, attention: [undecidedSites] },
+  },
 };
 
 /** What a verb does with an object of each kind that it acts on. */

@@ -10,7 +10,7 @@ export const logVerbs: readonly Verb[] = [
     on: inCluster,
     section: "look",
     menus: {
-      group: { before: "more" },
+      group: { before: "history" },
       resource: { before: "history" },
       node: { before: "more" },
       "unfinished-cluster": { before: "events" },

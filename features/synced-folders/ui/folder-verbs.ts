@@ -10,12 +10,11 @@ const chooseCopy = lazyDialog("choose-folder-copy", () =>
 );
 
 /** The first of the group's folders that needs a choice. */
-function waitingFolder({ cluster, place }: Target): { clusterId: string; resource: string } | null {
-  if (!cluster || place?.kind !== "group") return null;
-  const dataSet = applicationWith(cluster.applications, place.name)?.dataSets.find(
+function waitingFolder({ cluster, place }: Target): string | undefined {
+  if (!cluster || place?.kind !== "group") return undefined;
+  return applicationWith(cluster.applications, place.name)?.dataSets.find(
     ({ kind, needsChoice }) => kind === "folder" && needsChoice,
-  );
-  return dataSet ? { clusterId: cluster.id, resource: dataSet.resource } : null;
+  )?.resource;
 }
 
 export const folderVerbs: readonly Verb[] = [
@@ -39,8 +38,9 @@ export const folderVerbs: readonly Verb[] = [
     section: "state",
     unavailable: (target) => clusterReady(target) ?? (waitingFolder(target) ? null : "data-agrees"),
     run: (target) => {
-      const folder = waitingFolder(target);
-      return folder ? { do: "dialog", dialog: chooseCopy(folder) } : null;
+      if (target.place?.kind !== "group") return null;
+      const { clusterId, name } = target.place;
+      return { do: "dialog", dialog: chooseCopy({ clusterId, resource: waitingFolder(target) ?? name }) };
     },
   },
   {
