@@ -78,6 +78,8 @@ describe("a synchronised folder", { timeout: 480_000 }, () => {
     await findActive();
     await sh(active, "echo 1 >after-cut");
     await eventually(standby, "cat after-cut").toBe("1");
+    await sh(active, "rm after-cut");
+    await eventually(standby, "ls").toBe("gone\npage");
     await isProtected();
   });
 
@@ -106,8 +108,7 @@ describe("a synchronised folder", { timeout: 480_000 }, () => {
     await screen.commit(`Use the Copy of ${standby.name}`);
     [active, standby] = [standby, active];
     await eventually(standby, CONFLICTS).toBe("new\nupload");
-    for (const host of [active, standby])
-      expect(await sh(host, "ls; cat page")).toBe("after-cut\ngone\npage\nold");
+    for (const host of [active, standby]) expect(await sh(host, "ls; cat page")).toBe("gone\npage\nold");
     await sh(standby, "systemctl start pacemaker understudy-agent");
     await isProtected();
   });
@@ -125,8 +126,7 @@ describe("a synchronised folder", { timeout: 480_000 }, () => {
       plugs: { "power-switch": "charlie" },
     });
     await expect.poll(standings, slow).toMatchObject({ charlie: "current" });
-    for (const host of [active, charlie])
-      expect(await sh(host, "ls; cat page")).toBe("after-cut\ngone\npage\nold");
+    for (const host of [active, charlie]) expect(await sh(host, "ls; cat page")).toBe("gone\npage\nold");
     expect(await sh(charlie, CONFLICTS)).toBe("ancient\nstale");
   });
 

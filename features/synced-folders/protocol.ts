@@ -249,7 +249,14 @@ export const folderTasks = {
     }),
     result: nothing,
   },
-  "folder.authorize": { input: ofFolder.extend({ peers: z.array(peerSchema).max(32) }), result: nothing },
+  "folder.authorize": {
+    input: ofFolder.extend({
+      peers: z.array(peerSchema).max(32),
+      /** From protocol 11 on: published keys with a lower serial are older than these. */
+      serial: z.number().int().optional(),
+    }),
+    result: nothing,
+  },
   /** Fails unless Unison here can talk to Unison on every peer. */
   "folder.connect": { input: ofFolder.extend({ settings: folderSettingsSchema }), result: nothing },
   /** Deletes keys and Unison's records. */

@@ -2,10 +2,11 @@ import { mkdir } from "node:fs/promises";
 import { dirname } from "node:path";
 import { ifMissing } from "@/agent/if-missing";
 import type { Executor } from "@/agent/tasks/task-context";
+import { writeAtomically } from "@/agent/write-atomically";
 import { checkFolder } from "@/features/synced-folders/agent/check-folder";
 import { changePlacement } from "@/features/synced-folders/agent/cib-folders";
 import { forget, makeFolderKey, setPeers } from "@/features/synced-folders/agent/folder-keys";
-import { RECORDS } from "@/features/synced-folders/agent/places";
+import { placesOf, RECORDS } from "@/features/synced-folders/agent/places";
 import { bucketDigests, bucketOf, entriesOf, walk, walkWatched } from "@/features/synced-folders/agent/tree";
 import { readPeers, reasonOf, runUnison } from "@/features/synced-folders/agent/unison";
 import { withChosen, withoutNode } from "@/features/synced-folders/model/placement-changes";
@@ -22,7 +23,8 @@ export const folderExecutors: { [Type in keyof typeof folderTasks]: Executor<Typ
       peers: peers.map(({ node, hostKey, publicKey }) => ({ node, hostKey, publicKey })),
     };
   },
-  async "folder.authorize"({ id, peers }) {
+  async "folder.authorize"({ id, peers, serial }) {
+    if (serial !== undefined) await writeAtomically(placesOf(id).keysSerial, String(serial), 0o600);
     await setPeers(id, peers);
     return {};
   },

@@ -1,7 +1,9 @@
+import { readFile } from "node:fs/promises";
 import { ifMissing } from "@/agent/if-missing";
 import type { ClusterFollower } from "@/agent/tasks/cluster-follower";
 import { readStoredFolders } from "@/features/synced-folders/agent/cib-folders";
 import { forget, knownFolders, restartRounds, setPeers } from "@/features/synced-folders/agent/folder-keys";
+import { placesOf } from "@/features/synced-folders/agent/places";
 import { readProgress } from "@/features/synced-folders/agent/read-folders";
 import { readPeers } from "@/features/synced-folders/agent/unison";
 import { foldersOf, storedKeysOf } from "@/features/synced-folders/compiler/folders";
@@ -14,7 +16,13 @@ export const folderFollower: ClusterFollower = {
       const peers = await readPeers(id).catch(ifMissing(null));
       if (!peers) continue;
       const others = cluster.nodes.filter(({ name }) => name !== cluster.node);
-      await setPeers(id, followedPeers(peers, others, storedKeysOf(cluster, resource)?.nodes ?? []));
+      const published = storedKeysOf(cluster, resource);
+      // The console gives connected nodes new keys before it publishes them.
+      const serial = Number(await readFile(placesOf(id).keysSerial, "utf8").catch(ifMissing("0")));
+      await setPeers(
+        id,
+        followedPeers(peers, others, published && published.serial >= serial ? published.nodes : []),
+      );
       // Rounds that an older agent started keep its code, and never update the placement.
       const { placements } = await readStoredFolders();
       if ((await readProgress(id)).length > 0 && placements.get(id)?.placement.active !== cluster.node)

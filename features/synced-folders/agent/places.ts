@@ -12,6 +12,7 @@ export function placesOf(id: string) {
     key: `${records}/key`,
     knownHosts: `${records}/known_hosts`,
     peers: `${records}/peers.json`,
+    keysSerial: `${records}/keys-serial`,
     replaced: `${records}/replaced`,
     replacedByPeers: `${records}-replaced`,
     /** Exists until the resource appears in the CIB. */

@@ -90,7 +90,7 @@ export function reasonOf({ stdout, stderr }: CommandOutput): string {
     .filter((line) => line.trim() && !/^\[(BGN|END)\]/.test(line));
   const first = Math.max(
     0,
-    lines.findIndex((line) => /^(ssh:|Failed|Fatal|Error|\s+skipped:)|denied/.test(line)),
+    lines.findIndex((line) => /^(ssh:|Failed|Fatal|Error|\s+skipped:)|denied|verification failed/.test(line)),
   );
   return lines
     .slice(first, first + 2)

@@ -4,7 +4,7 @@ import {
   storedKeysOf,
   withNodeKeys,
 } from "@/features/synced-folders/compiler/folders";
-import type { NodeKeys } from "@/features/synced-folders/protocol";
+import { type NodeKeys, PLACEMENT_SINCE } from "@/features/synced-folders/protocol";
 import type { Definition } from "@/protocol/definition";
 import { participantsOf } from "@/server/operations/engine/commander";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
@@ -52,8 +52,13 @@ export async function exchangeKeys(
     ...each,
     addresses: interfaces.filter(({ node }) => node === each.node).map(({ address }) => address),
   }));
+  const serial = (storedKeysOf(definition, folder.resource)?.serial ?? 0) + 1;
   for (const node of present)
-    await run.task(node, "folder.authorize", { id, peers: peers.filter((each) => each.node !== node.name) });
+    await run.task(node, "folder.authorize", {
+      id,
+      peers: peers.filter((each) => each.node !== node.name),
+      ...(!run.isOlderThan(node, PLACEMENT_SINCE) && { serial }),
+    });
   return keys;
 }
 
