@@ -1,0 +1,261 @@
+// Long test: it builds a release, and updates and crashes a cluster of hosts with their own kernel.
+// Runs alone: each host runs three applications on one processor, and their monitors time out beside another lab.
+import { chmod, mkdir, mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { setTimeout as pause } from "node:timers/promises";
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import type { Lab, LabHost } from "@/lab/lab";
+import { openLab } from "@/lab/open-lab";
+import { ConsoleClient } from "@/lab/stand/console-client";
+import { ConsoleProcess } from "@/lab/stand/console-process";
+import { diskNodes, makeDiskCluster, waitProtected, waitSettled } from "@/lab/stand/disk-cluster";
+import { handOutAgent } from "@/lab/stand/hand-out-agent";
+import { until } from "@/lab/stand/until";
+import {
+  groups,
+  makeApplications,
+  makeWebGroup,
+  onNodes,
+  ownerOf,
+  prepareServers,
+  type Scene,
+  waitAllProtected,
+} from "@/released/applications";
+import { buildRelease } from "@/released/build-release";
+import { databaseLedger, diskLedger, folderLedger, type Ledger } from "@/released/ledgers";
+import { releasesWith } from "@/released/snapshot";
+import { step } from "@/released/step";
+
+/** A server's report can contain a reading of its folders that is this old. */
+const FOLDER_READING_MS = 10_000;
+/** While this file exists, a booted host starts neither Corosync nor SSH, so the survivor cannot get data from it. */
+const HOLD_FILE = "/etc/hold";
+const HOLD = `[Service]
+TimeoutStartSec=infinity
+ExecStartPre=/bin/sh -c 'while test -e ${HOLD_FILE}; do sleep 1; done'
+`;
+
+describe.each(releasesWith("nodes.json.br"))("a cluster that %s made", { timeout: 600_000 }, (release) => {
+  let lab: Lab;
+  let dataDir: string;
+  let server: ConsoleProcess;
+  let scene: Scene;
+  let ledgers: { database: Ledger; disk: Ledger; folder: Ledger };
+  let todaysAgent: string;
+
+  beforeAll(async () => {
+    const { program, Client } = await buildRelease(release);
+    lab = await openLab({ name: `update-${process.pid}`, servers: 2, kernel: "uml" });
+    dataDir = await mkdtemp(join(tmpdir(), "understudy-update-"));
+    await chmod(dataDir, 0o755); // Postgres runs as another user and needs to enter it.
+    server = await ConsoleProcess.start({ dataDir, address: lab.gateway, program });
+    const client = await signIn(Client);
+    await step("packages", () => prepareServers(lab));
+    await step("cluster", async () => {
+      scene = { lab, client, clusterId: await makeDiskCluster({ lab, client }, "office") };
+      await makeWebGroup(scene);
+      await step("applications", () => makeApplications(scene));
+      await step("writers", () => moveAllTo("alpha"));
+      ledgers = {
+        disk: await diskLedger(scene),
+        database: databaseLedger(scene),
+        folder: folderLedger(scene),
+      };
+      await allAdvance();
+    }).catch(async (thrown) => {
+      await printTrouble(lab);
+      throw thrown;
+    });
+  }, 1_800_000);
+
+  afterAll(async () => {
+    if (ledgers) await eachLedger((ledger) => ledger.stop());
+    await server?.stop();
+    await lab?.down();
+    if (dataDir) await rm(dataDir, { recursive: true, force: true });
+  }, 120_000);
+
+  // Each test continues with the cluster that the previous one left.
+  beforeEach(({ onTestFailed }) => onTestFailed(() => printTrouble(lab), 120_000));
+
+  const eachLedger = <T>(work: (ledger: Ledger) => Promise<T>) =>
+    Promise.all(Object.values(ledgers).map(work));
+  const allAdvance = () => eachLedger((ledger) => ledger.advance(5));
+
+  /** Waiting asks for the whole state again and again. The pause leaves the processors to the hosts. */
+  async function signIn(Client: typeof ConsoleClient): Promise<ConsoleClient> {
+    const client = new Client(server.url, (url, request) => pause(400).then(() => fetch(url, request)));
+    await client.signIn("admin", server.password);
+    return client;
+  }
+
+  async function shown() {
+    const { clusters, servers } = await scene.client.state();
+    const cluster = clusters[scene.clusterId];
+    if (!cluster) throw new Error("The console does not show the cluster.");
+    return { cluster, serverOf: (node: string) => servers[cluster.nodes[node]?.serverId ?? ""] };
+  }
+
+  async function moveAllTo(node: string): Promise<void> {
+    const { client, clusterId } = scene;
+    for (const group of Object.values(groups)) {
+      if ((await ownerOf(scene, group)) === node) continue;
+      await waitSettled(scene, clusterId);
+      await client.operate({ type: "group.move", clusterId, group, node }, { seconds: 240 });
+    }
+    await waitAllProtected(scene);
+    await waitSettled(scene, clusterId);
+  }
+
+  /** Pacemaker starts, stops and fails nothing, and no write fails. */
+  async function withoutInterruption(work: () => Promise<void>): Promise<void> {
+    const observe = async () => ({
+      actions: await actionsOn(lab.host("alpha")),
+      failedWrites: await eachLedger(async ({ failures }) => [...failures]),
+    });
+    const before = await observe();
+    await work();
+    await allAdvance();
+    await waitAllProtected(scene);
+    expect(await observe()).toEqual(before);
+    expect((await shown()).cluster.drift).toBeNull();
+  }
+
+  async function updateAgent(node: string): Promise<void> {
+    const serverIds = [(await shown()).serverOf(node)?.id ?? ""];
+    await scene.client.operate({ type: "agents.update", serverIds }, { seconds: 400 });
+  }
+
+  async function updatedNodes(): Promise<string[]> {
+    const { serverOf } = await shown();
+    return diskNodes.filter((node) => serverOf(node)?.report?.agentDigest === todaysAgent);
+  }
+
+  /** According to the console, the standby has every file that is older. */
+  const synchronisedUntil = (): Promise<number> =>
+    until("the folder's lag is known", 120, async () => {
+      const { cluster, serverOf } = await shown();
+      const folder = cluster.syncedFolders[0];
+      const [at, behind] = [serverOf(folder?.active ?? "")?.report?.at, folder?.copies[0]?.behindSeconds];
+      return at !== undefined && typeof behind === "number" && at - behind * 1000 - FOLDER_READING_MS;
+    });
+
+  /** Returns a time that is later than now, when the console shows the folder as synchronised until then. */
+  function waitSynchronised(): Promise<number> {
+    const now = Date.now();
+    return until("the folder is synchronised", 180, async () => {
+      const time = await synchronisedUntil();
+      return time > now && time;
+    });
+  }
+
+  async function expectNoLoss(folderUntil: number): Promise<void> {
+    expect
+      .soft({
+        database: await ledgers.database.lost(),
+        disk: await ledgers.disk.lost(),
+        folder: await ledgers.folder.lost(folderUntil),
+      })
+      .toEqual({ database: [], disk: [], folder: [] });
+  }
+
+  it("keeps serving while today's console takes over its data and its agents", async () => {
+    const { revision } = (await shown()).cluster;
+    await withoutInterruption(async () => {
+      const agentFolder = join(dataDir, "agent");
+      await mkdir(agentFolder);
+      // The comment makes it an update also if the agent has not changed since the release.
+      todaysAgent = (await handOutAgent(agentFolder, (program) => `${program}\n// today\n`)).digest;
+      await server.stop();
+      server = await ConsoleProcess.start({
+        dataDir,
+        address: lab.gateway,
+        agentPort: server.agentPort,
+        settings: { UNDERSTUDY_AGENT_FOLDER: agentFolder },
+      });
+      scene.client = await signIn(ConsoleClient);
+    });
+    expect((await shown()).cluster.revision).toBe(revision);
+    expect(await updatedNodes()).toEqual([]);
+  });
+
+  it("keeps serving while the agent of its standby is updated", async () => {
+    await withoutInterruption(() => updateAgent("bravo"));
+    expect(await updatedNodes()).toEqual(["bravo"]);
+  });
+
+  it("moves from the old agent's node to the new one's, and the old one follows", async () => {
+    const synchronised = await waitSynchronised();
+    await moveAllTo("bravo");
+    await allAdvance();
+    await expectNoLoss(synchronised);
+  });
+
+  it("keeps serving while the other agent is updated", async () => {
+    await withoutInterruption(() => updateAgent("alpha"));
+    expect(await updatedNodes()).toEqual(diskNodes);
+  });
+
+  it("loses nothing when the owner crashes, and is protected again when it returns", async () => {
+    await moveAllTo("bravo");
+    const owner = lab.host("bravo");
+    for (const unit of ["corosync", "ssh"])
+      await owner.writeFile(`/etc/systemd/system/${unit}.service.d/hold.conf`, HOLD);
+    await owner.writeFile(HOLD_FILE, "");
+    await owner.run(["sync"], { timeoutMs: 120_000 });
+    const synchronised = await waitSynchronised();
+    await owner.crash();
+    for (const group of Object.values(groups))
+      await until(`${group} is on alpha`, 240, async () => (await ownerOf(scene, group)) === "alpha");
+    await allAdvance();
+    await expectNoLoss(synchronised);
+
+    await until("the old owner has booted", 240, () => owner.run(["rm", HOLD_FILE]));
+    await waitAllProtected(scene);
+    await waitProtected(scene, scene.clusterId);
+  });
+
+  it("has all data on the returned node", async () => {
+    const synchronised = await waitSynchronised();
+    await moveAllTo("bravo");
+    await allAdvance();
+    await expectNoLoss(synchronised);
+    console.log(
+      (await eachLedger(async (each) => `${each.name}: ${each.acknowledged.size} writes`)).join(", "),
+    );
+  });
+
+  it("loses the release's SSH keys with their folder (L5)", async () => {
+    const keys = () =>
+      onNodes(lab, async (host) => (await host.exec(["cat", "/root/.ssh/authorized_keys"])).stdout.trim());
+    for (const lines of await keys()) expect(lines).toContain("synced-folder");
+    const resource = (await shown()).cluster.syncedFolders[0]?.resource ?? "";
+    await scene.client.operate(
+      { type: "folder.remove", clusterId: scene.clusterId, resource },
+      { seconds: 240 },
+    );
+    await expect.poll(keys, { timeout: 60_000, interval: 1000 }).toEqual(["", ""]);
+  });
+});
+
+/** Pacemaker's last action and last failure of each resource on each node. */
+async function actionsOn(host: LabHost): Promise<string[]> {
+  const status = await host.run(["cibadmin", "--query", "--scope", "status"]);
+  const found = status.matchAll(
+    /<lrm_rsc_op id="([^"]+_last_(?:failure_)?0)".*? on_node="(\w+)".*? call-id="(\d+)"/g,
+  );
+  const actions = [...found].map((match) => match.slice(1).join(" ")).sort();
+  expect(actions).not.toHaveLength(0);
+  return actions;
+}
+
+async function printTrouble({ hosts }: Lab): Promise<void> {
+  const questions = [
+    ["crm_mon", "--one-shot", "--inactive", "--show-node-attributes"],
+    ["journalctl", "--priority=notice", "--lines=40", "--no-pager"],
+    ["grep", "--recursive", "--include=*.history.json", "", "/var/lib/understudy-databases"],
+  ];
+  for (const host of hosts)
+    for (const argv of questions) console.log(`${host.name}\n${await host.run(argv).catch(String)}`);
+}
