@@ -112,7 +112,8 @@ async function packDeb(bundle: string, version: string, deb: string): Promise<vo
       if (name.endsWith(".path"))
         await symlink(`../${name}`, join(tree, `lib/systemd/system/multi-user.target.wants/${name}`));
     }
-    for (const script of ["postinst", "prerm", "postrm"]) await put(part(script), `DEBIAN/${script}`, 0o755);
+    for (const script of ["preinst", "postinst", "prerm", "postrm"])
+      await put(part(script), `DEBIAN/${script}`, 0o755);
     const control = [
       "Package: understudy-agent",
       `Version: ${version}`,

@@ -1,0 +1,49 @@
+import { spawnSync } from "node:child_process";
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterEach, beforeEach, expect, test } from "vitest";
+
+const MODULES = "/usr/lib/ocf/lib/understudy";
+const AGENTS = "/usr/lib/ocf/resource.d/understudy";
+const features = { database: "database-replication", farm: "load-balancing", "cloud-address": "cloud" };
+let root: string;
+
+beforeEach(() => {
+  root = mkdtempSync(join(tmpdir(), "understudy-package-"));
+  mkdirSync(root + AGENTS, { recursive: true });
+  for (const [agent, feature] of Object.entries(features)) {
+    cpSync(`features/${feature}/agent/ocf-lib`, root + MODULES, { recursive: true });
+    const program = readFileSync(`features/${feature}/agent/ocf/${agent}`, "utf8");
+    writeFileSync(`${root}${AGENTS}/${agent}`, program.replace(MODULES, root + MODULES), { mode: 0o755 });
+  }
+});
+afterEach(() => rmSync(root, { recursive: true }));
+
+const prepareUpdate = () =>
+  spawnSync("agent/package/preinst", ["upgrade"], { env: { ...process.env, DPKG_ROOT: root } }).status;
+
+function replaceModules() {
+  for (const name of readdirSync(root + MODULES).filter((each) => each.endsWith(".py")))
+    writeFileSync(`${root}${MODULES}/${name}`, 'raise ImportError("a module of another build")');
+}
+
+const failingAgents = () =>
+  Object.keys(features).filter((agent) =>
+    spawnSync(`${root}${AGENTS}/${agent}`, ["no-such-action"], { encoding: "utf8" }).stderr.includes(
+      "another build",
+    ),
+  );
+
+test("without preparation, resource agents import the modules that are being replaced", () => {
+  replaceModules();
+  expect(failingAgents()).toEqual(Object.keys(features));
+});
+
+test("during an update, resource agents keep their own modules, also when it is tried again", () => {
+  expect(prepareUpdate()).toBe(0);
+  replaceModules();
+  expect(failingAgents()).toEqual([]);
+  expect(prepareUpdate()).toBe(0);
+  expect(failingAgents()).toEqual([]);
+});
