@@ -6,7 +6,7 @@ const starters = [
   "agent/build.ts",
   "agent/helper-program.ts",
   "agent/run-command.ts",
-  "features/snapshots/agent/while-locked.ts",
+  "agent/while-locked.ts",
   "server/build.ts",
   "server/database/embedded-postgres.ts",
   "server/database/install-postgres.ts",
