@@ -28,6 +28,7 @@ const freeTexts: Record<string, string> = {
   "cluster.remove clusterName": "compared with the name in corosync.conf",
   "time.keep settings": "a file, which chronyd checks",
   "cib.apply configuration": "stdin, checked by Pacemaker",
+  "cluster.follow configuration": "parsed as XML, and compared with what is set up here",
   "cib.apply guard": "compared with the live epoch",
   "simulate.configuration configuration": "a file of its own, read by the scheduler",
   "resource.validate parameters.*": "the environment of the resource agent",

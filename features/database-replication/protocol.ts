@@ -190,7 +190,9 @@ export const sourceSchema = z.strictObject({
     .describe("address and number"),
   password: passwordSchema,
   bytes: z.number(),
-  shared: z.record(z.string(), z.string()).describe("settings that must be equal on all nodes"),
+  shared: z
+    .record(z.string().regex(/^[a-z][a-z_.]*$/), z.string())
+    .describe("settings that must be equal on all nodes"),
 });
 export type DatabaseSource = z.infer<typeof sourceSchema>;
 

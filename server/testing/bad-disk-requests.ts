@@ -156,6 +156,7 @@ export function badDiskRequests(
         source: [...notAnyNode, MISSING],
         address: [...notAddresses, MISSING],
         readAddress: notNull(notAddresses),
+        setAside: notBooleans,
       },
     },
     "database.delete": ofDisk(),

@@ -1,5 +1,6 @@
 import { groupsOf } from "@/compiler/editing/cluster-objects";
 import { withoutResource } from "@/compiler/editing/deletion";
+import { atField } from "@/compiler/field-problems";
 import { foldersOf, withFolder, withWatchedPaths } from "@/features/synced-folders/compiler/folders";
 import { overlap, requireOrdinaryFolder } from "@/features/synced-folders/compiler/paths";
 import {
@@ -21,6 +22,7 @@ import type { OperationKinds } from "@/server/operations/engine/operation-kind";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
 import { Rollback } from "@/server/operations/engine/rollback";
 import { changeDefinition } from "@/server/operations/steps/change-definition";
+import { requireMember } from "@/server/operations/steps/member-steps";
 import { installOn } from "@/server/operations/steps/on-all-nodes";
 import { waitOnline } from "@/server/operations/steps/wait-resources";
 
@@ -82,6 +84,8 @@ export const folderOperations = ({
   },
   "folder.choose-copy": {
     subject: ({ node }) => node,
+    check: ({ resource }, _parts, { definition }) =>
+      void atField("resource", "resource.unknown", () => requireMember(definition, resource)),
     async execute(run, { clusterId, resource, node }, parts) {
       const { definition } = await parts.definitions.load(clusterId);
       const { id, group, settings } = requireFolder(definition, resource);
