@@ -38,6 +38,25 @@ const freeTexts: Record<string, string> = {
   "service.check-configuration parameters.*": "a path that begins with /, behind the option that takes it",
   "resources.wait active.*": "compared with what the cluster runs",
   "resources.wait inactive.*": "compared with what the cluster runs",
+  "drbd.allow-only node": "escaped in XML on stdin",
+  "iscsi.log-in chap.user": "a file, which iscsid reads",
+  "iscsi.log-in chap.password": "a file, which iscsid reads",
+  "folder.check excludes.*": "compared with the names of files",
+  "folder.digest excludes.*": "compared with the names of files",
+  "folder.list excludes.*": "compared with the names of files",
+  "folder.connect settings.excludes.*": "a regular expression, behind the option that takes it",
+  "use.measure groups.*.name": "returned with the result",
+  "use.measure groups.*.resources.*": "compared with the names in the CIB",
+  "database.enrol source.version": "compared with the installed version",
+  "database.enrol source.shared.*": "compared, or written to the database's settings",
+  "cloud.identify settings.*": "JSON on stdin",
+  "cloud.check settings.*": "JSON on stdin",
+  "cloud.check instance": "JSON on stdin",
+  "cloud.check instances.*": "JSON on stdin",
+  "cloud.watch settings.*": "JSON on stdin",
+  "cloud.watch instance": "JSON on stdin",
+  "cloud.reach settings.*": "JSON on stdin",
+  "cloud.reach instance": "JSON on stdin",
 };
 
 /** An input that the task takes, every field of it there. */
@@ -80,14 +99,15 @@ function changed(value: unknown, [key, ...rest]: Path, part: unknown): unknown {
 describe(`the agent refuses by itself, whatever the console let through (FUZZ_SEED=${seed})`, () => {
   const inputs = new Map<TaskType, unknown>();
   const heard: string[] = [];
-  const runner = new TaskRunner({
+  const events = {
     step: () => {},
     end: () => void heard.push("end"),
     changed: () => void heard.push("changed"),
     failedUnforeseen: () => {},
-  });
+  };
+  // A shared runner would soon be busy, and refuse for that reason.
   const takes = (type: string, input: unknown, more: object = {}) =>
-    runner.take({ id: randomUUID(), type, input, deadlineSeconds: 5, ...more }).accepted;
+    new TaskRunner(events).take({ id: randomUUID(), type, input, deadlineSeconds: 5, ...more }).accepted;
   beforeAll(async () => {
     for (const type of types) inputs.set(type, await inputOf(type));
   }, 30_000);
