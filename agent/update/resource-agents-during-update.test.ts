@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 
 const MODULES = "/usr/lib/ocf/lib/understudy";
@@ -21,7 +21,8 @@ beforeEach(() => {
 afterEach(() => rmSync(root, { recursive: true }));
 
 const prepareUpdate = () =>
-  spawnSync("agent/package/preinst", ["upgrade"], { env: { ...process.env, DPKG_ROOT: root } }).status;
+  spawnSync(resolve("agent/package/preinst"), ["upgrade"], { env: { ...process.env, DPKG_ROOT: root } })
+    .status;
 
 function replaceModules() {
   for (const name of readdirSync(root + MODULES).filter((each) => each.endsWith(".py")))
