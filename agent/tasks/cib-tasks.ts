@@ -1,3 +1,4 @@
+import { setTimeout as pause } from "node:timers/promises";
 import { applyCib, checkGuard, epochOf, readCib } from "@/agent/pacemaker/cib";
 import { readParsedCib } from "@/agent/pacemaker/live";
 import { replaceSections } from "@/agent/pacemaker/replace-sections";
@@ -7,11 +8,13 @@ import { ProblemError } from "@/protocol/problem";
 
 /**
  * Pacemaker itself changes the CIB all the time (results of monitors, nodes that join). While the guard still holds,
- * or there is none, such a change is no reason to give up.
+ * or there is none, such a change is no reason to give up. After a join, the changes come for several seconds.
  */
-const ATTEMPTS = 5;
+const QUICK_ATTEMPTS = 5;
+const PAUSE_MS = 1000;
+const LAST_ATTEMPT_MS = 5000;
 
-export const applyConfiguration: Executor<"cib.apply"> = async ({ configuration, guard }) => {
+export const applyConfiguration: Executor<"cib.apply"> = async ({ configuration, guard }, context) => {
   for (let attempt = 1; ; attempt++) {
     const live = await readCib();
     checkGuard(parseXml(live), guard);
@@ -21,7 +24,10 @@ export const applyConfiguration: Executor<"cib.apply"> = async ({ configuration,
       return { epoch: epochOf(await readParsedCib()) };
     } catch (thrown) {
       const quicker = thrown instanceof ProblemError && thrown.problem.code === "cib.changed";
-      if (!quicker || attempt === ATTEMPTS) throw thrown;
+      if (!quicker) throw thrown;
+      if (attempt < QUICK_ATTEMPTS) continue;
+      if (context.remainingMs() < LAST_ATTEMPT_MS) throw thrown;
+      await pause(PAUSE_MS, null, { signal: context.signal });
     }
   }
 };
