@@ -47,7 +47,7 @@ export interface Operations extends OperationReader {
    * @throws ProblemError `operation.unknown` | `operation.ended` | `operation.not-cancellable`
    */
   cancel(id: string, by: string): Promise<Operation>;
-  /** The running change of a cluster, if there is one. */
+  /** The running change of a cluster, if there is one. It may have been requested on another cluster. */
   changeOf(clusterId: string): Operation | null;
 }
 
@@ -289,7 +289,9 @@ export async function createOperations(parts: {
           operation.clusterId === clusterId &&
           (operation.state === "accepted" || operation.state === "running") &&
           !isParallel(operation.type),
-      ) ?? null,
+      ) ??
+      busy.get(clusterId) ??
+      null,
 
     ...reader,
   };
