@@ -65,7 +65,8 @@ export function concludeAttention(situation: Situation, ofFeatures: readonly Fin
   if (situation.cluster.creation) return [];
   const found = [...kinds, ...ofFeatures].flatMap((find) => find(situation));
   const items = withoutDataConsequences(found, situation.cluster).map(({ incident, ...trouble }) => ({
-    ...{ ...trouble, acknowledged: null },
+    ...trouble,
+    acknowledged: null,
     id: `${trouble.kind}:${incident ?? trouble.about.name}`,
   }));
   // A node and a group may have the same name, and both be in maintenance.

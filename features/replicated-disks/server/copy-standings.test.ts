@@ -98,7 +98,7 @@ describe("the newest copy is not decided by a node's opinion of itself (L2)", ()
     ]);
   });
 
-  it("without a constraint or a memory, nobody knows who has the newest data (L3)", () => {
+  it("without a constraint or a memory, the newest copy is unknown (L3)", () => {
     expect(conclusionOf(["off", alone("Consistent")])).toMatchObject({
       standings: "unknown unknown",
       needsChoice: true,

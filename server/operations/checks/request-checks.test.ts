@@ -21,7 +21,9 @@ it("refuses a witness that already serves a cluster with the same name in corosy
     checkChange(
       request,
       {
-        ...{ clusterNames: () => ["berlin"], namesAtWitness: () => served, stateOf: () => undefined },
+        clusterNames: () => ["berlin"],
+        namesAtWitness: () => served,
+        stateOf: () => undefined,
         participant: (serverId: string) => ({ name: "witness", serverId }),
         around: () => ({ subnets: [], isComplete: false }),
       } as unknown as CheckParts,
