@@ -301,18 +301,26 @@ it(
 );
 
 it(
-  "a destroyed cluster leaves ordinary disks, and none of DRBD's files (L5)",
+  "a destroyed cluster leaves ordinary disks with the last write, and none of DRBD's files (L5)",
   async () => {
     const hosts = await readHosts();
     await waitMoreProtected();
+    const owner = await until("the second disk is mounted", 60, () =>
+      Promise.any(hosts.map((host) => host.run(["findmnt", "/srv/more"]).then(() => host))),
+    );
+    await owner.writeFile("/root/writer", "while touch $((n += 1)); do sleep 1; done");
+    await owner.run(["systemd-run", "--working-directory=/srv/more", "sh", "/root/writer"]);
     await stand.client.operate(
       { type: "cluster.destroy", clusterId, confirmName: "disks", reason: "A test" },
-      { seconds: 300 },
+      { seconds: 500 },
     );
     for (const host of hosts) {
       expect(await host.run(["ls", "/etc/drbd.d"])).toBe("global_common.conf\n");
       await host.run(["mount", "-o", "ro", "/dev/lab/more", "/media"]);
     }
+    const written = await filesOn(owner, "/media");
+    expect(written).toContain("1");
+    for (const host of hosts) expect(await filesOn(host, "/media")).toEqual(written);
   },
   LONG_MS,
 );

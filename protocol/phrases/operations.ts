@@ -29,6 +29,8 @@ export const operations = {
   "step.remove-configuration": "Remove the cluster's configuration from {node}",
   "step.clean-up": "Remove the cluster's configuration from {node}",
   "create.other-cluster": "{node} now has another cluster, which was not changed",
+  "remove.not-stopped":
+    "{resources} could not be stopped before the nodes. Only the node that stops last is certain to have the last writes.",
   "remove.unreachable": "{node} is not connected and still has this cluster's configuration",
   "remove.unreachable.why":
     "When the server comes back, it starts the cluster again without the other nodes.",

@@ -266,7 +266,7 @@ export const problems = {
   "cluster.not-being-created":
     "{cluster} has already been created, so there is nothing to resume or undo. To remove the cluster, destroy it.",
   "cluster.not-removed":
-    "The configuration of {cluster} could not be removed from {nodes}. Check that these servers are running and their agents are connected, then undo again.",
+    "The configuration of {cluster} could not be removed from {nodes}. Check that these servers are running and their agents are connected, then try again.",
   "cluster.wrong-name":
     "The new configuration belongs to another cluster, not to {cluster}. Nothing was changed.",
   "cluster.not-encrypted":

@@ -1,4 +1,6 @@
-import { expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
+import { compile } from "@/compiler/compile";
+import { withReplicatedDisk } from "@/features/replicated-disks/compiler/with-replicated-disk";
 import type { AgentHub } from "@/server/agents/agent-hub";
 import { ALPHA, BETA, sampleDefinition } from "@/server/clusters/sample-reports";
 import { type ClusterParts, participantsOf } from "@/server/operations/engine/commander";
@@ -38,4 +40,59 @@ it("what a failed creation left is removed as a rollback", async () => {
   const run = runWithout();
   await removeFromServers(run, sampleDefinition, participantsOf(sampleDefinition), "undo");
   expect(stepsOf(run)[0]).toEqual(["section.undo", "step.remove-configuration", "succeeded"]);
+});
+
+describe("a cluster with replicated data", () => {
+  const definition = withReplicatedDisk(sampleDefinition, {
+    group: "Data",
+    minor: 0,
+    mountPoint: "/srv/data",
+  });
+  const { configuration, corosyncConf } = compile(definition, "masked");
+  const copies = [{ standing: "newest" }, { standing: "current" }];
+
+  /** Returns the tasks that change something, and the warnings. */
+  async function destroy(commandNode: string | null) {
+    const tasks: [string, object][] = [];
+    const runTask = async (_server: string, type: string, input: object) => {
+      if (type === "cib.read") return { xml: `<cib>${configuration}</cib>`, epoch: "0.1.0" };
+      if (type === "cluster.read-configuration") return { corosyncConf };
+      tasks.push([type, input]);
+      return {};
+    };
+    const hub = { isConnected: () => true, runTask };
+    const run = new OperationRun(ALPHA, "root", hub as unknown as AgentHub, () => {});
+    const parts = {
+      definitions: {
+        load: async () => ({ clusterId: ALPHA, definition, secrets: "masked" }),
+        remove: async () => {},
+      },
+      nodeSettings: [],
+      lifecycles: {},
+      commandNode: async () => commandNode,
+      stateOf: () => ({
+        applications: { Data: { dataSets: [{ resource: "Data-Copy", places: "nodes", copies }] } },
+      }),
+    } as unknown as ClusterParts;
+    const request = { id: ALPHA, type: "cluster.destroy", clusterId: ALPHA, reason: "" } as const;
+    await destroyCluster(run, { ...request, confirmName: definition.name }, parts);
+    return { tasks, warnings: run.steps.flatMap(({ finding }) => finding?.code ?? []) };
+  }
+  const removal = ["cluster.remove", expect.objectContaining({ seconds: 300 })];
+
+  it("stops writing before any node stops, and its services get minutes to stop (L6)", async () => {
+    expect(await destroy("alpha")).toEqual({
+      tasks: [
+        ["cib.apply", { configuration: expect.stringContaining('"Stopped"'), guard: "0.1" }],
+        ["resources.wait", expect.objectContaining({ inactive: ["Data-Copy"] })],
+        removal,
+        removal,
+      ],
+      warnings: [],
+    });
+  });
+
+  it("is destroyed without quorum too, with a warning about the last writes", async () => {
+    expect(await destroy(null)).toEqual({ tasks: [removal, removal], warnings: ["remove.not-stopped"] });
+  });
 });

@@ -6,6 +6,12 @@ import { prepareApplications } from "@/server/applications/lifecycle-steps";
 import { type ClusterParts, participantsOf } from "@/server/operations/engine/commander";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
 import { retire } from "@/server/operations/steps/detach-witness";
+import { stopWriters } from "@/server/operations/steps/stop-writers";
+
+/** Pacemaker ends only after its resources have stopped. As long as for Stop Cluster. */
+const STOP_SECONDS = 300;
+/** The applications remove their files and accounts afterwards. */
+const TASK_SECONDS = STOP_SECONDS + 120;
 
 /** The steps are shown as a rollback, or as the requested clean-up. */
 const purposes = {
@@ -30,7 +36,8 @@ export async function removeFromServers(
   const outcomes = await Promise.allSettled(
     nodes.map((node) =>
       run.step(phrase(step, { node: node.name }), { node: node.name, section: phrase(section) }, async () => {
-        if (await isOurs(node)) await run.task(node, "cluster.remove", { clusterName, seconds: 60 }, 90);
+        if (await isOurs(node))
+          await run.task(node, "cluster.remove", { clusterName, seconds: STOP_SECONDS }, TASK_SECONDS);
       }),
     ),
   );
@@ -48,13 +55,15 @@ export async function destroyCluster(
   request: RequestOf<"cluster.destroy">,
   parts: ClusterParts,
 ): Promise<void> {
-  const { definition, clusterId } = await parts.definitions.load(request.clusterId);
+  const stored = await parts.definitions.load(request.clusterId);
+  const { definition, clusterId } = stored;
   requireConfirmed(definition.name, request.confirmName);
   const nodes = participantsOf(definition);
   const there = nodes.filter((node) => run.isConnected(node));
   const afterwards = [await prepareApplications(run, parts, "destroy", { clusterId, before: definition })];
   for (const { beforeDestroy } of parts.nodeSettings)
     if (beforeDestroy) afterwards.push(await beforeDestroy(run, definition, there));
+  await stopWriters(run, parts, stored);
   await removeFromServers(run, definition, there, "clean-up");
   for (const finish of afterwards) await finish();
   const section = phrase("section.clean-up");

@@ -220,7 +220,7 @@ export const problems: Record<keyof typeof english, string> = {
     "有一台服务器上已有另一个群集的配置，继续会毁掉那个群集。未做任何更改。请先销毁那个群集，或选择其他服务器。",
   "cluster.not-being-created": "{cluster} 已创建完成，没有可继续或撤销的内容。若要移除该群集，请将其销毁。",
   "cluster.not-removed":
-    "未能从 {nodes} 删除 {cluster} 的配置。请检查这些服务器是否正在运行且代理已连接，然后再次撤销。",
+    "未能从 {nodes} 删除 {cluster} 的配置。请检查这些服务器是否正在运行且代理已连接，然后重试。",
   "cluster.wrong-name": "新配置属于另一个群集，而不是 {cluster}。未做任何更改。",
   "cluster.not-encrypted": "{cluster} 的节点未加密心跳，因此没有可更换的密钥。未做任何更改。",
   "cluster.no-authkey": "此服务器没有群集密钥（/etc/corosync/authkey），控制台也未发送密钥。未做任何更改。",
