@@ -195,6 +195,12 @@ describe("changeDefinition", () => {
     expect(done).toEqual(["cib.apply: Web stopped, guard 0.9", "recorded"]);
   });
 
+  it("also goes on then when it has to stop a resource first", async () => {
+    const { done, take } = scene({ movedOn: 1 });
+    expect((await take(renamed)).stored.revision).toBe(5);
+    expect(done[0]).toBe("cib.apply: Web stopped, guard 0.8");
+  });
+
   it("puts the cluster back when the change cannot be recorded", async () => {
     const { done, take } = scene({ saveFails: true });
     await expect(take(offline)).rejects.toBe(conflict);

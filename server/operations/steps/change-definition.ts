@@ -7,7 +7,6 @@ import { requireSafe } from "@/compiler/safety/check-safety";
 import { requireValid } from "@/compiler/validate-definition";
 import { type Definition, definitionSchema, type Secrets } from "@/protocol/definition";
 import { phrase } from "@/protocol/phrase";
-import { ProblemError } from "@/protocol/problem";
 import { prepareForChange } from "@/server/applications/lifecycle-steps";
 import { requireNoSecretInClear } from "@/server/operations/checks/no-secret-in-clear";
 import { requireDelayWrapper, usesDelayWrapper } from "@/server/operations/checks/require-delay-wrapper";
@@ -16,6 +15,7 @@ import { type ClusterParts, commander, participantsOf } from "@/server/operation
 import type { StoredDefinition } from "@/server/operations/engine/definition-book";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
 import { isLeftInMaintenance, Rollback } from "@/server/operations/engine/rollback";
+import { applyGuarded } from "@/server/operations/steps/apply-guarded";
 import { changeConf } from "@/server/operations/steps/change-conf";
 import {
   changedFenceDevices,
@@ -23,8 +23,6 @@ import {
   namedSecrets,
 } from "@/server/operations/steps/check-fence-devices";
 import { goneResources, stopFirst } from "@/server/operations/steps/stop-first";
-
-const ATTEMPTS = 3;
 
 /** What an application's own operation may do beyond an ordinary change. */
 export interface Intent {
@@ -119,26 +117,3 @@ const withGiven = (kept: Secrets, given: Secrets): Secrets => ({
     Object.entries(given).map(([device, values]) => [device, { ...kept[device], ...values }]),
   ),
 });
-
-/**
- * Resource agents and administrators also change parts of the CIB that no definition decides, such as attributes of nodes.
- * This moves the epoch. The change is tried again unless the CIB or a corosync.conf differs from `current`.
- */
-async function applyGuarded(
-  run: OperationRun,
-  current: StoredDefinition,
-  on: Participant,
-  configuration: string,
-  epoch: string,
-): Promise<void> {
-  for (let attempt = 1, seen = epoch; ; attempt++) {
-    try {
-      await run.task(on, "cib.apply", { configuration, guard: guardOf(seen) });
-      return;
-    } catch (thrown) {
-      const moved = thrown instanceof ProblemError && thrown.problem.code === "cib.changed";
-      if (!moved || attempt === ATTEMPTS) throw thrown;
-      seen = await requireNoDrift(run, current, on);
-    }
-  }
-}

@@ -10,6 +10,7 @@ import { toProblem } from "@/protocol/problem";
 import { cancelledProblem } from "@/server/operations/engine/cancelled-problem";
 import type { StoredDefinition } from "@/server/operations/engine/definition-book";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
+import { applyGuarded } from "@/server/operations/steps/apply-guarded";
 import { waitOffline } from "@/server/operations/steps/wait-resources";
 
 /** Resources that a change takes out or gives another name; for Pacemaker a renamed one is another one. */
@@ -40,9 +41,9 @@ export async function stopFirst(
   let epoch = guard;
   if (configuration !== old) {
     const title = phrase("step.stop-first", { resources: gone.join(", ") });
-    epoch = await run.step(title, { node: on.name }, async () => {
-      return (await run.task(on, "cib.apply", { configuration, guard })).epoch;
-    });
+    epoch = await run.step(title, { node: on.name }, () =>
+      applyGuarded(run, stored, on, configuration, guard),
+    );
   }
   try {
     await waitOffline(run, on, [...gone]);
