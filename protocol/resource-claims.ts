@@ -57,6 +57,10 @@ export const isLanAddress = (type: string): boolean => /:IPaddr2?$/.test(type) |
 const sharesAddress = (type: string, { mechanism }: Readonly<Record<string, string>>): boolean =>
   type === FARM_AGENT && mechanism === "shares";
 
+/** Resource agents that run the same program have the same usual type. */
+export const usualTypeOf = (type: string): string =>
+  type === "ocf:understudy:nginx" ? "ocf:heartbeat:nginx" : type;
+
 /** Claims of a resource with this type and these parameters. Unknown types claim nothing. */
 export function claimsOf(type: string, parameters: Readonly<Record<string, string>>): ResourceClaim[] {
   const [standard, provider, agent = ""] = type.split(":");
@@ -64,7 +68,7 @@ export function claimsOf(type: string, parameters: Readonly<Record<string, strin
     return [service(type.replace(/^[^:]*:/, "").replace(/\.service$/, ""))];
   if (sharesAddress(type, parameters) || agent === "cloud-address" || type === FAST_ADDRESS_AGENT)
     return claimsOf("ocf:heartbeat:IPaddr2", parameters);
-  if (type === "ocf:understudy:nginx") return claimsOf("ocf:heartbeat:nginx", parameters);
+  if (usualTypeOf(type) !== type) return claimsOf(usualTypeOf(type), parameters);
   if (standard !== "ocf" || provider !== "heartbeat") return [];
   if (agent === "Filesystem") return fileSystemClaims(parameters);
   if (agent === "nfsserver") return [service("nfs-server")];

@@ -7,6 +7,7 @@ import { usePhrase } from "@/components/i18n/use-phrase";
 import { Spinner } from "@/components/ui/spinner";
 import { refusalOf } from "@/protocol/agent-refusal";
 import type { ClusterState } from "@/protocol/console-state";
+import { usualTypeOf } from "@/protocol/resource-claims";
 import { isUnmountedData } from "@/protocol/unmounted-data";
 
 interface Checked {
@@ -52,7 +53,7 @@ export function AgentCheck({
   if (!check.data) return <Spinner />;
   for (const { node, running } of check.data.nodes) {
     const other = Object.values(cluster.resources).find(
-      (each) => running && each.type === type && each.nodes.includes(node),
+      (each) => running && usualTypeOf(each.type) === usualTypeOf(type) && each.nodes.includes(node),
     );
     if (other)
       return (

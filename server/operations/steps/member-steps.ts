@@ -5,6 +5,7 @@ import type { ClusterState } from "@/protocol/console-state";
 import type { Definition, ResourceDefinition } from "@/protocol/definition";
 import { phrase, problemError } from "@/protocol/phrase";
 import { ProblemError } from "@/protocol/problem";
+import { usualTypeOf } from "@/protocol/resource-claims";
 import { isUnmountedData, mountPointsOf } from "@/protocol/unmounted-data";
 import { type ClusterParts, commander, participantsOf } from "@/server/operations/engine/commander";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
@@ -68,7 +69,7 @@ function requireOwnProcess(
   node: string,
 ): void {
   const other = Object.values(state?.resources ?? {}).find(
-    (each) => each.name !== name && each.type === type && each.nodes.includes(node),
+    (each) => each.name !== name && usualTypeOf(each.type) === usualTypeOf(type) && each.nodes.includes(node),
   );
   if (!other || state?.resources[name]?.nodes.includes(node)) return;
   const group = other.group ?? other.name;
