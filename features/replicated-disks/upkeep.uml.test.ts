@@ -166,7 +166,7 @@ it("none of 10,000 acknowledged writes is lost when the owner crashes, and the o
   console.log(ledger);
   expect(ledger.acknowledged).toBeGreaterThanOrEqual(10_000);
   expect(ledger.lost).toBe(0);
-  expect(await standby.run(["cat", `${mountPoint}/file`])).toBe("kept");
+  expect(await standby.run(["cat", `${mountPoint}/file`])).toBe("written while the disk had failed");
   await isComplete(standby);
   await waitSettled(stand, disk.clusterId);
 }, 1_200_000);
