@@ -1,4 +1,7 @@
 import { describe, expect, it } from "vitest";
+import { phrase } from "@/protocol/phrase";
+import { groupNoStandby } from "@/server/attention/kinds/group-no-standby";
+import type { Situation } from "@/server/attention/situation";
 import {
   attentionWhen,
   failure,
@@ -76,6 +79,20 @@ describe("the attention list", () => {
       ["group-no-standby:Web", "Web has no standby. If beta fails, it goes down.", ["resume"]],
     ]);
     expect(state.attention[0]?.causes[0]?.fallback).toBe("Paused: alpha");
+  });
+
+  it("offers to resume the paused standby also beside a node that is up, but lacks the data", () => {
+    const state = stateWhen(({ pacemaker }) => Object.assign(pacemaker.nodes[0] ?? {}, { standby: true }));
+    const cluster = {
+      ...state,
+      nodes: { ...state.nodes, gamma: { ...state.nodes.beta, name: "gamma" } },
+      dataGaps: [{ group: "Web", node: "gamma", reason: phrase("reason.folder-stopped") }],
+    };
+    const nodes = [...sampleDefinition.nodes, { ...sampleDefinition.nodes[1], name: "gamma" }];
+    const situation = { cluster, definition: { ...sampleDefinition, nodes } } as unknown as Situation;
+    expect(groupNoStandby(situation).flatMap(({ remedies }) => remedies)).toEqual([
+      { do: "resume", node: "alpha" },
+    ]);
   });
 
   it("counts a node on which the group failed for good as no standby, and cleans that up", () => {

@@ -1,3 +1,4 @@
+import { dataGapOf } from "@/protocol/data-gap";
 import { phrase } from "@/protocol/phrase";
 import { nodeRemedies } from "@/server/attention/node-remedies";
 import { obstacleCauses } from "@/server/attention/obstacle-causes";
@@ -18,8 +19,9 @@ export const groupNoStandby: FindTrouble = (situation) => {
     const [owner, ...others] = group.nodes;
     if (owner === undefined || others.length > 0 || group.state === "failed") continue;
     const { able, unable } = standbysOf(group, cluster, definition);
-    // An administrator restricted the group to one node.
-    if (able.length > 0 || unable.every(({ why }) => why === "not-allowed")) continue;
+    if (able.some((node) => !dataGapOf(cluster.dataGaps, group.name, node))) continue;
+    // An administrator restricted the group to one node, or the data's own item says why no node has it.
+    if (unable.every(({ why }) => why === "not-allowed")) continue;
     const key = JSON.stringify([owner, unable]);
     const known = alike.get(key) ?? { owner, groups: [], unable };
     known.groups.push(group.name);
