@@ -1,6 +1,6 @@
 import { until } from "@/lab/stand/until";
 import { type Scene, SERVERS } from "@/lab/torture/month/scene";
-import type { Request } from "@/lab/torture/month/subject";
+import type { Request } from "@/lab/torture/month/subjects/subject";
 import { isUpToDate, newestCopyOf } from "@/protocol/application";
 import type { AttentionRemedy } from "@/protocol/attention";
 

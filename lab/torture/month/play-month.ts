@@ -2,15 +2,15 @@ import { joinServers } from "@/lab/stand/join-servers";
 import { makeCluster, openStand, type Stand } from "@/lab/stand/stand";
 import { until } from "@/lab/stand/until";
 import { groupAddress } from "@/lab/stand/web-cluster";
-import { commands } from "@/lab/torture/month/commands";
-import { databaseSubject } from "@/lab/torture/month/database-subject";
-import { faults } from "@/lab/torture/month/faults";
-import { folderSubject } from "@/lab/torture/month/folder-subject";
 import { bringBack } from "@/lab/torture/month/follow-advice";
-import { membership } from "@/lab/torture/month/membership";
 import { Scene, SERVERS } from "@/lab/torture/month/scene";
-import type { Step, Turn } from "@/lab/torture/month/step";
-import type { Subject } from "@/lab/torture/month/subject";
+import { commands } from "@/lab/torture/month/steps/commands";
+import { faults } from "@/lab/torture/month/steps/faults";
+import { membership } from "@/lab/torture/month/steps/membership";
+import type { Step, Turn } from "@/lab/torture/month/steps/step";
+import { databaseSubject } from "@/lab/torture/month/subjects/database";
+import { folderSubject } from "@/lab/torture/month/subjects/folder";
+import type { Subject } from "@/lab/torture/month/subjects/subject";
 import { oneOf, randomOf } from "@/lab/torture/plan";
 
 export const subjects = {

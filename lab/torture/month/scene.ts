@@ -1,7 +1,7 @@
 import type { LabHost } from "@/lab/lab";
 import { until } from "@/lab/stand/until";
 import { Ledger } from "@/lab/torture/month/ledger";
-import type { Place, Request, Subject } from "@/lab/torture/month/subject";
+import type { Place, Request, Subject } from "@/lab/torture/month/subjects/subject";
 import type { Application, DataSet } from "@/protocol/application";
 import type { ClusterState } from "@/protocol/console-state";
 import { ProblemError } from "@/protocol/problem";

@@ -1,7 +1,7 @@
 import { installOffered } from "@/lab/install-offered";
 import type { LabHost } from "@/lab/lab";
 import { addressResource } from "@/lab/stand/web-cluster";
-import { APPLICATION, linesOf, type Place, type Subject } from "@/lab/torture/month/subject";
+import { APPLICATION, linesOf, type Place, type Subject } from "@/lab/torture/month/subjects/subject";
 
 const FOLDER = "/srv/entries";
 /** Agents read how far a copy is behind with every host report. */

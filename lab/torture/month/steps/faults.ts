@@ -1,5 +1,5 @@
 import { protectAgain } from "@/lab/torture/month/follow-advice";
-import type { Step, Turn } from "@/lab/torture/month/step";
+import type { Step, Turn } from "@/lab/torture/month/steps/step";
 import { isUpToDate } from "@/protocol/application";
 
 const FAILOVER_SECONDS = 90;

@@ -1,5 +1,5 @@
 import { protectAgain } from "@/lab/torture/month/follow-advice";
-import { nodeCount, type Step, type Turn } from "@/lab/torture/month/step";
+import { nodeCount, type Step, type Turn } from "@/lab/torture/month/steps/step";
 import { newestCopyOf } from "@/protocol/application";
 import type { Edit } from "@/protocol/edit";
 

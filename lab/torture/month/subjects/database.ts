@@ -1,5 +1,5 @@
 import { installOffered } from "@/lab/install-offered";
-import { APPLICATION, linesOf, type Place, type Subject } from "@/lab/torture/month/subject";
+import { APPLICATION, linesOf, type Place, type Subject } from "@/lab/torture/month/subjects/subject";
 
 const TABLE = "create table entries (id int primary key);";
 

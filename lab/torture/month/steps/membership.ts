@@ -4,7 +4,7 @@ import { command } from "@/lab/run-command";
 import { joinServer } from "@/lab/stand/join-servers";
 import { until } from "@/lab/stand/until";
 import { type Scene, SERVERS } from "@/lab/torture/month/scene";
-import { nodeCount, type Step } from "@/lab/torture/month/step";
+import { nodeCount, type Step } from "@/lab/torture/month/steps/step";
 import { isUpToDate } from "@/protocol/application";
 
 /** A connected server of this name that is in no cluster, and has none configured. */
