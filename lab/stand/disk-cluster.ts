@@ -9,10 +9,12 @@ type Parts = Pick<Stand, "lab" | "client">;
 type OnStep = (sentence: string) => void;
 export const diskNodes = ["alpha", "bravo"];
 
-/** Returns the id of a new cluster without groups. Such hosts pause for seconds on a busy machine, so it is tolerant. */
+/** Such hosts pause for seconds on a busy machine. */
+export const diskTiming = { tokenMs: 5000, linkMode: "active", dcDeadtimeSeconds: 2 } as const;
+
+/** Returns the id of a new cluster without groups. */
 export async function makeDiskCluster(stand: Parts, name: string, onStep?: OnStep): Promise<string> {
-  const timing = { tokenMs: 5000, linkMode: "active", dcDeadtimeSeconds: 2 } as const;
-  return (await makeCluster(stand, { name, hosts: diskNodes, timing, onStep })).id;
+  return (await makeCluster(stand, { name, hosts: diskNodes, timing: diskTiming, onStep })).id;
 }
 
 /** Makes the host's own disk the volume group `lab`, with volumes of these sizes in MiB. */

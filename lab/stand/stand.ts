@@ -33,6 +33,8 @@ interface StandOptions extends LabOptions {
   settings?: Record<string, string>;
   /** The console measures the availability of services in the lab's public network. */
   checksServices?: boolean;
+  /** The built console; default: that of this checkout. */
+  program?: string;
 }
 
 export async function openStand(options: StandOptions): Promise<Stand> {
@@ -58,7 +60,12 @@ export async function openStand(options: StandOptions): Promise<Stand> {
       ...(options.checksServices && { UNDERSTUDY_CHECK_NETWORKS: `${lab.gateway}/24` }),
       ...options.settings,
     };
-    server = await ConsoleProcess.start({ dataDir, address: lab.gateway, settings });
+    server = await ConsoleProcess.start({
+      dataDir,
+      address: lab.gateway,
+      settings,
+      program: options.program,
+    });
     provider?.serve(server.url);
     return { lab, console: server, client: await server.signIn(), agentFolder, close };
   } catch (thrown) {

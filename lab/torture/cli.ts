@@ -4,7 +4,7 @@ import { build } from "@/lab/stand/build";
 import { installSystemPackages } from "@/lab/system-packages";
 import { tortureDisks } from "@/lab/torture/disks/torture-disks";
 import { coverage } from "@/lab/torture/month/coverage";
-import { playMonth, subjects } from "@/lab/torture/month/play-month";
+import { type MonthOptions, playMonth, steps, subjects } from "@/lab/torture/month/play-month";
 import { planRound, planRounds } from "@/lab/torture/plan";
 import { summary } from "@/lab/torture/report";
 import { run } from "@/lab/torture/run";
@@ -38,6 +38,12 @@ const program = new Command("torture")
       "ordinary commands and faults against an application with data; each round is one step",
     ).choices(Object.keys(subjects)),
   )
+  .addOption(new Option("--steps <names...>", "with --month: play only these").choices(Object.keys(steps)))
+  .option(
+    "--without-guard",
+    "with --month: nothing is refused for the sake of data; proves that losses are seen",
+    false,
+  )
   .option("--folder <path>", "where the report goes", "test-results");
 
 type Kind = keyof typeof subjects;
@@ -54,6 +60,8 @@ interface Options {
   kernel?: "uml";
   /** true: every kind. */
   month?: Kind | true;
+  steps?: string[];
+  withoutGuard: boolean;
 }
 
 const say = (line: string) => console.log(line);
@@ -68,7 +76,14 @@ program.action(async ({ rounds, from, only, minutes, withoutFencing, folder, ...
   const missing = await missingForLab();
   if (missing.length > 0) throw new Error(missing.join("\n"));
   await build(say);
-  if (given.month) return tortureMonth(given.month, { seed, steps: rounds, minutes });
+  if (given.month)
+    return tortureMonth(given.month, {
+      seed,
+      steps: rounds,
+      minutes,
+      only: given.steps,
+      withoutGuard: given.withoutGuard,
+    });
   const stopping = new AbortController();
   process.once("SIGINT", () => {
     say("this round is played to its end, so that nothing stays broken; Ctrl-C again ends at once");
@@ -100,13 +115,16 @@ program.action(async ({ rounds, from, only, minutes, withoutFencing, folder, ...
   process.exitCode = (withoutFencing ? twoOwners : violated + report.broken.length === 0) ? 0 : 1;
 });
 
-async function tortureMonth(month: Kind | true, options: { seed: number; steps: number; minutes?: number }) {
+async function tortureMonth(month: Kind | true, options: Omit<MonthOptions, "kind" | "say">) {
   const excused = Object.values(coverage).filter((each) => typeof each !== "string").length;
   say(`${Object.keys(coverage).length - excused} types of operations are played, ${excused} are excused`);
   for (const kind of month === true ? (Object.keys(subjects) as Kind[]) : [month]) {
-    const { played, acknowledged, violations } = await playMonth({ ...options, kind, say });
-    say(`${kind}: ${played} steps, ${acknowledged} acknowledged writes, ${violations.length} violations`);
-    if (violations.length > 0) process.exitCode = 1;
+    const tell = (line: string) => say(`${new Date().toISOString().slice(11, 19)} ${line}`);
+    const { played, acknowledged, lost, violations } = await playMonth({ ...options, kind, say: tell });
+    say(
+      `${kind}: ${played} steps, ${acknowledged} acknowledged writes, ${lost} lost, ${violations.length} violations`,
+    );
+    if (options.withoutGuard ? lost === 0 : violations.length > 0) process.exitCode = 1;
   }
 }
 

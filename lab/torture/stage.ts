@@ -133,11 +133,7 @@ function ledgerGroup(address: string, fast?: boolean): GroupDefinition {
 }
 
 /** The address and the service. `tokens`: the disk on which the service notes where it runs. */
-export const ledgerResources = (
-  address: string,
-  tokens: string,
-  fast = false,
-): GroupDefinition["resources"] => [
+const ledgerResources = (address: string, tokens: string, fast = false): GroupDefinition["resources"] => [
   { ...resource, name: "Ledger-Address", ...addressResource(address, fast) },
   {
     ...{ ...resource, name: "Ledger", type: "ocf:lab:ledger" },
@@ -147,6 +143,10 @@ export const ledgerResources = (
     },
   },
 ];
+
+/** The same without tokens. The ledger's own check gives up sooner than a cluster disk may pause, so it runs rarely. */
+export const patientLedgerResources = (address: string): GroupDefinition["resources"] =>
+  ledgerResources(address, "/dev/null").map((each) => ({ ...each, monitorSeconds: 86_400 }));
 
 async function change({ client }: Stand, clusterId: string, edits: Edit[]): Promise<void> {
   const expectedRevision = (await client.state()).clusters[clusterId]?.revision ?? 0;

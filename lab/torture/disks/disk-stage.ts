@@ -3,7 +3,7 @@ import { findOwner, makeDiskCluster, makeReplicatedDisk, makeVolumes } from "@/l
 import type { Stand } from "@/lab/stand/stand";
 import { groupAddress } from "@/lab/stand/web-cluster";
 import { makeFiller, VOLUME } from "@/lab/torture/disks/disk-faults";
-import { installLedger, LEDGER_FOLDER, ledgerResources } from "@/lab/torture/stage";
+import { installLedger, LEDGER_FOLDER, patientLedgerResources } from "@/lab/torture/stage";
 
 export const DISK = "Ledgers";
 
@@ -20,11 +20,7 @@ export async function setDiskStage(stand: Stand, fencing: boolean): Promise<stri
     mountPoint: LEDGER_FOLDER,
   });
   const address = groupAddress(lab);
-  // The ledger's own check gives up sooner than a replicated disk may pause, so it runs rarely.
-  const resources = ledgerResources(address, "/dev/null").map((each) => ({
-    ...each,
-    monitorSeconds: 86_400,
-  }));
+  const resources = patientLedgerResources(address);
   await client.operate({ type: "application.add", clusterId, group: DISK, resources });
   await makeFiller((await findOwner(stand, LEDGER_FOLDER)).owner);
   if (!fencing) await Promise.all(lab.hosts.map(switchDiskFencingOff));

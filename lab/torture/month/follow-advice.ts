@@ -1,12 +1,22 @@
+import { recommendedCopy } from "@/components/applications/copy-advice";
 import { until } from "@/lab/stand/until";
-import { type Scene, SERVERS } from "@/lab/torture/month/scene";
+import type { Scene } from "@/lab/torture/month/scene";
+import { settleSites } from "@/lab/torture/month/sites";
 import type { Request } from "@/lab/torture/month/subjects/subject";
-import { isUpToDate, newestCopyOf } from "@/protocol/application";
+import { isUpToDate } from "@/protocol/application";
 import type { AttentionRemedy } from "@/protocol/attention";
 
 /** How long a person watches before the next click. */
-const PATIENCE_SECONDS = 15;
-const ROUNDS = 10;
+const PATIENCE_SECONDS = 5;
+/** Until then, only the console is used. */
+const HANDS_AFTER_SECONDS = 20;
+const GIVE_UP_SECONDS = 180;
+
+function endMaintenance({ kind, name }: { kind: string; name: string }, clusterId: string): Request {
+  if (kind === "node") return { type: "node.maintenance", clusterId, node: name, on: false };
+  if (kind === "group") return { type: "group.maintenance", clusterId, group: name, on: false };
+  return { type: "cluster.maintenance", clusterId, on: false };
+}
 
 /** The request behind a button of the attention list; null: the button only shows something, or needs a judgement. */
 function requestOf(remedy: AttentionRemedy, clusterId: string): Request | null {
@@ -23,6 +33,8 @@ function requestOf(remedy: AttentionRemedy, clusterId: string): Request | null {
       return { type: "resource.clean", clusterId, resource: remedy.resource, node: remedy.node };
     case "bring-online":
       return remedy.kind === "group" ? { type: "group.bring-online", clusterId, group: remedy.name } : null;
+    case "end-maintenance":
+      return endMaintenance(remedy, clusterId);
     case "put-back":
       return { type: "cluster.put-back", clusterId };
     default:
@@ -32,55 +44,72 @@ function requestOf(remedy: AttentionRemedy, clusterId: string): Request | null {
 
 /** Presses the buttons of the attention list, and takes the recommended copy where the console asks for a choice. */
 async function followAdvice(scene: Scene): Promise<void> {
-  const { cluster, dataSet } = await scene.now();
-  const requests = cluster.attention.flatMap(({ remedies }) =>
-    remedies.flatMap((each) => requestOf(each, cluster.id) ?? []),
-  );
+  const requests: Request[] = [];
+  for (const site of scene.sites) {
+    const { id, attention } = await scene.cluster(site);
+    requests.push(
+      ...attention.flatMap(({ remedies }) => remedies.flatMap((each) => requestOf(each, id) ?? [])),
+    );
+  }
   for (const request of new Map(requests.map((each) => [JSON.stringify(each), each])).values())
     await scene.ask(request);
-  const newest = newestCopyOf(dataSet);
-  if (requests.length === 0 && dataSet.needsChoice && newest?.isPresent)
-    await scene.ask(scene.subject.choose(cluster.id, dataSet.resource, newest.place));
+  if (requests.length > 0) return;
+  const { cluster, dataSet } = await scene.now();
+  const copy = dataSet.needsChoice ? recommendedCopy(dataSet) : null;
+  const choice = copy && scene.subject.choose?.(cluster.id, dataSet.resource, copy.place);
+  if (choice) await scene.ask(choice);
 }
 
-/** What only hands can do: plug cables in, start agents, and switch on servers that no node can switch on. */
 async function repairByHand(scene: Scene): Promise<void> {
-  for (const name of scene.unplugged) await scene.host(name).plug("private");
-  scene.unplugged.clear();
-  for (const host of SERVERS.map((name) => scene.host(name))) {
-    await host.start();
-    if (scene.agentless.delete(host.name)) await host.exec(["systemctl", "start", "understudy-agent"]);
+  for (const name of scene.sites.flatMap(({ servers }) => servers)) await scene.repairHost(name);
+}
+
+/** Follows the console's advice until `isDone`. `act`: what else is done between two looks. */
+async function advisedUntil(
+  scene: Scene,
+  isDone: () => Promise<boolean>,
+  act: (seconds: number) => Promise<void>,
+): Promise<boolean> {
+  const began = performance.now();
+  for (let seconds = 0; seconds < GIVE_UP_SECONDS; seconds = (performance.now() - began) / 1000) {
+    if (await until("success", PATIENCE_SECONDS, isDone).catch(() => false)) return true;
+    await act(seconds);
+    await followAdvice(scene);
   }
+  return until("success", PATIENCE_SECONDS, isDone).catch(() => false);
 }
 
 /** Returns whether clients can write again. No shell on a node is used, except to start an agent. */
-export async function bringBack(scene: Scene): Promise<boolean> {
-  for (let round = 0; round < ROUNDS; round++) {
-    if (await scene.serves(PATIENCE_SECONDS)) return true;
-    if (round >= 2 || !(await scene.cluster()).seenBy) await repairByHand(scene);
-    await followAdvice(scene);
-  }
-  return false;
+export function bringBack(scene: Scene): Promise<boolean> {
+  const since = performance.now();
+  return advisedUntil(
+    scene,
+    async () => scene.ledger.hasWrittenSince(since),
+    async (seconds) => {
+      if (seconds >= HANDS_AFTER_SECONDS || !(await scene.cluster()).seenBy) await repairByHand(scene);
+    },
+  );
 }
 
 /** Repairs everything. Returns whether the console then shows every copy as up to date, and at least two. */
 export async function protectAgain(scene: Scene): Promise<boolean> {
   await repairByHand(scene);
   const isProtected = async () => {
-    const { cluster, dataSet } = await scene.now();
+    const { dataSet } = await scene.now();
     const copies = dataSet.copies.filter(({ standing }) => standing !== "absent");
-    const areUp = Object.values(cluster.nodes).every(
-      ({ state, agent }) => state === "up" && agent === "connected",
-    );
-    return areUp && copies.length >= Math.min(2, dataSet.copies.length) && copies.every(isUpToDate);
+    for (const site of scene.sites) {
+      const nodes = Object.values((await scene.cluster(site)).nodes);
+      if (!nodes.every(({ state, agent }) => state === "up" && agent === "connected")) return false;
+    }
+    if (copies.length < Math.min(2, dataSet.copies.length) || !copies.every(isUpToDate)) return false;
+    return !scene.otherSite || settleSites(scene, scene.otherSite);
   };
-  for (let round = 0; round < ROUNDS; round++) {
-    if (await until("protection", PATIENCE_SECONDS, isProtected).catch(() => false)) return true;
-    await followAdvice(scene);
+  return advisedUntil(scene, isProtected, async () => {
     const { cluster, dataSet } = await scene.now();
-    const empty = dataSet.copies.find(({ standing, isPresent }) => standing === "absent" && isPresent);
-    const request = empty && scene.subject.addCopy?.(cluster.id, dataSet.resource, empty.place);
-    if (request) await scene.ask(request);
-  }
-  return false;
+    // Not a problem, so the attention list does not offer it.
+    for (const { name: node, state } of Object.values(cluster.nodes))
+      if (state === "paused") await scene.ask({ type: "node.resume", clusterId: cluster.id, node });
+    for (const { place, standing, isPresent } of dataSet.copies)
+      if (standing === "absent" && isPresent) await scene.subject.addCopy?.(scene, place);
+  });
 }

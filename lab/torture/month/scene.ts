@@ -1,12 +1,11 @@
 import type { LabHost } from "@/lab/lab";
 import { until } from "@/lab/stand/until";
+import { cables } from "@/lab/torture/month/cables";
 import { Ledger } from "@/lab/torture/month/ledger";
 import type { Place, Request, Subject } from "@/lab/torture/month/subjects/subject";
 import type { Application, DataSet } from "@/protocol/application";
 import type { ClusterState } from "@/protocol/console-state";
 import { ProblemError } from "@/protocol/problem";
-
-export const SERVERS = ["alpha", "bravo", "charlie"];
 
 /** Errors that say that nothing was changed. */
 const refusal =
@@ -16,26 +15,47 @@ const refusal =
 export class Scene {
   readonly ledger: Ledger;
   readonly violations: string[] = [];
-  /** Hosts whose replication cable is out, and hosts whose agent is stopped. */
-  readonly unplugged = new Set<string>();
+  /** Hosts whose agent is stopped. */
   readonly agentless = new Set<string>();
   /** Evicted hosts that have not been checked for leftovers yet. */
   readonly evicted = new Set<string>();
+  /** Definition files exported so far. */
+  readonly exports: string[] = [];
+  /** The site that clients do not use. */
+  otherSite: Place | null = null;
 
   constructor(
-    readonly place: Place,
+    /** Where clients go. */
+    public place: Place,
     readonly subject: Subject,
     readonly say: (line: string) => void,
   ) {
-    this.ledger = new Ledger((entries) => subject.write(place, entries));
+    this.ledger = new Ledger((entries) => subject.write(this.place, entries));
   }
 
   host(name: string): LabHost {
     return this.place.stand.lab.host(name);
   }
 
-  async cluster(): Promise<ClusterState> {
-    const cluster = (await this.place.stand.client.state()).clusters[this.place.clusterId];
+  /** Points the clients to the other site. */
+  swapSites(): void {
+    if (this.otherSite) [this.place, this.otherSite] = [this.otherSite, this.place];
+  }
+
+  get sites(): Place[] {
+    return this.otherSite ? [this.place, this.otherSite] : [this.place];
+  }
+
+  /** What only hands can do: plug its cables in, switch it on, and start its agent. */
+  async repairHost(name: string): Promise<void> {
+    const host = this.host(name);
+    for (const cable of cables) await host.plug(cable);
+    await host.start();
+    if (this.agentless.delete(name)) await host.exec(["systemctl", "start", "understudy-agent"]);
+  }
+
+  async cluster({ stand, clusterId } = this.place): Promise<ClusterState> {
+    const cluster = (await stand.client.state()).clusters[clusterId];
     if (!cluster) throw new Error("the console has lost the cluster");
     return cluster;
   }
@@ -43,7 +63,7 @@ export class Scene {
   async now(): Promise<{ cluster: ClusterState; application: Application; dataSet: DataSet }> {
     const cluster = await this.cluster();
     const application = Object.values(cluster.applications).find(({ dataSets }) => dataSets.length > 0);
-    const dataSet = application?.dataSets[0];
+    const dataSet = application?.dataSets.find(({ places }) => places === "nodes");
     if (!application || !dataSet) throw new Error("the cluster has no application with data");
     return { cluster, application, dataSet };
   }
@@ -55,7 +75,11 @@ export class Scene {
 
   /** Returns whether the operation succeeded. A refusal must leave the revision as it was. */
   async ask(request: Request): Promise<boolean> {
-    const { revision } = await this.cluster();
+    const revisions = async () =>
+      Object.values((await this.place.stand.client.state()).clusters)
+        .map(({ revision }) => revision)
+        .join();
+    const before = await revisions();
     try {
       await this.place.stand.client.operate(request, { seconds: 400 });
       this.say(`  ${request.type}: done`);
@@ -65,7 +89,7 @@ export class Scene {
       const { code, message } = thrown.problem;
       this.say(`  ${request.type}: ${code}: ${message}`);
       if (code === "internal.unexpected") this.violated(`${request.type} failed with an internal error`);
-      if (refusal.test(code) && (await this.cluster()).revision !== revision)
+      if (refusal.test(code) && (await revisions()) !== before)
         this.violated(`${request.type} was refused, but changed the cluster`);
       return false;
     }
@@ -77,10 +101,10 @@ export class Scene {
     return until("a write", seconds, async () => this.ledger.hasWrittenSince(since)).catch(() => false);
   }
 
-  async requireNoLeftovers(name: string): Promise<void> {
+  async requireNoLeftovers(name: string, removed: "node" | "application"): Promise<void> {
     let left: string[] = [];
     await until("no leftovers", 90, async () => {
-      left = await this.subject.leftovers(this.host(name));
+      left = await this.subject.leftovers(this.host(name), removed);
       return left.length === 0;
     }).catch(() => this.violated(`${name} has leftovers: ${left.join("; ")}`));
   }

@@ -1,38 +1,70 @@
+import { until } from "@/lab/stand/until";
+import { cableOf } from "@/lab/torture/month/cables";
 import { protectAgain } from "@/lab/torture/month/follow-advice";
-import type { Step, Turn } from "@/lab/torture/month/steps/step";
-import { isUpToDate } from "@/protocol/application";
+import { isShownProtected, type Step, type Turn } from "@/lab/torture/month/steps/step";
 
 const FAILOVER_SECONDS = 90;
+
+/** Only the turn's node gets power again. */
+async function cutPower({ scene, cluster, node }: Turn): Promise<void> {
+  await Promise.all(Object.keys(cluster.nodes).map((name) => scene.host(name).crash()));
+  await scene.host(node).start();
+}
 
 /** Faults stay until the step `repair`, or until the service needs their repair. So commands meet a damaged cluster. */
 export const faults = {
   crash: {
     weight: 3,
-    async play({ scene, cluster, dataSet, node }) {
-      const isProtected = (cluster.survives ?? 0) > 0 && dataSet.copies.filter(isUpToDate).length > 1;
+    mayFailOver: true,
+    async play(turn) {
+      const { scene, node } = turn;
       await scene.host(node).crash();
-      if (isProtected && !(await scene.serves(FAILOVER_SECONDS)))
+      if (isShownProtected(turn) && !(await scene.serves(FAILOVER_SECONDS)))
         scene.violated(`the application was shown as protected, but did not survive the crash of ${node}`);
     },
   },
   "switch-off": {
     weight: 2,
+    mayFailOver: true,
     play: ({ scene, clusterId, node }) =>
       scene.ask({ type: "node.fence", clusterId, node, action: "off", confirmName: node, reason: "broken" }),
   },
   "power-cut": {
     weight: 1,
-    async play({ scene, cluster, node }) {
-      await Promise.all(Object.keys(cluster.nodes).map((name) => scene.host(name).crash()));
-      await scene.host(node).start();
+    mayFailOver: true,
+    play: cutPower,
+  },
+  /** The node that returns alone is told that the others are off, so only its data keeps it from serving. */
+  "return-alone": {
+    weight: 1,
+    mayFailOver: true,
+    async play(turn) {
+      const { scene, clusterId, cluster, node } = turn;
+      await cutPower(turn);
+      await scene.host(node).booted();
+      await until(`${node} reports`, 60, async () => (await scene.cluster()).seenBy === node).catch(
+        () => null,
+      );
+      for (const other of Object.keys(cluster.nodes).filter((name) => name !== node))
+        if (!(await scene.host(other).running()))
+          await scene.ask({
+            type: "node.confirm-off",
+            clusterId,
+            node: other,
+            confirmName: other,
+            reason: "off",
+          });
     },
+  },
+  "fail-resource": {
+    weight: 1,
+    mayFailOver: true,
+    play: ({ scene, clusterId, dataSet: { resource }, node }) =>
+      scene.ask({ type: "resource.fail", clusterId, resource, node }),
   },
   cable: {
     weight: 2,
-    async play({ scene, node }) {
-      scene.unplugged.add(node);
-      await scene.host(node).unplug("private");
-    },
+    play: ({ scene, cluster, node }) => scene.host(node).unplug(cableOf(cluster)),
   },
   "agent-off": {
     weight: 1,
@@ -47,7 +79,7 @@ export const faults = {
     async play({ scene }: Pick<Turn, "scene">) {
       if (!(await protectAgain(scene)))
         scene.violated("the application could not be protected again from the console");
-      for (const name of scene.evicted) await scene.requireNoLeftovers(name);
+      for (const name of scene.evicted) await scene.requireNoLeftovers(name, "node");
       scene.evicted.clear();
     },
   },

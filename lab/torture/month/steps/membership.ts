@@ -1,11 +1,12 @@
 import { join } from "node:path";
 import { folderOf } from "@/lab/lab-record";
+import { adapters } from "@/lab/layout";
 import { command } from "@/lab/run-command";
 import { joinServer } from "@/lab/stand/join-servers";
 import { until } from "@/lab/stand/until";
-import { type Scene, SERVERS } from "@/lab/torture/month/scene";
-import { nodeCount, type Step } from "@/lab/torture/month/steps/step";
-import { isUpToDate } from "@/protocol/application";
+import { cableOf } from "@/lab/torture/month/cables";
+import type { Scene } from "@/lab/torture/month/scene";
+import { isShownProtected, nodeCount, type Step } from "@/lab/torture/month/steps/step";
 
 /** A connected server of this name that is in no cluster, and has none configured. */
 const freeServer = ({ place }: Scene, name: string): Promise<string> =>
@@ -33,33 +34,31 @@ export const membership = {
   },
   "add-node": {
     weight: 4,
-    isPossible: (turn) => nodeCount(turn) < SERVERS.length,
-    async play({ scene, clusterId, cluster, dataSet, pick }) {
-      const host = scene.host(pick(SERVERS.filter((name) => !cluster.nodes[name])));
+    isPossible: (turn) => nodeCount(turn) < turn.scene.place.servers.length,
+    async play({ scene, clusterId, cluster, pick }) {
+      const host = scene.host(pick(scene.place.servers.filter((name) => !cluster.nodes[name])));
       const { name, addresses } = host;
-      await host.start();
-      await host.plug("private");
-      if (scene.agentless.delete(name)) await host.exec(["systemctl", "start", "understudy-agent"]);
-      if (scene.evicted.delete(name)) await scene.requireNoLeftovers(name);
+      const cable = cableOf(cluster);
+      await scene.repairHost(name);
+      if (scene.evicted.delete(name)) await scene.requireNoLeftovers(name, "node");
       const isAdded = await scene.ask({
         type: "cluster.add-node",
         clusterId,
         serverId: await freeServer(scene, name),
         interfaces: {
           public: { adapter: "eth0", address: addresses.public },
-          private: { adapter: "eth1", address: addresses.private },
+          private: { adapter: adapters[cable], address: addresses[cable] },
         },
         plugs: { "power-switch": name },
       });
-      const request = isAdded && scene.subject.addCopy?.(clusterId, dataSet.resource, name);
-      if (request) await scene.ask(request);
+      if (isAdded) await scene.subject.addCopy?.(scene, name);
     },
   },
   /** The disk of the old machine is lost, so it is played only while the console shows two copies as up to date. */
   "replace-server": {
     weight: 1,
-    isPossible: ({ cluster, dataSet }) =>
-      (cluster.survives ?? 0) > 0 && dataSet.copies.filter(isUpToDate).length > 1,
+    mayFailOver: true,
+    isPossible: isShownProtected,
     async play({ scene, clusterId, node }) {
       if (
         !(await scene.ask({

@@ -1,4 +1,5 @@
 import type { Scene } from "@/lab/torture/month/scene";
+import { isUpToDate } from "@/protocol/application";
 
 export interface Turn extends Awaited<ReturnType<Scene["now"]>> {
   scene: Scene;
@@ -13,8 +14,13 @@ export interface Turn extends Awaited<ReturnType<Scene["now"]>> {
 export interface Step {
   /** How often it is chosen, relative to the others. */
   weight: number;
+  /** The active node may fail in it, and lose what the console said a failover may lose. */
+  mayFailOver?: true;
   isPossible?(turn: Turn): boolean;
   play(turn: Turn): Promise<unknown>;
 }
 
 export const nodeCount = ({ cluster }: Pick<Turn, "cluster">): number => Object.keys(cluster.nodes).length;
+
+export const isShownProtected = ({ cluster, dataSet }: Turn): boolean =>
+  (cluster.survives ?? 0) > 0 && dataSet.copies.filter(isUpToDate).length > 1;

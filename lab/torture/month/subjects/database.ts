@@ -1,5 +1,12 @@
+import { hasRoomForCopy } from "@/features/database-replication/protocol";
 import { installOffered } from "@/lab/install-offered";
-import { APPLICATION, linesOf, type Place, type Subject } from "@/lab/torture/month/subjects/subject";
+import {
+  APPLICATION,
+  linesOf,
+  type Place,
+  type Subject,
+  THREE_SERVERS,
+} from "@/lab/torture/month/subjects/subject";
 
 const TABLE = "create table entries (id int primary key);";
 
@@ -38,7 +45,7 @@ const engines = {
 } as const;
 
 /** Runs the clients, and never joins the cluster. */
-export const CLIENT_HOST = "delta";
+const CLIENT_HOST = "delta";
 
 /** A synchronously replicated database. */
 export function databaseSubject(engine: keyof typeof engines): Subject {
@@ -46,6 +53,8 @@ export function databaseSubject(engine: keyof typeof engines): Subject {
   const ask = ({ stand, address }: Place, input: string) =>
     stand.lab.host(CLIENT_HOST).exec(["timeout", "4", ...remote(address)], { input });
   return {
+    lab: { servers: 4 },
+    servers: THREE_SERVERS,
     async prepare(host) {
       await host.resizeDisk(3 * 2 ** 30);
       await installOffered(host, [host.name === CLIENT_HOST ? client : server]);
@@ -92,7 +101,11 @@ export function databaseSubject(engine: keyof typeof engines): Subject {
       acceptLoss: true,
       reason: "recommended",
     }),
-    addCopy: (clusterId, resource, node) => ({ type: "database.add-standby", clusterId, resource, node }),
+    async addCopy(scene, node) {
+      const { id: clusterId, databases } = await scene.cluster();
+      for (const { name: resource } of databases.filter(hasRoomForCopy))
+        await scene.ask({ type: "database.add-standby", clusterId, resource, node });
+    },
     leftovers: (host) => linesOf(host, `${traces}; find /var/lib/understudy-databases -name '*.json'`),
   };
 }

@@ -1,7 +1,13 @@
 import { installOffered } from "@/lab/install-offered";
 import type { LabHost } from "@/lab/lab";
 import { addressResource } from "@/lab/stand/web-cluster";
-import { APPLICATION, linesOf, type Place, type Subject } from "@/lab/torture/month/subjects/subject";
+import {
+  APPLICATION,
+  linesOf,
+  type Place,
+  type Subject,
+  THREE_SERVERS,
+} from "@/lab/torture/month/subjects/subject";
 
 const FOLDER = "/srv/entries";
 /** Agents read how far a copy is behind with every host report. */
@@ -17,6 +23,8 @@ async function asService({ stand, address }: Place, script: string): Promise<str
 
 /** A folder that is synchronised one way, with one file per entry. */
 export const folderSubject: Subject = {
+  lab: { servers: 3 },
+  servers: THREE_SERVERS,
   async prepare(host) {
     await installOffered(host, ["openssh-server"]);
     await host.run(["systemctl", "enable", "--now", "ssh"], { timeoutMs: 60_000 });

@@ -1,38 +1,52 @@
 import type { LabHost } from "@/lab/lab";
+import type { LabOptions } from "@/lab/open-lab";
 import type { Stand } from "@/lab/stand/stand";
+import type { LabCluster } from "@/lab/stand/web-cluster";
+import type { Scene } from "@/lab/torture/month/scene";
 import type { ClusterState } from "@/protocol/console-state";
 
 export type Request = Parameters<Stand["client"]["operate"]>[0];
 
+/** A cluster with the application. */
 export interface Place {
   stand: Stand;
   clusterId: string;
   /** Of the application. */
   address: string;
+  /** The hosts that may be its nodes. */
+  servers: string[];
 }
 
 /** One kind of data set: how it is set up, written, read and repaired. */
 export interface Subject {
+  lab: Pick<LabOptions, "servers" | "kernel" | "sharedDisks" | "sharedDiskMiB">;
+  /** The hosts that may be nodes. The first two are. */
+  servers: string[];
+  timing?: LabCluster["timing"];
   /** What an administrator installs on a new server. */
   prepare(host: LabHost): Promise<void>;
   /** Creates the application from the data on `source`. `isFirst`: there is no data yet. */
   create(place: Place, source: LabHost, isFirst: boolean): Promise<void>;
+  /** Creates a second cluster, and makes it the standby site. */
+  addSite?(place: Place): Promise<Place>;
   /** Writes these entries as a client. Returns those that were acknowledged. */
   write(place: Place, entries: number[]): Promise<number[]>;
   /** All entries, as a client sees them. Throws while the service does not answer. */
   read(place: Place): Promise<number[]>;
-  /** Seconds of writes that the console says a failover may lose now. */
-  mayLoseSeconds(cluster: ClusterState): number;
-  /** The request of the dialog that chooses between copies. */
-  choose(clusterId: string, resource: string, node: string): Request;
-  /** Gives a node its copy. Missing: a new node gets it by itself. */
-  addCopy?(clusterId: string, resource: string, node: string): Request;
-  /** What the console set up on this host and has not removed. */
-  leftovers(host: LabHost): Promise<string[]>;
+  /** Seconds of writes that the console says a failover may lose now. Missing: none. */
+  mayLoseSeconds?(cluster: ClusterState): number;
+  /** The request of the dialog that chooses between copies. Missing: there is only one. */
+  choose?(clusterId: string, resource: string, node: string): Request;
+  /** Gives a node its copy, if the console offers that. Missing: a new node gets it by itself. */
+  addCopy?(scene: Scene, node: string): Promise<unknown>;
+  /** What the console set up on this host and has not removed, after the host or the application was removed. */
+  leftovers(host: LabHost, removed: "node" | "application"): Promise<string[]>;
 }
 
 /** Until it is renamed. */
 export const APPLICATION = "Shop";
+
+export const THREE_SERVERS = ["alpha", "bravo", "charlie"];
 
 /** The lines of a script's output. */
 export const linesOf = async (host: LabHost, script: string): Promise<string[]> =>

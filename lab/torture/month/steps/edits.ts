@@ -1,0 +1,117 @@
+import { adapters } from "@/lab/layout";
+import { cableOf } from "@/lab/torture/month/cables";
+import { nodeCount, type Step, type Turn } from "@/lab/torture/month/steps/step";
+import type { Place } from "@/lab/torture/month/subjects/subject";
+import type { Application } from "@/protocol/application";
+import type { Edit } from "@/protocol/edit";
+
+const edit = async ({ scene, clusterId }: Turn, change: Edit): Promise<boolean> =>
+  scene.ask({
+    type: "configuration.change",
+    clusterId,
+    expectedRevision: (await scene.cluster()).revision,
+    edits: [change],
+  });
+
+const goBack = async ({ scene }: Turn, place: Place, revision: number): Promise<boolean> =>
+  scene.ask({
+    type: "configuration.revert",
+    clusterId: place.clusterId,
+    expectedRevision: (await scene.cluster(place)).revision,
+    revision,
+  });
+
+/** What must not be deleted alone. Deleting the only group deletes the application. */
+const partsOf = ({ name, groups, essentials }: Application): string[] =>
+  essentials.filter((part) => groups.length > 1 || part !== name);
+
+/** It returns, because the earlier revision may be one in maintenance, or one without the service. */
+export async function goBackAndForth(turn: Turn, place: Place): Promise<void> {
+  const { revision: now } = await turn.scene.cluster(place);
+  const earlier = turn.pick(Array.from({ length: now }, (_, index) => index + 1));
+  turn.scene.say(`  from revision ${now} to ${earlier}`);
+  if (await goBack(turn, place, earlier)) await goBack(turn, place, now);
+}
+
+/** Changes of the definition, also those that the console must refuse. */
+export const edits = {
+  rename: {
+    weight: 1,
+    play(turn) {
+      const id = turn.pick(turn.application.groups);
+      return edit(turn, { type: "rename", id, name: `Part-${turn.cluster.revision}` });
+    },
+  },
+  "possible-owners": {
+    weight: 1,
+    isPossible: (turn) => nodeCount(turn) > 1,
+    async play(turn) {
+      const [id, all] = [turn.application.name, Object.keys(turn.cluster.nodes)];
+      if (
+        await edit(turn, {
+          type: "set-possible-owners",
+          id,
+          owners: all.filter((name) => name !== turn.node),
+        })
+      )
+        await edit(turn, { type: "set-possible-owners", id, owners: all });
+    },
+  },
+  "delete-part": {
+    weight: 1,
+    isPossible: ({ application }) => partsOf(application).length > 0,
+    async play(turn) {
+      const { scene, clusterId, cluster, application, pick } = turn;
+      const part = pick(partsOf(application));
+      const resources = cluster.groups[part]?.resources;
+      const remove = () => {
+        if (resources) return scene.ask({ type: "group.delete", clusterId, group: part, resources });
+        if (cluster.resources[part]) return scene.ask({ type: "resource.delete", clusterId, resource: part });
+        return edit(turn, { type: "remove-element", section: "constraints", id: part });
+      };
+      if (await remove()) scene.violated(`${part} was deleted without its application`);
+    },
+  },
+  "go-back": { weight: 2, play: (turn) => goBackAndForth(turn, turn.scene.place) },
+  /** Exports the definition, and imports one of the files exported so far. */
+  import: {
+    weight: 2,
+    async play(turn) {
+      const { scene, clusterId, cluster, pick } = turn;
+      const { text } = await scene.place.stand.client.call("exportDefinition", { params: { id: clusterId } });
+      const fileText = pick(scene.exports.length > 0 ? scene.exports : [text]);
+      scene.exports.push(text);
+      if (
+        await scene.ask({
+          type: "definition.import",
+          clusterId,
+          expectedRevision: cluster.revision,
+          fileText,
+        })
+      )
+        await goBack(turn, scene.place, cluster.revision);
+    },
+  },
+  /** Moves the replication's network to the other cable. */
+  "change-addresses": {
+    weight: 1,
+    play(turn) {
+      const { scene, cluster, node } = turn;
+      const cable = cableOf(cluster) === "private" ? "spare" : "private";
+      return edit(turn, {
+        type: "set-network",
+        network: "private",
+        name: "private",
+        description: "",
+        enabled: true,
+        role: "private",
+        subnet: scene.host(node).addresses[cable].replace(/\d+$/, "0/24"),
+        interfaces: Object.keys(cluster.nodes).map((name) => ({
+          node: name,
+          adapter: adapters[cable],
+          address: scene.host(name).addresses[cable],
+        })),
+      });
+    },
+  },
+} satisfies Record<string, Step>;

@@ -1,0 +1,46 @@
+import { until } from "@/lab/stand/until";
+import { protectAgain } from "@/lab/torture/month/follow-advice";
+import { readSites, resource } from "@/lab/torture/month/sites";
+import { goBackAndForth } from "@/lab/torture/month/steps/edits";
+import type { Step, Turn } from "@/lab/torture/month/steps/step";
+import type { Place } from "@/lab/torture/month/subjects/subject";
+
+/** A step that needs a second site. */
+const withSite = (weight: number, play: (turn: Turn, other: Place) => Promise<unknown>): Step => ({
+  weight,
+  isPossible: ({ scene }) => scene.otherSite !== null,
+  play: async (turn) => turn.scene.otherSite && play(turn, turn.scene.otherSite),
+});
+
+export const siteSteps = {
+  "switch-sites": withSite(6, async ({ scene }, { clusterId }) => {
+    if (await scene.ask({ type: "remote-site.switch", clusterId, resource })) scene.swapSites();
+  }),
+  rehearse: withSite(3, ({ scene }, { clusterId }) =>
+    scene.ask({ type: "remote-site.rehearse", clusterId, resource }),
+  ),
+  "go-back-at-standby": withSite(4, (turn, other) => goBackAndForth(turn, other)),
+  "crash-standby-site": withSite(2, ({ scene }, { servers }) =>
+    Promise.all(servers.map((name) => scene.host(name).crash())),
+  ),
+  /** The link is made again by the next repair. */
+  unlink: withSite(1, async ({ scene, clusterId }) => {
+    if ((await protectAgain(scene)) && (await scene.ask({ type: "remote-site.unlink", clusterId, resource })))
+      for (const { name } of scene.place.stand.lab.hosts) await scene.requireNoLeftovers(name, "application");
+  }),
+  /** The standby takes over. It may lose the writes after the recovery point that the dialog shows, and no others. */
+  "lose-site": withSite(3, async ({ scene }, other) => {
+    const before = await readSites(scene, other);
+    if (!before?.there.isPresent || before.there.standing !== "behind" || before.needsChoice) return;
+    await Promise.all(scene.place.servers.map((name) => scene.host(name).crash()));
+    const since = await until("a takeover is offered", 90, async () => {
+      const sites = await readSites(scene, other);
+      return sites?.needsChoice && sites.there.behindSince;
+    });
+    const { clusterId } = other;
+    if (!(await scene.ask({ type: "remote-site.switch", clusterId, resource, force: true, reason: "lost" })))
+      return;
+    scene.ledger.excuse(performance.now() - (Date.now() - since), performance.now());
+    scene.swapSites();
+  }),
+} satisfies Record<string, Step>;

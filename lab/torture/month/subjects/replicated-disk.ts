@@ -1,0 +1,59 @@
+import type { LabHost } from "@/lab/lab";
+import { addLedgerService, ledgerService } from "@/lab/torture/month/subjects/ledger-service";
+import { APPLICATION, linesOf, type Subject, THREE_SERVERS } from "@/lab/torture/month/subjects/subject";
+import { LEDGER_FOLDER } from "@/lab/torture/stage";
+
+const device = "/dev/lab/data";
+
+/** Puts an empty disk in place of the one that the host had. */
+async function insertEmptyDisk(host: LabHost): Promise<void> {
+  await host.exec(["lvremove", "--yes", "lab"]);
+  await host.run(["lvcreate", "--yes", "--name", "data", "--size", "64m", "lab"]);
+  await host.run(["dd", "if=/dev/zero", `of=${device}`, "bs=1M", "count=64", "conv=fsync"]);
+}
+
+/** A synchronously replicated disk. */
+export const replicatedDiskSubject: Subject = {
+  ...ledgerService,
+  lab: { kernel: "uml", servers: 3 },
+  servers: THREE_SERVERS,
+  async prepare(host) {
+    await ledgerService.prepare(host);
+    await host.run(["vgcreate", "lab", "/dev/own0"]);
+    await host.run(["sync"]);
+  },
+  async create(place, source, isFirst) {
+    const { stand, clusterId } = place;
+    const nodes = Object.keys((await stand.client.state()).clusters[clusterId]?.nodes ?? {});
+    for (const node of nodes)
+      if (isFirst || node !== source.name) await insertEmptyDisk(stand.lab.host(node));
+    await stand.client.operate(
+      {
+        type: "replicated-disk.create",
+        clusterId,
+        name: APPLICATION,
+        mountPoint: LEDGER_FOLDER,
+        network: "private",
+        disks: nodes.map((node) => ({ node, device })),
+        source: isFirst ? null : source.name,
+      },
+      { seconds: 400 },
+    );
+    await addLedgerService(place);
+  },
+  choose: (clusterId, resource, node) => ({
+    type: "replicated-disk.keep-data",
+    clusterId,
+    resource,
+    node,
+    reason: "recommended",
+  }),
+  async addCopy(scene, node) {
+    const { id: clusterId, replicatedDisks } = await scene.cluster();
+    const disk = replicatedDisks.find(({ needDisk }) => needDisk?.includes(node));
+    if (!disk) return;
+    await insertEmptyDisk(scene.host(node));
+    await scene.ask({ type: "replicated-disk.replace", clusterId, resource: disk.name, node, device });
+  },
+  leftovers: (host) => linesOf(host, "ls /etc/drbd.d/*.res; grep -s cs: /proc/drbd"),
+};
