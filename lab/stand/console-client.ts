@@ -59,6 +59,7 @@ export class ConsoleClient {
       signal: AbortSignal.timeout(30_000),
     });
     const text = await answer.text();
+    if (answer.ok && "file" in endpoint) return fileOf(answer, text) as AnswerOf<N>;
     const json: unknown = text ? JSON.parse(text) : {};
     if (!answer.ok) throw new ProblemError(problemSchema.parse(json));
     return endpoint.answer.parse(json) as AnswerOf<N>;
@@ -105,5 +106,11 @@ export class ConsoleClient {
     return ended;
   }
 }
+
+const fileOf = ({ headers }: Response, text: string): unknown => ({
+  name: /filename="(.*)"/.exec(headers.get("content-disposition") ?? "")?.[1],
+  type: headers.get("content-type")?.split(";")[0],
+  text,
+});
 
 type DistributiveOmit<T, K extends PropertyKey> = T extends unknown ? Omit<T, K> : never;
