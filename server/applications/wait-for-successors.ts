@@ -32,6 +32,8 @@ function isServedElsewhere(state: ClusterState | null, name: string, node: strin
   if (!owner || owner === node) return false;
   return (state.applications[name]?.dataSets ?? []).every(
     ({ places, copies }) =>
-      places !== "nodes" || copies.some((copy) => copy.place !== node && isUpToDate(copy)),
+      places !== "nodes" ||
+      (copies.some((copy) => copy.place !== node && isUpToDate(copy)) &&
+        !copies.some(({ place, isNeeded }) => place === node && isNeeded)),
   );
 }

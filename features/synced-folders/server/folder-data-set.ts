@@ -30,7 +30,10 @@ export function folderDataSet(
       place === newest
         ? { standing: "newest", evidence: phrase("reason.folder-served") }
         : standbyFacts(place, reportOf(id, node)?.hasFiles, folder, placement, isStopped);
-    return dataCopy({ place, isPresent: node.live, servedLast: newest ? place === newest : null, ...facts });
+    const isNeeded =
+      facts.standing === "current" && serving !== undefined && awaitsRound(folder, serving, place);
+    const servedLast = newest ? place === newest : null;
+    return dataCopy({ place, isPresent: node.live, servedLast, ...facts, ...(isNeeded && { isNeeded }) });
   });
   const isWanted = groupsOf(definition).some(({ name, online }) => name === folder.group && online);
   const needsChoice =
@@ -48,6 +51,11 @@ export function folderDataSet(
     canErase: false,
   };
 }
+
+/** Services stop after the synchronisation, so their last files arrive with the next node's first round. */
+const awaitsRound = ({ active, copies }: SyncedFolder, serving: string, node: string): boolean =>
+  active !== serving ||
+  copies.some((copy) => copy.node === node && copy.behindSeconds === null && !copy.problem);
 
 /** Pacemaker's INFINITY: the fail count after a failed start. */
 const FAILED_FOR_GOOD = 1_000_000;

@@ -130,3 +130,10 @@ describe("the copies of a folder on alpha and beta", () => {
       { isPresent: false },
     ]));
 });
+
+it("needs the other node after a move until a round has fetched its last files (L4)", () => {
+  const neededAfter = (behindSeconds: number | null) =>
+    conclude({ placement: both, round: { behindSeconds } }).copies.map(({ isNeeded }) => isNeeded);
+  expect(neededAfter(null)).toEqual([true, undefined]);
+  expect(neededAfter(2)).toEqual([undefined, undefined]);
+});

@@ -48,14 +48,16 @@ export class Ledger {
     this.#excused.push([from, to]);
   }
 
-  /** Acknowledged entries that are missing without an excuse. Each missing entry is judged once. */
-  async takeLoss(read: () => Promise<number[]>): Promise<number[]> {
-    const expected = [...this.#acknowledged];
-    const present = new Set(await read());
-    const missing = expected.filter(([id]) => !present.has(id));
-    for (const [id] of missing) this.#acknowledged.delete(id);
-    return missing
-      .filter(([, at]) => !this.#excused.some(([from, to]) => from <= at && at <= to))
-      .map(([id]) => id);
+  /** Acknowledged entries that are missing without an excuse, also `patienceSeconds` later. Each is judged once. */
+  async takeLoss(read: () => Promise<number[]>, patienceSeconds = 0): Promise<number[]> {
+    const deadline = performance.now() + patienceSeconds * 1000;
+    for (let missing = [...this.#acknowledged]; ; await pause(PAUSE_MS)) {
+      const present = new Set(await read());
+      missing = missing.filter(([id]) => !present.has(id));
+      const lost = missing.filter(([, at]) => !this.#excused.some(([from, to]) => from <= at && at <= to));
+      if (lost.length > 0 && performance.now() < deadline) continue;
+      for (const [id] of missing) this.#acknowledged.delete(id);
+      return lost.map(([id]) => id);
+    }
   }
 }

@@ -130,7 +130,10 @@ async function playStep(
     scene.violated("the service could not be brought back from the console");
     return 0;
   }
-  const lost = await ledger.takeLoss(() => until("the entries", 90, () => subject.read(scene.place)));
+  const lost = await ledger.takeLoss(
+    () => until("the entries", 90, () => subject.read(scene.place)),
+    subject.arrivalSeconds,
+  );
   if (lost.length > 0)
     scene.violated(`${lost.length} acknowledged writes are lost, from ${lost[0]} to ${lost.at(-1)}`);
   return lost.length;

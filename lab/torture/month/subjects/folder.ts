@@ -51,6 +51,7 @@ export const folderSubject: Subject = {
     if (lines.length === 0) throw new Error("no node has the address");
     return lines.map(Number).filter((id) => !Number.isNaN(id));
   },
+  arrivalSeconds: 20,
   mayLoseSeconds: ({ syncedFolders }) =>
     REPORT_SECONDS +
     Math.max(0, ...syncedFolders.flatMap(({ copies }) => copies.map((copy) => copy.behindSeconds ?? 0))),

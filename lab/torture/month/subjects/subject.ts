@@ -33,6 +33,8 @@ export interface Subject {
   write(place: Place, entries: number[]): Promise<number[]>;
   /** All entries, as a client sees them. Throws while the service does not answer. */
   read(place: Place): Promise<number[]>;
+  /** How long the last writes may take to reach the node that took over. Missing: they are there when it serves. */
+  arrivalSeconds?: number;
   /** Seconds of writes that the console says a failover may lose now. Missing: none. */
   mayLoseSeconds?(cluster: ClusterState): number;
   /** The request of the dialog that chooses between copies. Missing: there is only one. */
