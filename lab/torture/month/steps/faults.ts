@@ -2,6 +2,7 @@ import { until } from "@/lab/stand/until";
 import { cableOf } from "@/lab/torture/month/cables";
 import { protectAgain } from "@/lab/torture/month/follow-advice";
 import { isShownProtected, type Step, type Turn } from "@/lab/torture/month/steps/step";
+import { isUpToDate } from "@/protocol/application";
 
 const FAILOVER_SECONDS = 90;
 
@@ -10,6 +11,13 @@ async function cutPower({ scene, cluster, node }: Turn): Promise<void> {
   await Promise.all(Object.keys(cluster.nodes).map((name) => scene.host(name).crash()));
   await scene.host(node).start();
 }
+
+const isDamaged = ({ scene, cluster, dataSet }: Turn): boolean =>
+  scene.evicted.size > 0 ||
+  scene.otherSite !== null ||
+  cluster.state !== "healthy" ||
+  Object.values(cluster.nodes).some(({ state, agent }) => state !== "up" || agent !== "connected") ||
+  dataSet.copies.some((copy) => copy.standing !== "absent" && !isUpToDate(copy));
 
 /** Faults stay until the step `repair`, or until the service needs their repair. So commands meet a damaged cluster. */
 export const faults = {
@@ -75,7 +83,8 @@ export const faults = {
     },
   },
   repair: {
-    weight: 5,
+    weight: 6,
+    isPossible: isDamaged,
     async play({ scene }: Pick<Turn, "scene">) {
       if (!(await protectAgain(scene)))
         scene.violated("the application could not be protected again from the console");
