@@ -2,7 +2,7 @@ import type { LabHost } from "@/lab/lab";
 import { until } from "@/lab/stand/until";
 import { cables } from "@/lab/torture/month/cables";
 import { Ledger } from "@/lab/torture/month/ledger";
-import type { Place, Request, Subject } from "@/lab/torture/month/subjects/subject";
+import { clusterAt, type Place, type Request, type Subject } from "@/lab/torture/month/subjects/subject";
 import type { Application, DataSet } from "@/protocol/application";
 import type { ClusterState } from "@/protocol/console-state";
 import { ProblemError } from "@/protocol/problem";
@@ -54,10 +54,8 @@ export class Scene {
     if (this.agentless.delete(name)) await host.exec(["systemctl", "start", "understudy-agent"]);
   }
 
-  async cluster({ stand, clusterId } = this.place): Promise<ClusterState> {
-    const cluster = (await stand.client.state()).clusters[clusterId];
-    if (!cluster) throw new Error("the console has lost the cluster");
-    return cluster;
+  cluster(place = this.place): Promise<ClusterState> {
+    return clusterAt(place);
   }
 
   async now(): Promise<{ cluster: ClusterState; application: Application; dataSet: DataSet }> {

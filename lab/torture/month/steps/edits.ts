@@ -1,5 +1,7 @@
+import { setTimeout as pause } from "node:timers/promises";
 import { adapters } from "@/lab/layout";
-import { cableOf } from "@/lab/torture/month/cables";
+import { until } from "@/lab/stand/until";
+import { cableOf, replicationNetworkOf } from "@/lab/torture/month/cables";
 import { nodeCount, type Step, type Turn } from "@/lab/torture/month/steps/step";
 import type { Place } from "@/lab/torture/month/subjects/subject";
 import type { Application } from "@/protocol/application";
@@ -25,12 +27,20 @@ const goBack = async ({ scene }: Turn, place: Place, revision: number): Promise<
 const partsOf = ({ name, groups, essentials }: Application): string[] =>
   essentials.filter((part) => groups.length > 1 || part !== name);
 
-/** It returns, because the earlier revision may be one in maintenance, or one without the service. */
+/** The earlier definition may be one in maintenance, or one without the service. Restoring that can need all nodes. */
+async function returnTo(turn: Turn, place: Place, revision: number): Promise<void> {
+  if (await goBack(turn, place, revision)) return;
+  for (const name of place.servers) await turn.scene.repairHost(name);
+  await until(`the return to revision ${revision}`, 120, () =>
+    pause(5000).then(() => goBack(turn, place, revision)),
+  );
+}
+
 export async function goBackAndForth(turn: Turn, place: Place): Promise<void> {
   const { revision: now } = await turn.scene.cluster(place);
   const earlier = turn.pick(Array.from({ length: now }, (_, index) => index + 1));
   turn.scene.say(`  from revision ${now} to ${earlier}`);
-  if (await goBack(turn, place, earlier)) await goBack(turn, place, now);
+  if (await goBack(turn, place, earlier)) await returnTo(turn, place, now);
 }
 
 /** Changes of the definition, also those that the console must refuse. */
@@ -89,7 +99,7 @@ export const edits = {
           fileText,
         })
       )
-        await goBack(turn, scene.place, cluster.revision);
+        await returnTo(turn, scene.place, cluster.revision);
     },
   },
   /** Moves the replication's network to the other cable. */
@@ -98,10 +108,11 @@ export const edits = {
     play(turn) {
       const { scene, cluster, node } = turn;
       const cable = cableOf(cluster) === "private" ? "spare" : "private";
+      const network = replicationNetworkOf(cluster);
       return edit(turn, {
         type: "set-network",
-        network: "private",
-        name: "private",
+        network,
+        name: network,
         description: "",
         enabled: true,
         role: "private",

@@ -15,7 +15,7 @@ async function cutPower({ scene, cluster, node }: Turn): Promise<void> {
 const isDamaged = ({ scene, cluster, dataSet }: Turn): boolean =>
   scene.evicted.size > 0 ||
   scene.otherSite !== null ||
-  cluster.state !== "healthy" ||
+  cluster.state !== "up" ||
   Object.values(cluster.nodes).some(({ state, agent }) => state !== "up" || agent !== "connected") ||
   dataSet.copies.some((copy) => copy.standing !== "absent" && !isUpToDate(copy));
 

@@ -4,7 +4,7 @@ import { adapters } from "@/lab/layout";
 import { command } from "@/lab/run-command";
 import { joinServer } from "@/lab/stand/join-servers";
 import { until } from "@/lab/stand/until";
-import { cableOf } from "@/lab/torture/month/cables";
+import { cableOf, networkOn } from "@/lab/torture/month/cables";
 import type { Scene } from "@/lab/torture/month/scene";
 import { isShownProtected, nodeCount, type Step } from "@/lab/torture/month/steps/step";
 
@@ -46,8 +46,8 @@ export const membership = {
         clusterId,
         serverId: await freeServer(scene, name),
         interfaces: {
-          public: { adapter: "eth0", address: addresses.public },
-          private: { adapter: adapters[cable], address: addresses[cable] },
+          [networkOn(cluster, "public")]: { adapter: "eth0", address: addresses.public },
+          [networkOn(cluster, cable)]: { adapter: adapters[cable], address: addresses[cable] },
         },
         plugs: { "power-switch": name },
       });

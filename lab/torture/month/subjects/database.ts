@@ -1,7 +1,9 @@
 import { hasRoomForCopy } from "@/features/database-replication/protocol";
 import { installOffered } from "@/lab/install-offered";
+import { replicationNetworkOf } from "@/lab/torture/month/cables";
 import {
   APPLICATION,
+  clusterAt,
   linesOf,
   type Place,
   type Subject,
@@ -60,7 +62,8 @@ export function databaseSubject(engine: keyof typeof engines): Subject {
       await installOffered(host, [host.name === CLIENT_HOST ? client : server]);
       if (host.name !== CLIENT_HOST) await host.run(["systemctl", "disable", engine]);
     },
-    async create({ stand, clusterId, address }, source, isFirst) {
+    async create(place, source, isFirst) {
+      const { stand, clusterId, address } = place;
       if (isFirst) {
         await source.run(["systemctl", "start", engine], { timeoutMs: 120_000 });
         await source.run([...local], { input: seed });
@@ -73,7 +76,7 @@ export function databaseSubject(engine: keyof typeof engines): Subject {
           engine,
           address,
           source: source.name,
-          network: "private",
+          network: replicationNetworkOf(await clusterAt(place)),
           // MariaDB has no identifier by which the console would recognise a former copy.
           setAside: !isFirst && engine === "mariadb",
         },

@@ -1,6 +1,13 @@
 import type { LabHost } from "@/lab/lab";
+import { replicationNetworkOf } from "@/lab/torture/month/cables";
 import { addLedgerService, ledgerService } from "@/lab/torture/month/subjects/ledger-service";
-import { APPLICATION, linesOf, type Subject, THREE_SERVERS } from "@/lab/torture/month/subjects/subject";
+import {
+  APPLICATION,
+  clusterAt,
+  linesOf,
+  type Subject,
+  THREE_SERVERS,
+} from "@/lab/torture/month/subjects/subject";
 import { LEDGER_FOLDER } from "@/lab/torture/stage";
 
 const device = "/dev/lab/data";
@@ -24,7 +31,8 @@ export const replicatedDiskSubject: Subject = {
   },
   async create(place, source, isFirst) {
     const { stand, clusterId } = place;
-    const nodes = Object.keys((await stand.client.state()).clusters[clusterId]?.nodes ?? {});
+    const cluster = await clusterAt(place);
+    const nodes = Object.keys(cluster.nodes);
     for (const node of nodes)
       if (isFirst || node !== source.name) await insertEmptyDisk(stand.lab.host(node));
     await stand.client.operate(
@@ -33,7 +41,7 @@ export const replicatedDiskSubject: Subject = {
         clusterId,
         name: APPLICATION,
         mountPoint: LEDGER_FOLDER,
-        network: "private",
+        network: replicationNetworkOf(cluster),
         disks: nodes.map((node) => ({ node, device })),
         source: isFirst ? null : source.name,
       },

@@ -17,6 +17,12 @@ export interface Place {
   servers: string[];
 }
 
+export async function clusterAt({ stand, clusterId }: Place): Promise<ClusterState> {
+  const cluster = (await stand.client.state()).clusters[clusterId];
+  if (!cluster) throw new Error("the console has lost the cluster");
+  return cluster;
+}
+
 /** One kind of data set: how it is set up, written, read and repaired. */
 export interface Subject {
   lab: Pick<LabOptions, "servers" | "kernel" | "sharedDisks" | "sharedDiskMiB">;
