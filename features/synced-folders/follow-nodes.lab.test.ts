@@ -209,4 +209,12 @@ describe("a synchronised folder", { timeout: 480_000 }, () => {
       expect(await sh(host, `${KEYS}; ls /var/lib/understudy/folders; cat page`)).toBe("old");
     expect(await sh(active, "cibadmin --query --scope configuration")).not.toContain("understudy-folder");
   });
+
+  it("synchronises again when Go Back restores it (L5)", async () => {
+    const expectedRevision = (await cluster())?.revision ?? 0;
+    await operate({ type: "configuration.revert", revision: expectedRevision - 1, expectedRevision });
+    await isProtected();
+    await sh(scene.stand.lab.host((await cluster())?.groups.Web?.owner ?? ""), "echo restored >page");
+    for (const host of [active, standby]) await eventually(host, "cat page").toBe("restored");
+  });
 });

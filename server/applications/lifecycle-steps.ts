@@ -1,5 +1,5 @@
 import { claimsOf } from "@/compiler/applications/applications";
-import { claimsMissingIn } from "@/compiler/applications/claim";
+import { type Claim, claimsMissingIn } from "@/compiler/applications/claim";
 import { FOLLOWS_SINCE } from "@/protocol/agent-protocol";
 import type { Definition } from "@/protocol/definition";
 import { phrase } from "@/protocol/phrase";
@@ -40,23 +40,27 @@ export async function prepareForNode<Name extends "addNode" | "evictNode" | "rep
   return inOrder(await prepareApplications(run, parts, name, event), () => followOnNodes(run, event));
 }
 
-/** The hooks that a change of the definition calls for: of deleted applications, and of changed addresses. */
+/** The hooks that a change of the definition calls for: of deleted and restored applications, and of changed addresses. */
 export async function prepareForChange(
   run: OperationRun,
   parts: ClusterParts,
   change: LifecycleEvents["changeAddresses"],
-  eraseData: boolean,
+  { eraseData, managed }: { eraseData: boolean; managed: readonly Claim["kind"][] },
 ): Promise<Afterwards> {
   const { before, after } = change;
   const halves: Afterwards[] = [];
+  const lifecycleOf = ({ kind }: Claim) => (kind === "promotable" ? undefined : parts.lifecycles[kind]);
   for (const claim of claimsMissingIn(claimsOf(after), claimsOf(before))) {
-    const lifecycle = claim.kind !== "promotable" && parts.lifecycles[claim.kind];
-    if (lifecycle)
+    const own = lifecycleOf(claim);
+    if (own)
       halves.push(
-        await prepareApplications(run, parts, "deleteApplication", { ...change, claim, eraseData }, [
-          lifecycle,
-        ]),
+        await prepareApplications(run, parts, "deleteApplication", { ...change, claim, eraseData }, [own]),
       );
+  }
+  for (const claim of claimsMissingIn(claimsOf(before), claimsOf(after))) {
+    const restore = managed.includes(claim.kind) ? undefined : lifecycleOf(claim)?.restoreApplication;
+    const afterwards = typeof restore === "function" && (await restore(run, parts, { ...change, claim }));
+    if (afterwards) halves.push(afterwards);
   }
   const addressesOf = (definition: Definition) =>
     JSON.stringify([definition.name, nodeAddressesOf(definition)]);

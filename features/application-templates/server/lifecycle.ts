@@ -12,5 +12,6 @@ export const templateLifecycle: FeatureLifecycle = {
   maintenance: nothing,
   destroy: nothing,
   release: nothing,
+  restoreApplication: nothing,
   deleteApplication: nothing,
 };

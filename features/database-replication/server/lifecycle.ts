@@ -135,5 +135,6 @@ export const databaseLifecycle: FeatureLifecycle = {
   maintenance,
   destroy,
   release: { nothing: "The resource agent needs neither the console nor the running agent." },
+  restoreApplication: { nothing: "The guard refuses that." },
   deleteApplication,
 };

@@ -18,6 +18,7 @@ export const targetLifecycle: FeatureLifecycle = {
   maintenance: { nothing: "The kernel serves the target without Pacemaker's monitors." },
   destroy: { nothing: ON_NO_NODE },
   release: { nothing: "The agent's package, which has the resource agent, stays installed." },
+  restoreApplication: { nothing: ON_NO_NODE },
   deleteApplication: { nothing: ON_NO_NODE },
 };
 

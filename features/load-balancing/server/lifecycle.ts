@@ -19,5 +19,6 @@ export const farmLifecycle: FeatureLifecycle = {
   maintenance: { nothing: "The servers check each other without Pacemaker's monitors." },
   destroy: STOPPED,
   release: { nothing: "A farm does not need the console." },
+  restoreApplication: { nothing: "The resource agent makes everything when it starts." },
   deleteApplication: STOPPED,
 };

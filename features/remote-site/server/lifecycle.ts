@@ -18,6 +18,7 @@ export const siteLifecycle: FeatureLifecycle = {
     () =>
       endOtherEnds(run, Site.allOf(run, parts, clusterId, before)),
   release: { nothing: "The nodes send and receive copies without the console." },
+  restoreApplication: { nothing: "The guard refuses that." },
   deleteApplication:
     async (run, parts, { clusterId, before, claim }) =>
     async () => {

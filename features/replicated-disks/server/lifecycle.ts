@@ -119,6 +119,10 @@ export const replicatedDiskLifecycle: FeatureLifecycle = {
     return inTurn(releases);
   },
   release: { nothing: "DRBD's file and handler work without the console and its agent." },
+  restoreApplication: {
+    nothing:
+      "It may be a disk that other tools set up. Without DRBD's file it fails to start, and touches no disk.",
+  },
   async deleteApplication(run, parts, event) {
     const disk = drbdResources(event.before).find(({ drbd }) => drbd === event.claim.id);
     return disk && prepareRelease(run, parts, event, disk, event.eraseData ? "erase" : "keep");

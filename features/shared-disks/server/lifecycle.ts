@@ -35,6 +35,7 @@ export const sharedDiskLifecycle: FeatureLifecycle = {
   maintenance: { nothing: "Logins and multipath work without Pacemaker's monitors." },
   destroy: { nothing: "The logins stay, so that the last owner can still activate and mount the disk." },
   release: { nothing: "Logins and LVM's system ID work without the console and its agent." },
+  restoreApplication: { nothing: "The deletion left the disk and the logins as they were." },
   deleteApplication: { nothing: "The data stays on the array, and other disks may use the same logins." },
 };
 

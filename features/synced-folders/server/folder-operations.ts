@@ -59,6 +59,8 @@ export const folderOperations = ({
             clusterId,
             revisionReason("revised.folder-synchronised", { path: settings.directory }),
             (before) => withPublishedKeys(withFolder(before, folder), folder.id, keys),
+            {},
+            { managed: ["folder"] },
           ),
         )
         .catch(async (thrown) => {

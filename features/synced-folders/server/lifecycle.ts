@@ -1,5 +1,5 @@
-import { foldersOf } from "@/features/synced-folders/compiler/folders";
-import { FOLDERS_SINCE, folderPackages } from "@/features/synced-folders/protocol";
+import { type Folder, foldersOf } from "@/features/synced-folders/compiler/folders";
+import { FOLDERS_SINCE, folderPackages, type NodeKeys } from "@/features/synced-folders/protocol";
 import {
   exchangeKeys,
   hostKeyOf,
@@ -37,6 +37,7 @@ export const folderLifecycle: FeatureLifecycle = {
   maintenance: { nothing: "The rounds and the placement do not depend on Pacemaker's monitors." },
   destroy: { nothing: "Each agent deletes its keys and records when it leaves." },
   release: { nothing: "The nodes synchronise without the console." },
+  restoreApplication: restoreFolder,
   deleteApplication:
     async (run, parts, { clusterId, after, claim: { id } }) =>
     async () => {
@@ -72,10 +73,38 @@ async function admitServer(
       const keys = await run.step(phrase("step.folder-keys", { path: folder.settings.directory }), {}, () =>
         exchangeKeys(run, after, folder),
       );
-      const reason = revisionReason("revised.folder-keys", { path: folder.settings.directory });
-      await changeDefinition(run, parts, clusterId, reason, (now) => withPublishedKeys(now, folder.id, keys));
+      await publishKeys(run, parts, clusterId, folder, keys);
     }
   };
+}
+
+/** The deletion removed the keys, so the nodes get new ones before the resource starts. */
+async function restoreFolder(
+  run: OperationRun,
+  parts: ClusterParts,
+  { clusterId, after, claim }: LifecycleEvents["restoreApplication"],
+): Promise<Afterwards | undefined> {
+  const folder = foldersOf(after).find(({ id }) => id === claim.id);
+  if (!folder) return undefined;
+  const nodes = participantsOf(after);
+  const away = nodes.find((node) => !run.isConnected(node));
+  if (away) throw problemError({ code: "folder.needs-node", params: { node: away.name } });
+  await installOn(run, nodes, [...folderPackages]);
+  const keys = await run.step(phrase("step.folder-keys", { path: folder.settings.directory }), {}, () =>
+    exchangeKeys(run, after, folder),
+  );
+  return () => publishKeys(run, parts, clusterId, folder, keys);
+}
+
+async function publishKeys(
+  run: OperationRun,
+  parts: ClusterParts,
+  clusterId: string,
+  { id, settings }: Folder,
+  keys: NodeKeys["nodes"],
+): Promise<void> {
+  const reason = revisionReason("revised.folder-keys", { path: settings.directory });
+  await changeDefinition(run, parts, clusterId, reason, (now) => withPublishedKeys(now, id, keys));
 }
 
 /** Also reaches older agents, which do not follow the cluster by themselves. */

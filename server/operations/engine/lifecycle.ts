@@ -26,6 +26,8 @@ export interface LifecycleEvents {
   release: OfCluster;
   /** Only for the claim's own feature. The nodes have stopped its resources when the second half runs. */
   deleteApplication: Change & { claim: Claim; eraseData: boolean };
+  /** Only for the claim's own feature: Go Back, an import or XML adds an application that is not set up on the nodes. */
+  restoreApplication: Change & { claim: Claim };
 }
 
 /** The second half of a hook. It runs when the change is stored, so its failure rolls nothing back. */

@@ -44,7 +44,7 @@ export async function changeDefinition(
   change: (definition: Definition) => Definition,
   /** New secrets, beside those that are kept. */
   given: Secrets = {},
-  { managed, eraseData = false }: Intent = {},
+  { managed = [], eraseData = false }: Intent = {},
 ): Promise<{ stored: StoredDefinition; on: Participant }> {
   const before = await parts.definitions.load(clusterId);
   const changed = definitionSchema.parse(change(before.definition));
@@ -68,7 +68,7 @@ export async function changeDefinition(
     await requireDelayWrapper(run, participantsOf(definition));
   const epoch = await requireNoDrift(run, before, on);
   const changing = { clusterId, before: before.definition, after: definition };
-  const followChange = await prepareForChange(run, parts, changing, eraseData);
+  const followChange = await prepareForChange(run, parts, changing, { eraseData, managed });
   const { configuration: old } = compile(before.definition, before.secrets);
   const { configuration } = compile(definition, secrets);
   const gone = goneResources(before.definition, definition);
