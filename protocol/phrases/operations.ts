@@ -29,6 +29,8 @@ export const operations = {
   "step.remove-configuration": "Remove the cluster's configuration from {node}",
   "step.clean-up": "Remove the cluster's configuration from {node}",
   "create.other-cluster": "{node} now has another cluster, which was not changed",
+  "add-node.missed":
+    "{node} is off and does not know {added} yet. When it is back, choose Restore Configuration in the warning about its corosync.conf.",
   "remove.not-stopped":
     "{resources} could not be stopped before the nodes. Only the node that stops last is certain to have the last writes.",
   "remove.unreachable": "{node} is not connected and still has this cluster's configuration",

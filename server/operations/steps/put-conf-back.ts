@@ -34,11 +34,18 @@ export async function putConfBack(run: OperationRun, definition: Definition, on:
   if (found.every((each) => isSame(each.corosyncConf, corosyncConf))) return;
   const speakers = await readSpeakers(run, nodes, definition);
   const links = heartbeatLinks(definition).map(({ number }) => number);
-  requireTogether(speakers, standing(speakers, links, readMembers(corosyncConf, definition.nodes).nodes));
+  // A node that was off when another was added is no member, so it has no connection to lose.
+  const strangers = speakers.filter((one) => speakers.some((other) => !knows(one, other)));
+  const members = speakers.filter((each) => !strangers.includes(each));
+  requireTogether(members, standing(speakers, links, readMembers(corosyncConf, definition.nodes).nodes));
   const decided = timingOf(definition);
   const longest = longestOf(found.map((each) => each.corosyncConf)) ?? decided;
   for (const stage of timingStages(longest, decided, definition.nodes.length)) {
     await distributeConf(run, nodes, withTiming(definition, stage), engineNameOf(definition), on);
+    for (const { node } of strangers)
+      await run.step(phrase("step.reload-links"), { node: node.name }, () =>
+        run.task(node, "cluster.reload-corosync", {}),
+      );
     await waitTaken(run, speakers, links);
     if (stage !== decided) await waitTiming(run, speakers, stage, definition);
   }
@@ -51,6 +58,9 @@ export async function putConfBack(run: OperationRun, definition: Definition, on:
     ),
   );
 }
+
+const knows = (one: Speaker, other: Speaker): boolean =>
+  one === other || one.links.some(({ peers }) => peers.some(({ nodeId }) => nodeId === other.nodeId));
 
 /** The longest timing of the files that can be read: from a token that was made longer by hand it is steps back too. */
 const longestOf = (found: string[]) =>
