@@ -28,6 +28,9 @@ export const remoteSiteSubject: Subject = {
   servers: ["alpha", "bravo"],
   async prepare(host) {
     await ledgerService.prepare(host);
+    // All hosts of a lab see its shared disk, but another site would not.
+    if (host.name === FAR_SERVER)
+      await host.writeFile("/etc/lvm/lvmlocal.conf", 'devices { global_filter = [ "r|/dev/ubdc|" ] }\n');
     await host.run(["systemctl", "enable", "--now", "ssh"], { timeoutMs: 60_000 });
     await host.run(["sync"]);
   },
