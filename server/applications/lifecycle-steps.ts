@@ -64,8 +64,11 @@ export async function prepareForChange(
   }
   const addressesOf = (definition: Definition) =>
     JSON.stringify([definition.name, nodeAddressesOf(definition)]);
-  if (addressesOf(before) !== addressesOf(after))
+  if (addressesOf(before) !== addressesOf(after)) {
     halves.push(await prepareApplications(run, parts, "changeAddresses", change));
+    // Only the old addresses tell the nodes which network their applications use.
+    await followOnNodes(run, { ...change, after: before });
+  }
   return halves.length === 0 ? inOrder() : inOrder(...halves, () => followOnNodes(run, change));
 }
 
