@@ -91,8 +91,8 @@ export function bringBack(scene: Scene): Promise<boolean> {
   );
 }
 
-/** Repairs everything. Returns whether the console then shows every copy as up to date, and at least two. */
-export async function protectAgain(scene: Scene): Promise<boolean> {
+/** Repairs everything. @throws Error unless the console then shows every copy as up to date, and at least two */
+export async function requireProtected(scene: Scene): Promise<void> {
   await repairByHand(scene);
   const isProtected = async () => {
     const { dataSet } = await scene.now();
@@ -104,7 +104,7 @@ export async function protectAgain(scene: Scene): Promise<boolean> {
     if (copies.length < Math.min(2, dataSet.copies.length) || !copies.every(isUpToDate)) return false;
     return !scene.otherSite || settleSites(scene, scene.otherSite);
   };
-  return advisedUntil(scene, isProtected, async () => {
+  const isRepaired = await advisedUntil(scene, isProtected, async () => {
     const { cluster, dataSet } = await scene.now();
     // Not a problem, so the attention list does not offer it.
     for (const { name: node, state } of Object.values(cluster.nodes))
@@ -112,4 +112,5 @@ export async function protectAgain(scene: Scene): Promise<boolean> {
     for (const { place, standing, isPresent } of dataSet.copies)
       if (standing === "absent" && isPresent) await scene.subject.addCopy?.(scene, place);
   });
+  if (!isRepaired) throw new Error("the application could not be protected again from the console");
 }

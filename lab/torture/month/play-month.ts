@@ -3,7 +3,7 @@ import { makeCluster, openStand, type Stand } from "@/lab/stand/stand";
 import { until } from "@/lab/stand/until";
 import { groupAddress } from "@/lab/stand/web-cluster";
 import { keepEvidence } from "@/lab/torture/month/evidence";
-import { bringBack } from "@/lab/torture/month/follow-advice";
+import { bringBack, requireProtected } from "@/lab/torture/month/follow-advice";
 import { Scene } from "@/lab/torture/month/scene";
 import { commands } from "@/lab/torture/month/steps/commands";
 import { edits } from "@/lab/torture/month/steps/edits";
@@ -96,7 +96,7 @@ async function setUp(stand: Stand, subject: Subject, say: Scene["say"]): Promise
   await subject.create(scene.place, lab.host("alpha"), true);
   scene.otherSite = (await subject.addSite?.(scene.place)) ?? null;
   scene.ledger.start();
-  await faults.repair.play({ scene });
+  await requireProtected(scene);
   return scene;
 }
 

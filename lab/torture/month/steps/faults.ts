@@ -1,6 +1,6 @@
 import { until } from "@/lab/stand/until";
 import { cableOf } from "@/lab/torture/month/cables";
-import { protectAgain } from "@/lab/torture/month/follow-advice";
+import { requireProtected } from "@/lab/torture/month/follow-advice";
 import { isShownProtected, type Step, type Turn } from "@/lab/torture/month/steps/step";
 import { isUpToDate } from "@/protocol/application";
 
@@ -85,9 +85,8 @@ export const faults = {
   repair: {
     weight: 6,
     isPossible: isDamaged,
-    async play({ scene }: Pick<Turn, "scene">) {
-      if (!(await protectAgain(scene)))
-        scene.violated("the application could not be protected again from the console");
+    async play({ scene }) {
+      await requireProtected(scene);
       for (const name of scene.evicted) await scene.requireNoLeftovers(name, "node");
       scene.evicted.clear();
     },

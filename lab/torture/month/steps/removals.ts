@@ -1,15 +1,11 @@
 import { makeCluster } from "@/lab/stand/stand";
-import { protectAgain } from "@/lab/torture/month/follow-advice";
+import { requireProtected } from "@/lab/torture/month/follow-advice";
 import type { Scene } from "@/lab/torture/month/scene";
 import { nodeCount, type Step, type Turn } from "@/lab/torture/month/steps/step";
 import { newestCopyOf } from "@/protocol/application";
 
 /** MariaDB and a replicated disk are set up on exactly two nodes. */
 const canSetUpAgain = (turn: Turn): boolean => nodeCount(turn) === 2 && turn.scene.otherSite === null;
-
-async function requireProtected(scene: Scene): Promise<void> {
-  if (!(await protectAgain(scene))) throw new Error("the application could not be protected again");
-}
 
 /** Makes the application again from the copy that the console named before `remove`, which returns whether it did. */
 async function removeAndSetUpAgain(scene: Scene, remove: () => Promise<boolean>): Promise<void> {

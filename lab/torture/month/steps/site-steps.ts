@@ -1,5 +1,5 @@
 import { until } from "@/lab/stand/until";
-import { protectAgain } from "@/lab/torture/month/follow-advice";
+import { requireProtected } from "@/lab/torture/month/follow-advice";
 import { readSites, resource } from "@/lab/torture/month/sites";
 import { goBackAndForth } from "@/lab/torture/month/steps/edits";
 import type { Step, Turn } from "@/lab/torture/month/steps/step";
@@ -25,13 +25,14 @@ export const siteSteps = {
   ),
   /** The link is made again by the next repair. */
   unlink: withSite(1, async ({ scene, clusterId }) => {
-    if ((await protectAgain(scene)) && (await scene.ask({ type: "remote-site.unlink", clusterId, resource })))
+    await requireProtected(scene);
+    if (await scene.ask({ type: "remote-site.unlink", clusterId, resource }))
       for (const { name } of scene.place.stand.lab.hosts) await scene.requireNoLeftovers(name, "application");
   }),
   /** The standby takes over. It may lose the writes after the recovery point that the dialog shows, and no others. */
   "lose-site": withSite(3, async ({ scene }, other) => {
-    const before = await readSites(scene, other);
-    if (!before?.there.isPresent || before.there.standing !== "behind" || before.needsChoice) return;
+    await requireProtected(scene);
+    await until("a recovery point", 360, async () => (await readSites(scene, other))?.there.behindSince);
     await Promise.all(scene.place.servers.map((name) => scene.host(name).crash()));
     const since = await until("a takeover is offered", 90, async () => {
       const sites = await readSites(scene, other);
