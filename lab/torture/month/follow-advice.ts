@@ -1,9 +1,8 @@
-import { recommendedCopy } from "@/components/applications/copy-advice";
 import { until } from "@/lab/stand/until";
 import type { Scene } from "@/lab/torture/month/scene";
 import { settleSites } from "@/lab/torture/month/sites";
 import type { Request } from "@/lab/torture/month/subjects/subject";
-import { isUpToDate } from "@/protocol/application";
+import { isUpToDate, newestCopyOf } from "@/protocol/application";
 import type { AttentionRemedy } from "@/protocol/attention";
 
 /** How long a person watches before the next click. */
@@ -55,8 +54,8 @@ async function followAdvice(scene: Scene): Promise<void> {
     await scene.ask(request);
   if (requests.length > 0) return;
   const { cluster, dataSet } = await scene.now();
-  const copy = dataSet.needsChoice ? recommendedCopy(dataSet) : null;
-  const choice = copy && scene.subject.choose?.(cluster.id, dataSet.resource, copy.place);
+  const copy = dataSet.needsChoice ? newestCopyOf(dataSet) : null;
+  const choice = copy?.isPresent && scene.subject.choose?.(cluster.id, dataSet.resource, copy.place);
   if (choice) await scene.ask(choice);
 }
 
@@ -110,7 +109,7 @@ export async function requireProtected(scene: Scene): Promise<void> {
     for (const { name: node, state } of Object.values(cluster.nodes))
       if (state === "paused") await scene.ask({ type: "node.resume", clusterId: cluster.id, node });
     for (const { place, standing, isPresent } of dataSet.copies)
-      if (standing === "absent" && isPresent) await scene.subject.addCopy?.(scene, place);
+      if (standing === "absent" && isPresent) await scene.addCopy(place);
   });
   if (!isRepaired) throw new Error("the application could not be protected again from the console");
 }

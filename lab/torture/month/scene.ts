@@ -93,6 +93,11 @@ export class Scene {
     }
   }
 
+  async addCopy(node: string): Promise<void> {
+    const request = await this.subject.addCopy?.(this.place, node);
+    if (request) await this.ask(request);
+  }
+
   /** Whether a client can write within this time. */
   serves(seconds: number): Promise<boolean> {
     const since = performance.now();

@@ -1,24 +1,21 @@
-import { endIn } from "@/features/remote-site/model/link-ends";
-import { siteCopies } from "@/features/remote-site/model/site-copies";
 import type { Scene } from "@/lab/torture/month/scene";
-import { APPLICATION, type Place } from "@/lab/torture/month/subjects/subject";
+import { APPLICATION, clusterAt, type Place } from "@/lab/torture/month/subjects/subject";
 
 /** Mounts the disk, at both sites. */
 export const resource = `${APPLICATION}-Files`;
 
-/** The copies of the site that clients use and of the other one, as Choose Active Site shows them. null: there is no link. */
-export async function readSites(scene: Scene, other: Place) {
-  const [own, theirs] = [await scene.cluster(), await scene.cluster(other)];
-  const link = own.remoteLinks[0];
-  if (!link) return null;
-  const { copies, needsChoice } = siteCopies(endIn(own, link.id, ""), endIn(theirs, link.id, ""));
-  const [here, there] = copies;
-  if (!here || !there) return null;
-  return { here, there, needsChoice, isActiveHere: link.role === "active" };
+/** What the console shows of one site. `link` is missing if there is none. */
+export async function readSite(site: Place) {
+  const { remoteLinks, resources, attention } = await clusterAt(site);
+  return {
+    link: remoteLinks[0],
+    isPresent: resources[resource]?.state === "online",
+    needsChoice: attention.some(({ remedies }) => remedies.some((each) => each.do === "choose-site")),
+  };
 }
 
 /** Links the sites, and has the first copy sent. */
-export async function linkSites(scene: Scene, other: Place): Promise<void> {
+async function linkSites(scene: Scene, other: Place): Promise<void> {
   const standby = { clusterId: other.clusterId, resource };
   const isLinked = await scene.ask({
     type: "remote-site.link",
@@ -34,17 +31,18 @@ export async function linkSites(scene: Scene, other: Place): Promise<void> {
 
 /** Makes the link again if it is gone, and keeps the site that the console says served last. Returns whether all was well. */
 export async function settleSites(scene: Scene, other: Place): Promise<boolean> {
-  const sites = await readSites(scene, other);
-  if (!sites) await linkSites(scene, other);
-  if (!sites?.here.isPresent || !sites.there.isPresent) return false;
-  if (sites.there.servedLast) scene.swapSites();
-  else if (!sites.needsChoice) return true;
-  else if (sites.here.servedLast)
+  const [here, there] = [await readSite(scene.place), await readSite(other)];
+  if (!here.isPresent || !there.isPresent) return false;
+  if (!here.link) await linkSites(scene, other);
+  if (!here.link?.files || !there.link?.files) return false;
+  if (there.link.files.term > here.link.files.term) scene.swapSites();
+  else if (!here.needsChoice && !there.needsChoice) return true;
+  else
     await scene.ask({
       type: "remote-site.switch",
       clusterId: scene.place.clusterId,
       resource,
-      force: !sites.isActiveHere,
+      force: here.link.role === "standby",
       reason: "it served last",
     });
   return false;

@@ -51,7 +51,7 @@ export const membership = {
         },
         plugs: { "power-switch": name },
       });
-      if (isAdded) await scene.subject.addCopy?.(scene, name);
+      if (isAdded) await scene.addCopy(name);
     },
   },
   /** The disk of the old machine is lost, so it is played only while the console shows two copies as up to date. */

@@ -1,6 +1,6 @@
 import { until } from "@/lab/stand/until";
 import { requireProtected } from "@/lab/torture/month/follow-advice";
-import { readSites, resource } from "@/lab/torture/month/sites";
+import { readSite, resource } from "@/lab/torture/month/sites";
 import { goBackAndForth } from "@/lab/torture/month/steps/edits";
 import type { Step, Turn } from "@/lab/torture/month/steps/step";
 import type { Place } from "@/lab/torture/month/subjects/subject";
@@ -14,7 +14,8 @@ const withSite = (weight: number, play: (turn: Turn, other: Place) => Promise<un
 
 export const siteSteps = {
   "switch-sites": withSite(6, async ({ scene }, { clusterId }) => {
-    if (await scene.ask({ type: "remote-site.switch", clusterId, resource })) scene.swapSites();
+    if (await scene.ask({ type: "remote-site.switch", clusterId, resource, reason: "planned" }))
+      scene.swapSites();
   }),
   rehearse: withSite(3, ({ scene }, { clusterId }) =>
     scene.ask({ type: "remote-site.rehearse", clusterId, resource }),
@@ -32,11 +33,11 @@ export const siteSteps = {
   /** The standby takes over. It may lose the writes after the recovery point that the dialog shows, and no others. */
   "lose-site": withSite(3, async ({ scene }, other) => {
     await requireProtected(scene);
-    await until("a recovery point", 360, async () => (await readSites(scene, other))?.there.behindSince);
+    await until("a recovery point", 360, async () => (await readSite(other)).link?.receivedAt);
     await Promise.all(scene.place.servers.map((name) => scene.host(name).crash()));
     const since = await until("a takeover is offered", 90, async () => {
-      const sites = await readSites(scene, other);
-      return sites?.needsChoice && sites.there.behindSince;
+      const { needsChoice, link } = await readSite(other);
+      return needsChoice && link?.receivedAt;
     });
     const { clusterId } = other;
     if (!(await scene.ask({ type: "remote-site.switch", clusterId, resource, force: true, reason: "lost" })))

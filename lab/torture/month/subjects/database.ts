@@ -1,4 +1,3 @@
-import { hasRoomForCopy } from "@/features/database-replication/protocol";
 import { installOffered } from "@/lab/install-offered";
 import { replicationNetworkOf } from "@/lab/torture/month/cables";
 import {
@@ -15,6 +14,7 @@ const TABLE = "create table entries (id int primary key);";
 const engines = {
   postgresql: {
     server: "postgresql",
+    mostCopies: Number.POSITIVE_INFINITY,
     client: "postgresql-client",
     local: ["runuser", "-u", "postgres", "--", "psql", "-XAtq", "-vON_ERROR_STOP=1"],
     seed: `create user shop password 'shop'; create database shop owner shop;\n\\c shop\nset role shop; ${TABLE}`,
@@ -29,6 +29,7 @@ const engines = {
   },
   mariadb: {
     server: "mariadb-server",
+    mostCopies: 2,
     client: "mariadb-client",
     local: ["mariadb", "-BN"],
     seed: `create database shop; grant all on shop.* to shop identified by 'shop'; use shop; ${TABLE}`,
@@ -51,7 +52,7 @@ const CLIENT_HOST = "delta";
 
 /** A synchronously replicated database. */
 export function databaseSubject(engine: keyof typeof engines): Subject {
-  const { server, client, local, seed, remote, traces } = engines[engine];
+  const { server, mostCopies, client, local, seed, remote, traces } = engines[engine];
   const ask = ({ stand, address }: Place, input: string) =>
     stand.lab.host(CLIENT_HOST).exec(["timeout", "4", ...remote(address)], { input });
   return {
@@ -104,10 +105,10 @@ export function databaseSubject(engine: keyof typeof engines): Subject {
       acceptLoss: true,
       reason: "recommended",
     }),
-    async addCopy(scene, node) {
-      const { id: clusterId, databases } = await scene.cluster();
-      for (const { name: resource } of databases.filter(hasRoomForCopy))
-        await scene.ask({ type: "database.add-standby", clusterId, resource, node });
+    async addCopy(place, node) {
+      const [database] = (await clusterAt(place)).databases;
+      if (!database || database.copies.filter(({ record }) => record).length >= mostCopies) return null;
+      return { type: "database.add-standby", clusterId: place.clusterId, resource: database.name, node };
     },
     leftovers: (host) => linesOf(host, `${traces}; find /var/lib/understudy-databases -name '*.json'`),
   };

@@ -56,12 +56,12 @@ export const replicatedDiskSubject: Subject = {
     node,
     reason: "recommended",
   }),
-  async addCopy(scene, node) {
-    const { id: clusterId, replicatedDisks } = await scene.cluster();
+  async addCopy(place, node) {
+    const { id: clusterId, replicatedDisks } = await clusterAt(place);
     const disk = replicatedDisks.find(({ needDisk }) => needDisk?.includes(node));
-    if (!disk) return;
-    await insertEmptyDisk(scene.host(node));
-    await scene.ask({ type: "replicated-disk.replace", clusterId, resource: disk.name, node, device });
+    if (!disk) return null;
+    await insertEmptyDisk(place.stand.lab.host(node));
+    return { type: "replicated-disk.replace", clusterId, resource: disk.name, node, device };
   },
   leftovers: (host) => linesOf(host, "ls /etc/drbd.d/*.res; grep -s cs: /proc/drbd"),
 };

@@ -2,7 +2,6 @@ import type { LabHost } from "@/lab/lab";
 import type { LabOptions } from "@/lab/open-lab";
 import type { Stand } from "@/lab/stand/stand";
 import type { LabCluster } from "@/lab/stand/web-cluster";
-import type { Scene } from "@/lab/torture/month/scene";
 import type { ClusterState } from "@/protocol/console-state";
 
 export type Request = Parameters<Stand["client"]["operate"]>[0];
@@ -45,8 +44,8 @@ export interface Subject {
   mayLoseSeconds?(cluster: ClusterState): number;
   /** The request of the dialog that chooses between copies. Missing: there is only one. */
   choose?(clusterId: string, resource: string, node: string): Request;
-  /** Gives a node its copy, if the console offers that. Missing: a new node gets it by itself. */
-  addCopy?(scene: Scene, node: string): Promise<unknown>;
+  /** Prepares the request that gives a node its copy; null: the console offers none. Missing: a new node gets it by itself. */
+  addCopy?(place: Place, node: string): Promise<Request | null>;
   /** What the console set up on this host and has not removed, after the host or the application was removed. */
   leftovers(host: LabHost, removed: "node" | "application"): Promise<string[]>;
 }
