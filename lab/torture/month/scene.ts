@@ -85,6 +85,8 @@ export class Scene {
     } catch (thrown) {
       if (!(thrown instanceof ProblemError)) throw thrown;
       const { code, message } = thrown.problem;
+      // A mistake of the test must not pass as a refusal.
+      if (/^(request\.|reason\.needed$)/.test(code)) throw thrown;
       this.say(`  ${request.type}: ${code}: ${message}`);
       if (code === "internal.unexpected") this.violated(`${request.type} failed with an internal error`);
       if (refusal.test(code) && (await revisions()) !== before)

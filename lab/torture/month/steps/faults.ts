@@ -5,6 +5,7 @@ import { isShownProtected, type Step, type Turn } from "@/lab/torture/month/step
 import { isUpToDate } from "@/protocol/application";
 
 const FAILOVER_SECONDS = 90;
+const NOTICE_SECONDS = 10;
 
 /** Only the turn's node gets power again. */
 async function cutPower({ scene, cluster, node }: Turn): Promise<void> {
@@ -29,6 +30,12 @@ export const faults = {
       await scene.host(node).crash();
       if (isShownProtected(turn) && !(await scene.serves(FAILOVER_SECONDS)))
         scene.violated(`the application was shown as protected, but did not survive the crash of ${node}`);
+      // The next step must not be judged by what the console showed before this one.
+      await until(
+        "the crash is seen",
+        NOTICE_SECONDS,
+        async () => (await scene.cluster()).state !== "up",
+      ).catch(() => null);
     },
   },
   "switch-off": {
