@@ -18,11 +18,12 @@ it.each(Object.keys(subjects) as MonthOptions["kind"][])(
 it(
   "without the guard, evicting the only current copy loses writes, and the test sees it (L1)",
   async () => {
-    const only = ["cable", "evict", "add-node", "repair"];
+    // This seed drains the standby, and then evicts the primary.
+    const only = ["drain", "evict"];
     const { lost } = await playMonth({
       kind: "postgresql",
-      seed: 1,
-      steps: 30,
+      seed: 25,
+      steps: 2,
       only,
       withoutGuard: true,
       say,

@@ -1,7 +1,7 @@
 import { readFile, writeFile } from "node:fs/promises";
 
 /** The functions of the console that refuse a change for the sake of data. */
-const guards = ["requireDataSafe", "requireDataOn", "requireDataElsewhere"];
+const guards = ["requireDataSafe", "requireDataOn", "requireDataElsewhere", "waitForSuccessors"];
 
 /** Beside the built console, because it finds its files from there. */
 const PROGRAM = "dist/server-without-guard.mjs";
@@ -13,7 +13,10 @@ export async function consoleWithoutGuard(): Promise<string> {
     const start = `function ${name}(`;
     if (program.split(start).length !== 2)
       throw new Error(`the built console has no single function ${name}`);
-    program = program.replace(start, `function ${name}(){}function ${name}Unused(`);
+    program = program.replace(
+      new RegExp(`(async )?function ${name}\\(`),
+      `$1function ${name}(){}$1function ${name}Unused(`,
+    );
   }
   await writeFile(PROGRAM, program);
   return PROGRAM;

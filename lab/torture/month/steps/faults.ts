@@ -34,7 +34,7 @@ export const faults = {
       await until(
         "the crash is seen",
         NOTICE_SECONDS,
-        async () => (await scene.cluster()).state !== "up",
+        async () => (await scene.cluster()).nodes[node]?.state !== "up",
       ).catch(() => null);
     },
   },
