@@ -293,6 +293,8 @@ export const problems = {
   "node.unknown": "The cluster has no node {node}. It may have been evicted in the meantime.",
   "node.paused":
     "{node} is paused, so no group can move there. Nothing was changed. Resume the node, or choose another one.",
+  "evict.nobody-else":
+    "No other node is connected and runs the cluster service, so {node} cannot be evicted. Nothing was changed. Start another node first.",
   "node.last":
     "{node} is the last node, or not in this cluster. You cannot evict the last node; destroy the cluster instead.",
   "node.not-known-down":

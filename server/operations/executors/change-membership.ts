@@ -133,8 +133,7 @@ export async function evictNode(
   requireConfirmed(request.node, request.confirmName);
   const evicted = participantsOf(stored.definition).find(({ name }) => name === request.node);
   const rest = participantsOf(stored.definition).filter(({ name }) => name !== request.node);
-  const [next] = rest;
-  if (!evicted || !next) throw lastNode(request.node);
+  if (!evicted || rest.length === 0) throw lastNode(request.node);
   const state = parts.stateOf(stored.clusterId);
   const definition = definitionWithout(stored.definition, request, state);
   const commanding = await commander(run, parts, stored);
@@ -142,7 +141,9 @@ export async function evictNode(
     throw notKnownDown(evicted.name);
   }
   const on =
-    rest.find(({ name }) => name === commanding.name) ?? rest.find((node) => run.isConnected(node)) ?? next;
+    rest.find(({ name }) => name === commanding.name) ??
+    rest.find((node) => run.isConnected(node) && parts.nodeState(stored.clusterId, node.name) !== "down");
+  if (!on) throw problemError({ code: "evict.nobody-else", params: { node: evicted.name } });
   await requireNoDrift(run, stored, on);
   if (stored.definition.witness) requireAgents(away(run, rest));
   const change = { clusterId: stored.clusterId, before: stored.definition, after: definition };

@@ -242,6 +242,8 @@ export const problems: Record<keyof typeof english, string> = {
     "{node} 原来的服务器可能仍在群集中运行。未做任何更改。请将其关闭，等节点显示为“停机”后再试。",
   "node.unknown": "群集中没有节点 {node}。它可能在此期间已被逐出。",
   "node.paused": "{node} 已暂停，组不能移到该节点。未做任何更改。请恢复该节点，或选择其他节点。",
+  "evict.nobody-else":
+    "没有其他已连接且正在运行群集服务的节点，因此无法逐出 {node}。未做任何更改。请先启动另一个节点。",
   "node.last": "{node} 是最后一个节点，或不属于此群集。不能逐出最后一个节点；请改为销毁群集。",
   "node.not-known-down":
     "{node} 上的代理未连接，也没有其他节点能确认 {node} 已停机。它可能仍在运行其组。未做任何更改。请使代理恢复连接，或先关闭该服务器。",
