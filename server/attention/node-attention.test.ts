@@ -117,3 +117,15 @@ describe("the attention list", () => {
     ]);
   });
 });
+
+it("offers to start the stopped cluster service that a paused node needs for quorum", () => {
+  const [first] = attentionWhen(({ pacemaker, membership, view }, server) => {
+    if (server === BETA) Object.assign(view, { engine: "stopped", pacemaker: null, membership: null });
+    Object.assign(membership, { members: [1], quorate: false });
+    pacemaker.quorate = false;
+    Object.assign(pacemaker.nodes[0] ?? {}, { standby: true });
+    Object.assign(pacemaker.nodes[1] ?? {}, { online: false, unclean: true });
+  });
+  expect(first).toMatchObject({ kind: "quorum-lost", remedies: [{ do: "start-service", node: "beta" }] });
+  expect(first?.causes[0]?.params).toEqual({ nodes: "beta" });
+});

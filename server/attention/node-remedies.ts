@@ -5,7 +5,7 @@ import { canFence } from "@/server/clusters/unfenceable";
 
 /** Commands after which the node can run groups again. */
 export function nodeRemedies(
-  { name: node, state, agent }: NodeState,
+  { name: node, state, agent, reason }: NodeState,
   { cluster }: Situation,
 ): AttentionRemedy[] {
   const { devices } = cluster.fencing;
@@ -18,6 +18,8 @@ export function nodeRemedies(
     if (agent === "connected") return [{ do: "start-service", node }];
     return hasSwitch ? [{ do: "power-on", node }] : [];
   };
+  // A node that was never seen counts as unclean. If it ran the cluster service, there would be two sides.
+  const isStopped = reason?.code === "reason.unclean" && cluster.state !== "partitioned";
   switch (state) {
     case "paused":
     case "draining":
@@ -32,7 +34,8 @@ export function nodeRemedies(
       return backOn();
     case "unknown":
       // Without quorum the cluster cannot tell whether the node is off, and it needs its vote.
-      return cluster.quorum?.quorate === false && agent !== "connected" ? backOn() : [];
+      if (cluster.quorum?.quorate !== false) return [];
+      return agent !== "connected" || isStopped ? backOn() : [];
     default:
       return [];
   }
