@@ -49,7 +49,7 @@ export const faults = {
     mayFailOver: true,
     play: cutPower,
   },
-  /** The node that returns alone is told that the others are off, so only its data keeps it from serving. */
+  /** One node returns, and the others are confirmed as off. Only its data then keeps it from serving. */
   "return-alone": {
     weight: 1,
     mayFailOver: true,
