@@ -1,40 +1,12 @@
 import type { Engine } from "@/features/database-replication/protocol";
 import type { LabHost } from "@/lab/lab";
+import { sqlDialects } from "@/lab/stand/sql-dialects";
 import { until } from "@/lab/stand/until";
 
 const BATCH = 2000;
-const dialects = {
-  postgresql: {
-    local: ["runuser", "-u", "postgres", "--", "psql", "-XAtq", "-vON_ERROR_STOP=1"],
-    remote: (address: string) => [
-      "psql",
-      "-XAtq",
-      "-F\t",
-      "-vON_ERROR_STOP=1",
-      `postgresql://shop:shop@${address}/shop`,
-    ],
-    seed: "create user shop password 'shop'; create database shop owner shop;\n\\c shop\nset role shop;",
-    now: "extract(epoch from now())",
-  },
-  mariadb: {
-    local: ["mariadb", "-BN"],
-    remote: (address: string) => [
-      "mariadb",
-      "-BNn",
-      "--skip-reconnect",
-      "-h",
-      address,
-      "-ushop",
-      "-pshop",
-      "shop",
-    ],
-    seed: "create database shop; grant all on shop.* to shop identified by 'shop'; use shop;",
-    now: "unix_timestamp(now(3))",
-  },
-};
 
 export const asAdministrator = (host: LabHost, engine: Engine, input: string): Promise<string> =>
-  host.run(dialects[engine].local, { input });
+  host.run(sqlDialects[engine].local, { input });
 
 /** An application on another host. It commits rows one by one, and remembers which were acknowledged. */
 export class DatabaseClient {
@@ -54,12 +26,12 @@ export class DatabaseClient {
     await asAdministrator(
       on,
       this.engine,
-      `${dialects[this.engine].seed} create table orders (id int primary key); insert into orders values (0);`,
+      `${sqlDialects[this.engine].seed} create table orders (id int primary key); insert into orders values (0);`,
     );
   }
 
   ask(input: string, address = this.address): Promise<string> {
-    return this.host.run(["timeout", "8", ...dialects[this.engine].remote(address)], { input });
+    return this.host.run(["timeout", "8", ...sqlDialects[this.engine].remote(address)], { input });
   }
 
   /** Whether a commit gets no answer for as long as `ask` waits. */
@@ -71,7 +43,7 @@ export class DatabaseClient {
   }
 
   async writeUntil(isDone: () => boolean): Promise<void> {
-    const { remote, now } = dialects[this.engine];
+    const { remote, now } = sqlDialects[this.engine];
     await until(`the end of writes to ${this.name}`, 400, async () => {
       const input = Array.from({ length: BATCH }, () => this.#next++)
         .map((id) => `insert into orders values (${id}); select ${id}, ${now};\n`)

@@ -1,9 +1,10 @@
 import { installOffered } from "@/lab/install-offered";
+import { sqlDialects } from "@/lab/stand/sql-dialects";
 import { replicationNetworkOf } from "@/lab/torture/month/cables";
 import {
   APPLICATION,
   clusterAt,
-  linesOf,
+  findingsOf,
   type Place,
   type Subject,
   THREE_SERVERS,
@@ -16,14 +17,6 @@ const engines = {
     server: "postgresql",
     mostCopies: Number.POSITIVE_INFINITY,
     client: "postgresql-client",
-    local: ["runuser", "-u", "postgres", "--", "psql", "-XAtq", "-vON_ERROR_STOP=1"],
-    seed: `create user shop password 'shop'; create database shop owner shop;\n\\c shop\nset role shop; ${TABLE}`,
-    remote: (address: string) => [
-      "psql",
-      "-XAtq",
-      "-vON_ERROR_STOP=1",
-      `postgresql://shop:shop@${address}/shop`,
-    ],
     traces:
       "grep -rl understudy /etc/postgresql; find /etc/postgresql /var/lib/postgresql -name '*understudy*'",
   },
@@ -31,18 +24,6 @@ const engines = {
     server: "mariadb-server",
     mostCopies: 2,
     client: "mariadb-client",
-    local: ["mariadb", "-BN"],
-    seed: `create database shop; grant all on shop.* to shop identified by 'shop'; use shop; ${TABLE}`,
-    remote: (address: string) => [
-      "mariadb",
-      "-BNn",
-      "--skip-reconnect",
-      "-h",
-      address,
-      "-ushop",
-      "-pshop",
-      "shop",
-    ],
     traces: "find /etc/mysql /var/lib/mysql -name '*understudy*'",
   },
 } as const;
@@ -52,7 +33,8 @@ const CLIENT_HOST = "delta";
 
 /** A synchronously replicated database. */
 export function databaseSubject(engine: keyof typeof engines): Subject {
-  const { server, mostCopies, client, local, seed, remote, traces } = engines[engine];
+  const { server, mostCopies, client, traces } = engines[engine];
+  const { local, seed, remote } = sqlDialects[engine];
   const ask = ({ stand, address }: Place, input: string) =>
     stand.lab.host(CLIENT_HOST).exec(["timeout", "4", ...remote(address)], { input });
   return {
@@ -67,7 +49,7 @@ export function databaseSubject(engine: keyof typeof engines): Subject {
       const { stand, clusterId, address } = place;
       if (isFirst) {
         await source.run(["systemctl", "start", engine], { timeoutMs: 120_000 });
-        await source.run([...local], { input: seed });
+        await source.run(local, { input: `${seed} ${TABLE}` });
       }
       await stand.client.operate(
         {
@@ -110,6 +92,6 @@ export function databaseSubject(engine: keyof typeof engines): Subject {
       if (!database || database.copies.filter(({ record }) => record).length >= mostCopies) return null;
       return { type: "database.add-standby", clusterId: place.clusterId, resource: database.name, node };
     },
-    leftovers: (host) => linesOf(host, `${traces}; find /var/lib/understudy-databases -name '*.json'`),
+    leftovers: (host) => findingsOf(host, `${traces}; find /var/lib/understudy-databases -name '*.json'`),
   };
 }

@@ -3,7 +3,7 @@ import type { LabHost } from "@/lab/lab";
 import { addressResource } from "@/lab/stand/web-cluster";
 import {
   APPLICATION,
-  linesOf,
+  findingsOf,
   type Place,
   type Subject,
   THREE_SERVERS,
@@ -17,8 +17,11 @@ const REPORT_SECONDS = 10;
 async function asService({ stand, address }: Place, script: string): Promise<string[]> {
   const hasAddress = `ip -o address | grep -qF ' ${address}/'`;
   const run = async (host: LabHost) =>
-    (await host.running()) ? linesOf(host, `${hasAddress} && cd ${FOLDER} && ${script}`).catch(() => []) : [];
-  return (await Promise.all(stand.lab.hosts.map(run))).flat();
+    (await host.running())
+      ? (await host.exec(["sh", "-c", `${hasAddress} && cd ${FOLDER} && ${script}`])).stdout
+      : "";
+  const outputs = await Promise.all(stand.lab.hosts.map((host) => run(host).catch(() => "")));
+  return outputs.flatMap((output) => output.split("\n")).filter(Boolean);
 }
 
 /** A folder that is synchronised one way, with one file per entry. */
@@ -63,5 +66,5 @@ export const folderSubject: Subject = {
     reason: "recommended",
   }),
   leftovers: (host) =>
-    linesOf(host, "grep synced-folder /root/.ssh/authorized_keys; ls /var/lib/understudy/folders"),
+    findingsOf(host, "grep synced-folder /root/.ssh/authorized_keys; ls /var/lib/understudy/folders"),
 };

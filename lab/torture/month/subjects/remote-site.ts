@@ -1,7 +1,7 @@
 import { makeCluster } from "@/lab/stand/stand";
 import { groupAddress } from "@/lab/stand/web-cluster";
 import { addLedgerService, ledgerService } from "@/lab/torture/month/subjects/ledger-service";
-import { APPLICATION, linesOf, type Place, type Subject } from "@/lab/torture/month/subjects/subject";
+import { APPLICATION, findingsOf, type Place, type Subject } from "@/lab/torture/month/subjects/subject";
 import { LEDGER_FOLDER } from "@/lab/torture/stage";
 
 const FAR_SERVER = "charlie";
@@ -42,5 +42,5 @@ export const remoteSiteSubject: Subject = {
     await createOn(site, "/dev/own0");
     return site;
   },
-  leftovers: (host) => linesOf(host, "grep -s rrsync /root/.ssh/authorized_keys; ls /etc/understudy/ssh"),
+  leftovers: (host) => findingsOf(host, "grep -s rrsync /root/.ssh/authorized_keys; ls /etc/understudy/ssh"),
 };

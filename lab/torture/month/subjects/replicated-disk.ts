@@ -4,7 +4,7 @@ import { addLedgerService, ledgerService } from "@/lab/torture/month/subjects/le
 import {
   APPLICATION,
   clusterAt,
-  linesOf,
+  findingsOf,
   type Subject,
   THREE_SERVERS,
 } from "@/lab/torture/month/subjects/subject";
@@ -63,5 +63,5 @@ export const replicatedDiskSubject: Subject = {
     await insertEmptyDisk(place.stand.lab.host(node));
     return { type: "replicated-disk.replace", clusterId, resource: disk.name, node, device };
   },
-  leftovers: (host) => linesOf(host, "ls /etc/drbd.d/*.res; grep -s cs: /proc/drbd"),
+  leftovers: (host) => findingsOf(host, "ls /etc/drbd.d/*.res; grep -s cs: /proc/drbd"),
 };

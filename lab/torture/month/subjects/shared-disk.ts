@@ -1,7 +1,7 @@
 import type { LabHost } from "@/lab/lab";
 import { findOwner } from "@/lab/stand/disk-cluster";
 import { addLedgerService, ledgerService } from "@/lab/torture/month/subjects/ledger-service";
-import { APPLICATION, linesOf, type Subject } from "@/lab/torture/month/subjects/subject";
+import { APPLICATION, findingsOf, type Subject } from "@/lab/torture/month/subjects/subject";
 import { LEDGER_FOLDER } from "@/lab/torture/stage";
 
 /** Serves the LUN, and never joins the cluster. */
@@ -65,5 +65,5 @@ export const sharedDiskSubject: Subject = {
   },
   // The logins outlive the application: other disks may use them.
   leftovers: (host, removed) =>
-    linesOf(host, removed === "node" ? "iscsiadm --mode node" : `findmnt --noheadings ${LEDGER_FOLDER}`),
+    findingsOf(host, removed === "node" ? "iscsiadm --mode node" : `findmnt --noheadings ${LEDGER_FOLDER}`),
 };

@@ -55,6 +55,11 @@ export const APPLICATION = "Shop";
 
 export const THREE_SERVERS = ["alpha", "bravo", "charlie"];
 
-/** The lines of a script's output. */
-export const linesOf = async (host: LabHost, script: string): Promise<string[]> =>
-  (await host.exec(["sh", "-c", script])).stdout.split("\n").filter(Boolean);
+/** How the tools say that they found nothing. */
+const NOTHING = /No such file or directory|No records found/;
+
+/** What a search prints. Its errors count too, so that a broken script does not pass as a clean host. */
+export async function findingsOf(host: LabHost, script: string): Promise<string[]> {
+  const { stdout, stderr } = await host.exec(["sh", "-c", script]);
+  return `${stdout}\n${stderr}`.split("\n").filter((line) => line !== "" && !NOTHING.test(line));
+}
