@@ -9,10 +9,10 @@ import type { Definition } from "@/protocol/definition";
 import type { RequestOf } from "@/protocol/operation";
 import { phrase, problemError } from "@/protocol/phrase";
 import { revisionReason } from "@/protocol/revision-summary";
-import { guardOf } from "@/server/operations/checks/require-no-drift";
 import { tellDangers } from "@/server/operations/checks/tell-dangers";
 import { type ClusterParts, commander, participantsOf } from "@/server/operations/engine/commander";
 import type { OperationRun } from "@/server/operations/engine/operation-run";
+import { applyGuarded } from "@/server/operations/steps/apply-guarded";
 import { askServer } from "@/server/operations/steps/ask-server";
 import { requireAgents } from "@/server/operations/steps/change-links";
 import { putConfBack } from "@/server/operations/steps/put-conf-back";
@@ -51,11 +51,14 @@ export async function putBack(
   const stored = await parts.definitions.load(request.clusterId);
   const on = await commander(run, parts, stored);
   const { configuration } = compile(stored.definition, stored.secrets);
-  await run.step(phrase("step.apply-configuration"), { node: on.name }, async () => {
+  const check = async (): Promise<string> => {
     const { xml, epoch } = await run.task(on, "cib.read", {});
     requireSafePutBack(withLiveConfiguration(stored.definition, xml).definition, stored.definition);
-    await run.task(on, "cib.apply", { configuration, guard: guardOf(epoch) });
-  });
+    return epoch;
+  };
+  await run.step(phrase("step.apply-configuration"), { node: on.name }, async () =>
+    applyGuarded(run, on, configuration, await check(), check),
+  );
   await putConfBack(run, stored.definition, on);
   for (const { restore } of parts.nodeSettings) await restore?.(run, stored.definition);
 }

@@ -92,7 +92,7 @@ export async function changeDefinition(
         definition: { ...definition, configuration: held.definition.configuration },
       };
       await run.step(phrase("step.apply-configuration"), { node: on.name }, () =>
-        applyGuarded(run, current, on, configuration, guard),
+        applyGuarded(run, on, configuration, guard, () => requireNoDrift(run, current, on)),
       );
       isCibChanged = true;
     }

@@ -7,6 +7,7 @@ import type { Resource } from "@/protocol/cib-model/resources";
 import type { Definition } from "@/protocol/definition";
 import { phrase } from "@/protocol/phrase";
 import { toProblem } from "@/protocol/problem";
+import { requireNoDrift } from "@/server/operations/checks/require-no-drift";
 import { cancelledProblem } from "@/server/operations/engine/cancelled-problem";
 import type { StoredDefinition } from "@/server/operations/engine/definition-book";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
@@ -42,7 +43,7 @@ export async function stopFirst(
   if (configuration !== old) {
     const title = phrase("step.stop-first", { resources: gone.join(", ") });
     epoch = await run.step(title, { node: on.name }, () =>
-      applyGuarded(run, stored, on, configuration, guard),
+      applyGuarded(run, on, configuration, guard, () => requireNoDrift(run, stored, on)),
     );
   }
   try {
