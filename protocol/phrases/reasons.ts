@@ -11,6 +11,7 @@ export const reasons = {
     "This console cannot read the reports of the agent on {node}, so its state is unknown. Update the agent.",
   "reason.seen-offline": "{by} sees the node offline.",
   "reason.being-fenced": "{by} considers the node lost: it is being fenced.",
+  "reason.unclean-stopped": "The cluster service is stopped, and {by} does not know what runs on the node.",
   "reason.unclean": "{by} does not know what runs on the node, and the node cannot be fenced now.",
   "reason.no-cluster-here": "No cluster is configured on this server.",
   "reason.other-cluster": "This server is configured for another cluster: {name}.",

@@ -18,8 +18,6 @@ export function nodeRemedies(
     if (agent === "connected") return [{ do: "start-service", node }];
     return hasSwitch ? [{ do: "power-on", node }] : [];
   };
-  // A node that was never seen counts as unclean. If it ran the cluster service, there would be two sides.
-  const isStopped = reason?.code === "reason.unclean" && cluster.state !== "partitioned";
   switch (state) {
     case "paused":
     case "draining":
@@ -35,7 +33,7 @@ export function nodeRemedies(
     case "unknown":
       // Without quorum the cluster cannot tell whether the node is off, and it needs its vote.
       if (cluster.quorum?.quorate !== false) return [];
-      return agent !== "connected" || isStopped ? backOn() : [];
+      return agent !== "connected" || reason?.code === "reason.unclean-stopped" ? backOn() : [];
     default:
       return [];
   }

@@ -27,9 +27,9 @@ export function nodeState(
   );
   if (chosen && (seen?.unclean || fenced)) {
     const can = chosen.pacemaker.quorate && chosen.pacemaker.fencingEnabled;
-    return can
-      ? { state: "fencing", reason: phrase("reason.being-fenced", { by }) }
-      : { state: "unknown", reason: phrase("reason.unclean", { by }) };
+    if (can) return { state: "fencing", reason: phrase("reason.being-fenced", { by }) };
+    const code = node.view?.engine === "stopped" ? "reason.unclean-stopped" : "reason.unclean";
+    return { state: "unknown", reason: phrase(code, { by }) };
   }
   if (!node.live || !node.view) {
     const unknown = (why: Phrase) => ({ state: "unknown" as const, reason: node.refusal ?? why });

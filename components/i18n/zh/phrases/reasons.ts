@@ -10,6 +10,7 @@ export const reasons: Record<keyof typeof english, string> = {
   "reason.agent-other-form": "此控制台无法解析 {node} 上代理的报告，因此其状态未知。请更新代理。",
   "reason.seen-offline": "{by} 看到该节点已脱机。",
   "reason.being-fenced": "{by} 认为该节点已失联：正在将其隔离。",
+  "reason.unclean-stopped": "群集服务已停止，{by} 无法确定该节点上运行着哪些资源。",
   "reason.unclean": "{by} 无法确定该节点上运行着哪些资源，目前也无法将其隔离。",
   "reason.no-cluster-here": "此服务器上没有配置群集。",
   "reason.other-cluster": "此服务器配置为属于另一个群集：{name}。",
