@@ -241,6 +241,17 @@ describe.each([
     ).toBeNull();
   });
 
+  it("does not leave after a move, until its last writes have been fetched (L4)", () => {
+    const state = stateWith(before, { ...allCurrent, alpha: "current", bravo: "newest" });
+    for (const { dataSets } of Object.values(state.applications))
+      for (const copy of dataSets.flatMap(({ copies }) => copies))
+        if (copy.place === "alpha") copy.isNeeded = true;
+    expect(refusalOf(() => requireDataSafe(before, evicted, state))).toMatchObject({
+      code: "safety.copy-needed",
+      node: "alpha",
+    });
+  });
+
   it("is given up only on request, and only on a node that does not answer (L4)", () => {
     const abandoning = (alpha: "newest" | "newest, off" | "unknown, off") =>
       refusalOf(() =>

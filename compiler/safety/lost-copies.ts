@@ -53,6 +53,8 @@ function lastCopyLost(
   };
   const [could, can] = [ownersOf(before, claim), ownersOf(after, now)];
   const isLost = ({ place }: DataCopy) => leaves(place) || (could.includes(place) && !can.includes(place));
+  const needed = copies.find(({ place, isNeeded }) => isNeeded && leaves(place));
+  if (needed) return phrase("safety.copy-needed", { node: needed.place, application });
   const current = copies.filter(isUpToDate);
   if (current.some((copy) => !isLost(copy))) return null;
   const [last] = current;

@@ -18,6 +18,8 @@ export const applications = {
     "{node} has the only current copy of the data of {application}, and could no longer run it. Wait until another node has a current copy.",
   "safety.last-copy-away":
     "{node} has the only current copy of the data of {application}. Switch {node} on. If it is lost for good, choose another copy on the Storage page first.",
+  "safety.copy-needed":
+    "{node} may have the last writes of {application}, and they have not been fetched yet. Wait until the data is synchronised. To give these writes up, switch {node} off first.",
   "safety.copies-unknown":
     "It is unknown whether {node} has the only current copy of the data of {application}. Bring {application} online on another node first.",
   "safety.rename-unprotected":

@@ -31,7 +31,10 @@ export function folderDataSet(
         ? { standing: "newest", evidence: phrase("reason.folder-served") }
         : standbyFacts(place, reportOf(id, node)?.hasFiles, folder, placement, isStopped);
     const isNeeded =
-      facts.standing === "current" && serving !== undefined && awaitsRound(folder, serving, place);
+      node.live &&
+      (facts.standing === "current" || facts.standing === "behind") &&
+      serving !== undefined &&
+      awaitsRound(folder, serving, place);
     const servedLast = newest ? place === newest : null;
     return dataCopy({ place, isPresent: node.live, servedLast, ...facts, ...(isNeeded && { isNeeded }) });
   });
@@ -52,10 +55,9 @@ export function folderDataSet(
   };
 }
 
-/** Services stop after the synchronisation, so their last files arrive with the next node's first round. */
+/** Services stop after the synchronisation, so their last files arrive with the next node's first complete round. */
 const awaitsRound = ({ active, copies }: SyncedFolder, serving: string, node: string): boolean =>
-  active !== serving ||
-  copies.some((copy) => copy.node === node && copy.behindSeconds === null && !copy.problem);
+  active !== serving || copies.some((copy) => copy.node === node && copy.behindSeconds === null);
 
 /** Pacemaker's INFINITY: the fail count after a failed start. */
 const FAILED_FOR_GOOD = 1_000_000;

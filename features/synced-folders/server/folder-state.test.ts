@@ -4,6 +4,7 @@ import { withFolder } from "@/features/synced-folders/compiler/folders";
 import { type FolderCopy, folderSettingsSchema, type Placement } from "@/features/synced-folders/protocol";
 import { syncedFoldersPart } from "@/features/synced-folders/server/folder-state";
 import type { ClusterView } from "@/protocol/cluster-view";
+import { phrase } from "@/protocol/phrase";
 import { collectEvidence } from "@/server/clusters/evidence";
 import { sampleDefinition, sampleReports, sampleResource } from "@/server/clusters/sample-reports";
 
@@ -136,4 +137,10 @@ it("needs the other node after a move until a round has fetched its last files (
     conclude({ placement: both, round: { behindSeconds } }).copies.map(({ isNeeded }) => isNeeded);
   expect(neededAfter(null)).toEqual([true, undefined]);
   expect(neededAfter(2)).toEqual([undefined, undefined]);
+});
+
+it("still needs it when that round has failed (L3)", () => {
+  const round = { behindSeconds: null, problem: phrase("reason.folder-stopped") };
+  for (const placement of [both, alone])
+    expect(conclude({ placement, round }).copies[0]?.isNeeded).toBe(true);
 });

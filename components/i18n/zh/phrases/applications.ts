@@ -16,6 +16,8 @@ export const applications: Record<keyof typeof english, string> = {
     "{application} 唯一的最新数据副本在 {node} 上，而此后该节点将无法运行它。请等到另一个节点同步完成。",
   "safety.last-copy-away":
     "{application} 唯一的最新数据副本在 {node} 上。请启动 {node}。如果它已无法恢复，请先在“存储”页面选择其他副本。",
+  "safety.copy-needed":
+    "{application} 最后写入的数据可能仍在 {node} 上，尚未同步到其他节点。请等待同步完成。若要放弃这些数据，请先关闭 {node}。",
   "safety.copies-unknown":
     "无法确定 {application} 唯一的最新数据副本是否在 {node} 上。请先使 {application} 在另一个节点上联机。",
   "safety.rename-unprotected":
