@@ -13,6 +13,15 @@ export async function readCib(options: CommandOptions = {}): Promise<string> {
   return (await runCommand("cibadmin", ["--query"], options)).stdout;
 }
 
+/** When nodes meet, the CIB with the highest version wins. A node that is off may have changed its own more often. */
+export async function outrankAbsentNodes(): Promise<void> {
+  const next = Number(parseXml(await readCib()).attributes.admin_epoch ?? 0) + 1;
+  await runCommand("cibadmin", ["--modify", "--xml-pipe"], {
+    input: `<cib admin_epoch="${next}"/>`,
+    timeoutMs: 30_000,
+  });
+}
+
 /** @throws ProblemError `cib.changed` when the live CIB is not the one the change was made for */
 export function checkGuard(live: XmlElement, guard: string | null): void {
   if (guard !== null && guard !== epochOf(live)) throw cibChanged(guard, epochOf(live));

@@ -1,6 +1,5 @@
-import { readCib as queryCib } from "@/agent/pacemaker/cib";
+import { outrankAbsentNodes, readCib as queryCib } from "@/agent/pacemaker/cib";
 import { askCrmMon } from "@/agent/pacemaker/live";
-import { parseXml } from "@/agent/pacemaker/xml";
 import { runCommand } from "@/agent/run-command";
 import { type Executor, waitUntil } from "@/agent/tasks/task-context";
 import { readCib } from "@/compiler/cib-model/read";
@@ -16,26 +15,21 @@ import { isInstanceOf } from "@/protocol/clone-instance";
 import { problemError } from "@/protocol/phrase";
 
 async function readDisk(drbd: string) {
-  const xml = await queryCib();
-  const { configuration } = readCib(xml);
+  const { configuration } = readCib(await queryCib());
   const found = drbdClonesIn(configuration).find((each) => each.drbd === drbd);
   if (!found) throw problemError({ code: "disk.not-replicated", params: { disk: drbd } });
-  return { ...found, xml, constraint: fenceConstraintOf(configuration.constraints ?? [], drbd) };
+  return { ...found, constraint: fenceConstraintOf(configuration.constraints ?? [], drbd) };
 }
 
 const cibadmin = (action: string[], xml: string) =>
   runCommand("cibadmin", [...action, "--xml-pipe"], { input: xml, timeoutMs: 30_000 });
 
 const allowOnly: Executor<"drbd.allow-only"> = async ({ drbd, node, outranks }) => {
-  const { clone, constraint, xml } = await readDisk(drbd);
+  const { clone, constraint } = await readDisk(drbd);
   const { stdout: handlers } = await runCommand("drbdadm", ["dump", drbd]);
   const saysPromoted = handlers.includes(FENCE_PEER_FILE) || handlers.includes("Promoted");
   const role = constraint?.role ?? (saysPromoted ? "Promoted" : "Master");
-  if (outranks) {
-    // When nodes meet, the CIB with the highest version wins. A node that is off may have changed its own more often.
-    const next = Number(parseXml(xml).attributes.admin_epoch ?? 0) + 1;
-    await cibadmin(["--modify"], `<cib admin_epoch="${next}"/>`);
-  }
+  if (outranks) await outrankAbsentNodes();
   await cibadmin(
     ["--modify", "--allow-create", "--scope", "constraints"],
     writeXml(fenceConstraint(drbd, clone, node, role)),

@@ -1,6 +1,7 @@
 import { mkdir } from "node:fs/promises";
 import { dirname } from "node:path";
 import { ifMissing } from "@/agent/if-missing";
+import { outrankAbsentNodes } from "@/agent/pacemaker/cib";
 import type { Executor } from "@/agent/tasks/task-context";
 import { writeAtomically } from "@/agent/write-atomically";
 import { checkFolder } from "@/features/synced-folders/agent/check-folder";
@@ -32,6 +33,7 @@ export const folderExecutors: { [Type in keyof typeof folderTasks]: Executor<Typ
     await changePlacement(id, (before) =>
       before && change ? { choose: withChosen, forget: withoutNode }[change.do](before, change.node) : before,
     );
+    if (change?.do === "choose") await outrankAbsentNodes();
     return {};
   },
   async "folder.connect"({ id, settings }) {
