@@ -1,3 +1,4 @@
+import { EventEmitter } from "node:events";
 import type { Server } from "node:http";
 import { Server as TlsServer } from "node:https";
 import { join } from "node:path";
@@ -18,7 +19,7 @@ import { createAgentServer } from "@/server/agents/agent-server";
 import { createAgentSocket } from "@/server/agents/agent-socket";
 import { createJoinRoutes } from "@/server/agents/join-routes";
 import { ServerRegistry } from "@/server/agents/server-registry";
-import { startCatchUp } from "@/server/applications/catch-up";
+import { type OperationEnds, startCatchUp } from "@/server/applications/catch-up";
 import { createApprovals } from "@/server/approvals/approvals";
 import { keepExpiry } from "@/server/approvals/keep-expiry";
 import { AuditLog } from "@/server/audit/audit-log";
@@ -191,6 +192,7 @@ export async function startConsole(
   });
   toEnd("clusters", () => clusters.close());
   const common = { database, hub, clusters, live, log, data: config, version: options.version };
+  const operationEnds: OperationEnds = new EventEmitter();
   const operations = await createOperations({
     ...{ database, hub, live, log },
     kinds: {
@@ -205,7 +207,10 @@ export async function startConsole(
         (hub.refusalOf(serverId) ? hub.greetingOf(serverId) : clusters.report(serverId).host)?.agentDigest ??
         null,
     }),
-    ended: (operation) => audit.operationEnded(operation),
+    async ended(operation) {
+      operationEnds.emit("ended", operation);
+      await audit.operationEnded(operation);
+    },
   });
   const access = new Access({
     clusterOfServer: (serverId) => clusters.ofServer(serverId)?.id ?? null,
@@ -246,7 +251,7 @@ export async function startConsole(
     audit: auditLog,
   };
   const handlers = refuseWhileFrozen(createHandlers(parts), database);
-  toEnd(...startCatchUp(parts));
+  toEnd(...startCatchUp(parts, operationEnds));
   for (const ending of await startFeatures(parts)) toEnd(...ending);
   const screens = options.screens ? await createScreens(config, options.root) : noScreens;
   toEnd("screens", () => screens.close());

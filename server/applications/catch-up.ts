@@ -1,5 +1,7 @@
 import { randomUUID } from "node:crypto";
+import type { EventEmitter } from "node:events";
 import { FOLLOWS_SINCE } from "@/protocol/agent-protocol";
+import type { Operation } from "@/protocol/operation";
 import { cleanUpIfEvicted } from "@/server/applications/evicted-servers";
 import { FOLLOW_SECONDS, followInput } from "@/server/applications/follow-task";
 import type { FeatureParts } from "@/server/feature-parts";
@@ -16,15 +18,27 @@ const LAST_RETRY_MS = 10 * 60_000;
 
 export type CatchUpParts = Pick<FeatureParts, "hub" | "clusters" | "operations" | "database" | "log">;
 
-/** A server that was off, or whose agent was, gets the changes of its cluster's applications when its agent connects (L5). */
-export function startCatchUp(parts: CatchUpParts): Ending {
-  const { hub, log } = parts;
+export type OperationEnds = EventEmitter<{ ended: [Operation] }>;
+
+/** Whether the nodes may not have followed the definition that this operation leaves. */
+const leavesNodesBehind = ({ type, steps }: Operation): boolean =>
+  type === "cluster.take-over-changes" ||
+  steps.some(({ title, state }) => title.code === "step.follow-cluster" && state !== "succeeded");
+
+/** A server gets the changes of its cluster's applications that it has missed, at the latest when its agent connects (L5). */
+export function startCatchUp(parts: CatchUpParts, operationEnds: OperationEnds): Ending {
+  const { hub, clusters, log } = parts;
   /** By server id. */
   const due = new Map<string, { at: number; failures: number }>();
   const schedule = (serverId: string) => due.set(serverId, { at: 0, failures: 0 });
   hub.onConnection(schedule);
   // An agent can fall silent and come back on one connection.
   hub.onPresence((serverId, connected) => connected && schedule(serverId));
+  operationEnds.on("ended", (operation) => {
+    if (!operation.clusterId || !leavesNodesBehind(operation)) return;
+    for (const { serverId } of Object.values(clusters.state(operation.clusterId)?.nodes ?? {}))
+      schedule(serverId);
+  });
   const timer = setInterval(() => {
     let started = 0;
     for (const [serverId, { at, failures }] of due) {
