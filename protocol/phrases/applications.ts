@@ -19,7 +19,7 @@ export const applications = {
   "safety.last-copy-away":
     "{node} has the only current copy of the data of {application}. Switch {node} on. If it is lost for good, choose another copy on the Storage page first.",
   "safety.copy-needed":
-    "{node} may have the last writes of {application}, and they have not been fetched yet. Wait until the data is synchronised. To give these writes up, switch {node} off first.",
+    "{node} may have the last writes of {application}, and they have not been fetched yet. Wait until {application} is online and synchronised. To give these writes up, switch {node} off first.",
   "safety.copies-unknown":
     "It is unknown whether {node} has the only current copy of the data of {application}. Bring {application} online on another node first.",
   "safety.rename-unprotected":
@@ -44,6 +44,7 @@ export const applications = {
     "{node} is off. The cluster's configuration and keys are removed from it when its agent connects again.",
   "revised.application-deleted": "deleted application {name}",
   "reason.promotable": "Its promotion score is {score}.",
+  "reason.promotion-barred": "A location rule does not allow {node} to become the primary of {resource}.",
   "reason.not-promotable": "The resource agent of {resource} does not allow {node} to become the primary.",
   "why.data-behind": "{node} has old data. The newest data is on {newest}.",
   "why.data-copying": "{node} is still copying the data from {newest}.",

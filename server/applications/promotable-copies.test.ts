@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { applyElementEdit } from "@/compiler/editing/configuration-elements";
 import { withForeignClone } from "@/compiler/safety/testing/data-cluster";
 import { explain } from "@/compiler/why/explain";
 import { featureConclusions } from "@/features/server";
@@ -12,7 +13,7 @@ import { requireDataElsewhere } from "@/server/operations/checks/require-data";
 const definition = withForeignClone(sampleDefinition);
 
 /** alpha is the primary of an adopted clone, and beta's instance has this score. */
-function stateWith(scores: PromotionScore[] | undefined) {
+function stateWith(scores: PromotionScore[] | undefined, defined = definition) {
   const reports = well();
   for (const server of [ALPHA, BETA]) {
     const { pacemaker } = viewOf(reports, server);
@@ -25,7 +26,7 @@ function stateWith(scores: PromotionScore[] | undefined) {
   }
   return mergeCluster({
     id: ALPHA,
-    definition,
+    definition: defined,
     revision: 1,
     approval: false,
     creation: null,
@@ -58,6 +59,14 @@ it.each([[onBeta(-1000)], [[]]])(
     expect(() => requireDataElsewhere(state, "alpha")).toThrow(/Only alpha/);
   },
 );
+
+it("nor does one whose standby is banned from the promoted role", () => {
+  const xml = `<rsc_location id="cli-ban-ms_pg-on-beta" rsc="ms_pg" role="Promoted" node="beta" score="-INFINITY"/>`;
+  const banned = applyElementEdit(definition, { type: "set-element", section: "constraints", id: null, xml });
+  const state = stateWith(onBeta(1000), banned);
+  expect(state.survives).toBe(0);
+  expect(() => requireDataElsewhere(state, "alpha")).toThrow(/Only alpha/);
+});
 
 it("an agent that reads no scores leaves the standby unknown (L3)", () => {
   expect(standings(undefined)).toEqual(["newest", "unknown"]);

@@ -1,8 +1,11 @@
 import { claimsOf } from "@/compiler/applications/applications";
 import type { Claim } from "@/compiler/applications/claim";
 import { groupsOf } from "@/compiler/editing/cluster-objects";
+import { isSameNodeName } from "@/compiler/editing/node-names";
 import { possibleOwnersOf } from "@/compiler/editing/possible-owners";
+import { INFINITY, scoreNumber } from "@/compiler/score";
 import { type DataCopy, type DataSet, dataCopy, isUpToDate } from "@/protocol/application";
+import type { Location } from "@/protocol/cib-model/constraints";
 import { withoutInstance } from "@/protocol/clone-instance";
 import type { DataGap } from "@/protocol/data-gap";
 import type { Definition } from "@/protocol/definition";
@@ -48,8 +51,8 @@ function dataSetOf(definition: Definition, { nodes, chosen }: Evidence, claim: C
   );
   const primaries = instances.filter(({ role }) => role === "promoted").flatMap((each) => each.nodes);
   // A rule for the promoted role adds to the scores, and can promote an instance that has none.
-  const hasRoleRule = (definition.configuration.constraints ?? []).some(
-    (each) =>
+  const roleRules = (definition.configuration.constraints ?? []).filter(
+    (each): each is Location =>
       each.element === "rsc_location" &&
       each.resource === clone?.name &&
       [each, ...each.rules].some((part) => "role" in part && /^(Promoted|Master)$/.test(`${part.role}`)),
@@ -62,11 +65,13 @@ function dataSetOf(definition: Definition, { nodes, chosen }: Evidence, claim: C
       return { standing: primaries.length > 0 ? "behind" : "unknown" };
     }
     if (!scores || primaries.length === 0) return { standing: "unknown" };
+    if (roleRules.some((each) => isSameNodeName(each.node, node) && scoreNumber(each.score) <= -INFINITY))
+      return { standing: "behind", evidence: phrase("reason.promotion-barred", { node, resource }) };
     const own = scores.filter((each) => each.node === node && members.includes(each.resource));
     // The scheduler adds up the scores of a cloned group's members, and takes none for -1.
     const score = own.length > 0 ? own.reduce((sum, each) => sum + each.score, 0) : -1;
     if (score >= 0) return { standing: "current", evidence: phrase("reason.promotable", { score }) };
-    if (hasRoleRule) return { standing: "unknown" };
+    if (roleRules.length > 0) return { standing: "unknown" };
     return { standing: "behind", evidence: phrase("reason.not-promotable", { node, resource }) };
   };
   return {

@@ -17,7 +17,7 @@ export const applications: Record<keyof typeof english, string> = {
   "safety.last-copy-away":
     "{application} 唯一的最新数据副本在 {node} 上。请启动 {node}。如果它已无法恢复，请先在“存储”页面选择其他副本。",
   "safety.copy-needed":
-    "{application} 最后写入的数据可能仍在 {node} 上，尚未同步到其他节点。请等待同步完成。若要放弃这些数据，请先关闭 {node}。",
+    "{application} 最后写入的数据可能仍在 {node} 上，尚未同步到其他节点。请等待 {application} 联机并完成同步。若要放弃这些数据，请先关闭 {node}。",
   "safety.copies-unknown":
     "无法确定 {application} 唯一的最新数据副本是否在 {node} 上。请先使 {application} 在另一个节点上联机。",
   "safety.rename-unprotected":
@@ -40,6 +40,7 @@ export const applications: Record<keyof typeof english, string> = {
   "application.cleaned-later": "{node} 已关闭。其代理重新连接后，将从该服务器上移除群集配置和密钥。",
   "revised.application-deleted": "删除了应用程序 {name}",
   "reason.promotable": "其提升分数为 {score}。",
+  "reason.promotion-barred": "有一条位置规则不允许 {node} 成为 {resource} 的主节点。",
   "reason.not-promotable": "{resource} 的资源代理不允许 {node} 成为主节点。",
   "why.data-behind": "{node} 上的数据已过时。最新数据在 {newest} 上。",
   "why.data-copying": "{node} 仍在从 {newest} 复制数据。",
