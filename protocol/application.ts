@@ -19,7 +19,7 @@ export const dataCopySchema = z.strictObject({
     .nullable()
     .describe("it lacks the writes after this instant; null: none, or unknown"),
   behindBytes: z.number().nullable().describe("null: none, or unknown"),
-  isNeeded: z.literal(true).optional().describe("the node that took over has yet to fetch its last writes"),
+  isNeeded: z.literal(true).optional().describe("it may have last writes that no other node has fetched yet"),
   evidence: phraseSchema.nullable().describe("what the standing is concluded from"),
 });
 export type DataCopy = z.infer<typeof dataCopySchema>;

@@ -32,9 +32,9 @@ export function folderDataSet(
         : standbyFacts(place, reportOf(id, node)?.hasFiles, folder, placement, isStopped);
     const isNeeded =
       node.live &&
-      (facts.standing === "current" || facts.standing === "behind") &&
-      serving !== undefined &&
-      awaitsRound(folder, serving, place);
+      (serving === undefined
+        ? place === newest
+        : ["current", "behind"].includes(facts.standing) && awaitsRound(folder, serving, place));
     const servedLast = newest ? place === newest : null;
     return dataCopy({ place, isPresent: node.live, servedLast, ...facts, ...(isNeeded && { isNeeded }) });
   });

@@ -144,3 +144,10 @@ it("still needs it when that round has failed (L3)", () => {
   for (const placement of [both, alone])
     expect(conclude({ placement, round }).copies[0]?.isNeeded).toBe(true);
 });
+
+it("needs the last active node while the group is offline", () => {
+  const { copies } = conclude({ placement: both, round: {}, syncs: false }, (view) => {
+    view.resources = [];
+  });
+  expect(copies.map(({ isNeeded }) => isNeeded)).toEqual([undefined, true]);
+});

@@ -1,0 +1,23 @@
+import type { FolderSettings } from "@/features/synced-folders/protocol";
+import { TASK_S } from "@/features/synced-folders/server/connect-nodes";
+import { phrase, problemError } from "@/protocol/phrase";
+import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
+
+/**
+ * For a folder whose group could start on any node, and make that copy the source (L7). An empty copy is only filled.
+ * @throws ProblemError `folder.copies-differ`
+ */
+export async function requireEqualCopies(
+  run: OperationRun,
+  nodes: readonly Participant[],
+  { directory: path, excludes, owners }: FolderSettings,
+): Promise<void> {
+  await run.step(phrase("step.check-folder", { path }), {}, async () => {
+    const copies = await Promise.all(
+      nodes.map((node) => run.task(node, "folder.digest", { directory: path, excludes, owners }, TASK_S)),
+    );
+    // The folder itself is counted too.
+    const digests = copies.filter(({ count }) => count > 1).map(({ buckets }) => buckets.join());
+    if (new Set(digests).size > 1) throw problemError({ code: "folder.copies-differ", params: { path } });
+  });
+}
