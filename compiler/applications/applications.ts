@@ -24,8 +24,8 @@ export const claimsOf = perDefinition((definition): Claim[] => {
 function promotableClaim(definition: Definition, clone: GroupObject): Claim[] {
   const [first] = clone.resources;
   if (!first) return [];
-  const { groups } = promotableParts(clone, followersOf(definition, clone.name)[0]);
-  return [{ kind: "promotable", id: first.name, groups, data: first.name, essentials: {} }];
+  const { groups, notedUnder } = promotableParts(clone, followersOf(definition, clone.name)[0]);
+  return [{ kind: "promotable", id: first.name, groups, notedUnder, data: first.name, essentials: {} }];
 }
 
 /** Every group is part of exactly one application. Claims that share a group are one application. */

@@ -22,6 +22,10 @@ export interface Claim {
    * every purpose served, or delete the whole claim.
    */
   essentials: Record<string, string | undefined>;
+  /** The cluster notes under these names which copies may serve. A rename forgets that. */
+  notedUnder?: string[];
+  /** Without that note, it would also start on a node that has no copy. */
+  startsEmpty?: boolean;
   /** Which copy is the source, in any notation. Only the feature's own operations may change it. */
   facts?: string;
   /** Only the feature's own operations may do this, because it needs work on the nodes. */

@@ -35,8 +35,10 @@ const idsOf = ({ name, resources }: GroupObject) => [name, ...resources.map((eac
 export const promotableParts = (
   clone: GroupObject,
   follower: Follower | undefined,
-): Pick<Claim, "groups" | "essentials"> => ({
+): Pick<Claim, "groups" | "essentials" | "notedUnder"> => ({
   groups: follower ? [follower.group.name, clone.name] : [clone.name],
+  // Promotion scores name the resources, and DRBD's constraint the clone.
+  notedUnder: idsOf(clone),
   essentials: {
     clone: clone.kind === "promotable" ? clone.name : undefined,
     group: follower?.group.name,

@@ -44,7 +44,7 @@ function damageOf(
     id && !now.essentials[purpose] ? id : [],
   );
   const changed = lost.at(-1);
-  if (!changed) return [];
+  if (!changed) return untiedGroup(claim, now, [before, after], application);
   // A group loses its rules with its last resource, so the resource is the cause.
   const members = groupsOf(before)
     .filter(({ name }) => lost.includes(name))
@@ -56,6 +56,21 @@ function damageOf(
       application,
     }),
   ];
+}
+
+/** The application's own group no longer runs with the primary, although another group may. */
+function untiedGroup(
+  { groups: [main = "", clone = ""], essentials }: Claim,
+  { groups: [next, nextClone = next] }: Claim,
+  [before, after]: [Definition, Definition],
+  application: string,
+): Phrase[] {
+  const follows = (definition: Definition, of = "") =>
+    followersOf(definition, of).some(({ group }) => group.name === main);
+  const isRenamed = !groupsOf(before).some(({ name }) => name === next);
+  if (isRenamed || !follows(before, clone) || follows(after, nextClone)) return [];
+  if (isIn(after, main)) return [phrase("safety.part-changed", { part: main, application })];
+  return essentials.group ? [phrase("safety.part-deleted", { part: main, application })] : [];
 }
 
 /** The claim is gone. That is harmless only if all its essentials are gone too, and the nodes need no clean-up. */

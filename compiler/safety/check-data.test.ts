@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { applicationsOf } from "@/compiler/applications/applications";
 import { applyEdits } from "@/compiler/editing/apply-edit";
-import { clusterDisksOf } from "@/compiler/editing/cluster-disks";
+import { clusterDisksOf, mountResource } from "@/compiler/editing/cluster-disks";
 import { groupsOf } from "@/compiler/editing/cluster-objects";
 import { elementXml } from "@/compiler/editing/configuration-elements";
 import { withoutResource } from "@/compiler/editing/deletion";
 import { settingsOf, withDiskSettings } from "@/compiler/editing/disk-settings";
-import { withMember, withOnline } from "@/compiler/editing/edit-groups";
+import { withGroup, withMember, withOnline } from "@/compiler/editing/edit-groups";
 import { withoutNode } from "@/compiler/editing/edit-nodes";
 import { definitionOfPlan } from "@/compiler/plan/definition-of-plan";
 import { requireDataSafe } from "@/compiler/safety/check-data";
@@ -19,8 +19,10 @@ import { withDatabase } from "@/features/database-replication/compiler/with-data
 import { importDefinition } from "@/features/definition-file/compiler/import-definition";
 import { type Link, remoteSiteJob } from "@/features/remote-site/protocol";
 import { withReplicatedDisk } from "@/features/replicated-disks/compiler/with-replicated-disk";
+import { withFolder } from "@/features/synced-folders/compiler/folders";
+import { folderSettingsSchema } from "@/features/synced-folders/protocol";
 import { clusterPlanSchema } from "@/protocol/cluster-plan";
-import { type Definition, resourceDefinitionSchema } from "@/protocol/definition";
+import { type Definition, groupDefinitionSchema, resourceDefinitionSchema } from "@/protocol/definition";
 import { editSchema } from "@/protocol/edit";
 import { toProblem } from "@/protocol/problem";
 
@@ -38,6 +40,22 @@ const shop = withDatabase(
 );
 const orders = withReplicatedDisk(empty, { group: "Orders", minor: 0, mountPoint: "/srv/orders" });
 const ledger = withForeignClone(empty);
+const folder = withFolder(empty, {
+  id: crypto.randomUUID(),
+  group: "Web",
+  resource: "Web-Sync",
+  settings: folderSettingsSchema.parse({ directory: "/srv/www" }),
+});
+const store = withGroup(
+  empty,
+  groupDefinitionSchema.parse({
+    name: "Store",
+    resources: [
+      { name: "Store-Volumes", type: "ocf:heartbeat:LVM-activate", parameters: { vgname: "Store" } },
+      mountResource("Store", { device: "/dev/Store/data", mountPoint: "/srv/store", fileSystem: "ext4" }),
+    ],
+  }),
+);
 const allCurrent = { alpha: "newest", bravo: "current", charlie: "current" } as const;
 
 const edited = (definition: Definition, ...edits: object[]) =>
@@ -106,6 +124,7 @@ describe("a part without its application (L1)", () => {
     ["Orders-Copies", "Orders", orders],
     ["Orders", "Orders", orders],
     ["Orders-Files", "Orders", orders],
+    ["Store-Files", "Store", store],
   ])("%s cannot be deleted without %s", (part, application, before) => {
     expect(verdict(before, withoutResource(before, part))).toMatchObject({
       code: "safety.part-deleted",
@@ -122,6 +141,56 @@ describe("a part without its application (L1)", () => {
       id: "Orders.with-Orders-Copies",
     });
     expect(verdict(orders, after)).toMatchObject({ application: "Orders" });
+  });
+
+  it("a second group on the primary does not stand in for the database's address", () => {
+    const two = edited(
+      shop,
+      ...[
+        `<rsc_colocation id="w" rsc="Web" with-rsc="Shop-Replicas" with-rsc-role="Promoted" score="INFINITY"/>`,
+        `<rsc_order id="wo" first="Shop-Replicas" first-action="promote" then="Web" then-action="start"/>`,
+      ].map((xml) => ({ type: "set-element", section: "constraints", id: null, xml })),
+    );
+    const untied = edited(two, { type: "remove-dependency", resource: "Shop", on: "Shop-Replicas" });
+    expect(verdict(two, untied)).toMatchObject({ code: "safety.part-changed", part: "Shop" });
+    expect(verdict(two, withoutResource(two, "Shop"))).toMatchObject({ code: "safety.part-deleted" });
+    expect(verdict(two, edited(two, { type: "rename", id: "Shop", name: "Store" }))).toBeNull();
+    expect(verdict(two, withoutResource(two, "Web"))).toBeNull();
+  });
+
+  it("an adopted clone keeps the rule that ties its address to the primary", () => {
+    const untied = edited(ledger, { type: "remove-element", section: "constraints", id: "ip-with-pg" });
+    expect(verdict(ledger, untied)).toMatchObject({ code: "safety.part-changed", part: "Ledger" });
+  });
+
+  it.each([
+    ["Web", "behind", folder],
+    ["Web", "absent", folder],
+    ["pg", "behind", ledger],
+    ["ms_pg", "behind", ledger],
+  ] as const)("%s keeps its name while a copy is %s (L7)", (id, bravo, before) => {
+    const renamed = edited(before, { type: "rename", id, name: "Other" });
+    expect(verdict(before, renamed, { ...allCurrent, bravo })).toMatchObject({
+      code: "safety.rename-unprotected",
+    });
+    expect(verdict(before, renamed)).toBeNull();
+  });
+
+  it.each([
+    ["a folder", folder],
+    ["a shared disk", store],
+    ["an adopted clone", ledger],
+  ])("Restore Configuration does not remove %s", (_what, live) =>
+    expect(refusalOf(() => requireSafePutBack(live, empty))).toMatchObject({ code: "safety.put-back" }),
+  );
+
+  it("a current copy on a barred node does not count as a survivor", () => {
+    const only = (before: Definition, ...owners: string[]) =>
+      edited(before, { type: "set-possible-owners", id: "Shop", owners });
+    const before = only(shop, "alpha", "charlie");
+    expect(verdict(before, only(before, "charlie"), { ...allCurrent, charlie: "behind" })).toMatchObject({
+      code: "safety.last-copy-barred",
+    });
   });
 
   it("a database gets no second primary as XML", () => {

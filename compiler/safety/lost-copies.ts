@@ -19,7 +19,7 @@ export function lostCopies(
   abandonData: boolean,
 ): Phrase[] {
   return claimsOf(before).flatMap((claim) => {
-    const now = claimsOf(after).find((each) => isSameClaim(each, claim));
+    const now = successorOf(claim, after);
     if (!now || claim.data === undefined) return [];
     const application = applicationNameOf(before, claim);
     return copiesOf(before, claim, dataSets).flatMap(
@@ -34,6 +34,16 @@ export function lostCopies(
     );
   });
 }
+
+/** An adopted clone has no id but its resource's name. */
+const successorOf = (claim: Claim, after: Definition): Claim | undefined =>
+  claimsOf(after).find((each) => isSameClaim(each, claim)) ??
+  claimsOf(after).find(
+    ({ kind, notedUnder }) =>
+      kind === "promotable" &&
+      claim.kind === kind &&
+      notedUnder?.some((name) => claim.notedUnder?.includes(name)),
+  );
 
 function copiesOf({ nodes }: Definition, { kind, data }: Claim, dataSets: readonly DataSet[]): DataCopy[][] {
   const own = dataSets.filter((each) => each.kind === kind && each.resource === data);
@@ -56,8 +66,10 @@ function lastCopyLost(
   const needed = copies.find(({ place, isNeeded }) => isNeeded && leaves(place));
   if (needed) return phrase("safety.copy-needed", { node: needed.place, application });
   const current = copies.filter(isUpToDate);
-  if (current.some((copy) => !isLost(copy))) return null;
-  const [last] = current;
+  const usable = current.filter(({ place }) => could.includes(place) || can.includes(place));
+  const counted = usable.length > 0 ? usable : current;
+  if (counted.some((copy) => !isLost(copy))) return null;
+  const [last] = counted;
   if (last) {
     const code = leaves(last.place) ? "safety.last-copy-leaves" : "safety.last-copy-barred";
     return phrase(last.isPresent ? code : "safety.last-copy-away", { node: last.place, application });
@@ -89,15 +101,13 @@ function ownersOf(definition: Definition, { groups: [main], data }: Claim): stri
     .filter((name) => !bans.some(({ node }) => isSameNodeName(node, name)));
 }
 
-/** Promotion scores and DRBD's constraint are kept under the clone's names. A rename forgets which copy is the newest. */
 function renamedTooEarly(
   claim: Claim,
   now: Claim,
   copies: readonly DataCopy[],
   application: string,
 ): Phrase | null {
-  const { clone } = claim.essentials;
-  if (!clone || (clone === now.essentials.clone && claim.data === now.data)) return null;
-  const other = copies.find((copy) => !isUpToDate(copy) && copy.standing !== "absent");
+  if ((claim.notedUnder ?? []).every((name) => now.notedUnder?.includes(name))) return null;
+  const other = copies.find((copy) => !isUpToDate(copy) && (copy.standing !== "absent" || claim.startsEmpty));
   return other ? phrase("safety.rename-unprotected", { node: other.place, application }) : null;
 }

@@ -16,7 +16,7 @@ export function requireSafePutBack(live: Definition, decided: Definition): void 
   ] as const)
     for (const claim of claimsOf(one)) {
       const same = claimsOf(other).find((each) => isSameClaim(each, claim));
-      const isRemoved = one === live && !same && claim.reserved?.includes("delete");
+      const isRemoved = one === live && !same && claim.data !== undefined;
       if (isRemoved || claim.facts !== same?.facts)
         throw problemError({
           code: "safety.put-back",

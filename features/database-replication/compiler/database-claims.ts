@@ -13,7 +13,10 @@ export const databaseClaims: FindClaims = (definition) =>
     clone.resources.flatMap(({ name, type, parameters }): Claim[] => {
       const engine = type === DATABASE_AGENT && engineSchema.safeParse(parameters.engine).data;
       if (!engine) return [];
-      const { groups, essentials } = promotableParts(clone, followersOf(definition, clone.name)[0]);
+      const { groups, essentials, notedUnder } = promotableParts(
+        clone,
+        followersOf(definition, clone.name)[0],
+      );
       const readers = readersOf(definition, engine);
       return [
         {
@@ -21,6 +24,7 @@ export const databaseClaims: FindClaims = (definition) =>
           id: engine,
           groups: [...groups, ...readers],
           data: name,
+          notedUnder,
           product: engineNames[engine],
           port: ports[engine],
           readOnlyGroups: readers,

@@ -14,7 +14,7 @@ export const replicatedDiskClaims: FindClaims = (definition) =>
       const followers = followersOf(definition, clone.name);
       const user = followers.find(({ group }) => group.resources.some(mountsDrbd)) ?? followers[0];
       const mount = user?.group.resources.find(mountsDrbd);
-      const { groups, essentials } = promotableParts(clone, user);
+      const { groups, essentials, notedUnder } = promotableParts(clone, user);
       const mounted = mount && {
         ...writerOptions(definition, clone.name),
         [`mount ${mount.parameters.device}`]: mount.name,
@@ -25,6 +25,7 @@ export const replicatedDiskClaims: FindClaims = (definition) =>
           id: drbd,
           groups,
           data: name,
+          notedUnder,
           needsFencing: true,
           essentials: { ...essentials, ...mounted, disk: name },
           reserved: ["delete"],

@@ -8,5 +8,7 @@ export const folderClaims: FindClaims = (definition) =>
     id,
     groups: [group],
     data: resource,
+    notedUnder: [group],
+    startsEmpty: true,
     essentials: { [`directory ${settings.directory}`]: resource },
   }));
