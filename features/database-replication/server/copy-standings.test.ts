@@ -47,6 +47,11 @@ const served = (facts: Partial<CopyRecord> = {}, position = 3000): Facts => ({
   record: record({ wasPrimary: true, ...facts }),
   report: report({ position, currentAt: 10, writtenAt: 200 }),
 });
+const halfCopied = (keptIn: string | null, wasPrimary = true): Facts => ({
+  record: record({ wasPrimary, isIncomplete: true, writtenAt: 200 }),
+  report: report({ role: "rejoining", position: null, keptIn }),
+});
+const replaced: Facts = { role: null, report: null, record: null };
 const leads = (isGranted: boolean): Facts => ({
   role: "primary",
   record: record({ wasPrimary: true }),
@@ -78,7 +83,7 @@ it.each<[string, Facts, Facts, string]>([
   ["the standby is granted", { report: report({ isEligible: true }) }, leads(true), "current newest"],
   ["a granted standby is silent (L3)", { isOff: true, report: null }, leads(true), "unknown newest"],
   ["the primary has withdrawn the grant of a silent standby", off(), leads(false), "behind newest"],
-  ["a server was replaced", { role: null, report: null, record: null }, leads(false), "absent newest"],
+  ["a server was replaced", replaced, leads(false), "absent newest"],
   [
     "a first copy runs",
     { record: record({ generation: null, isIncomplete: true }) },
@@ -114,6 +119,25 @@ it.each<[string, Facts, Facts, string]>([
   ],
   ["both copies end at the same position", {}, served({}, 1000), "current newest"],
   ["the last primary's data went back in time (L2)", {}, served({}, 500), "newest unknown"],
+  [
+    "a former primary is half copied, and its successor is gone",
+    halfCopied(null),
+    replaced,
+    "copying absent",
+  ],
+  ["a half-copied former primary may have had more than a standby", halfCopied(null), {}, "copying behind"],
+  [
+    "a half-copied node has its former data beside a primary",
+    halfCopied("/d"),
+    leads(false),
+    "copying newest",
+  ],
+  [
+    "a half-copied standby can go back to its former data",
+    halfCopied("/d", false),
+    off(record({ wasPrimary: true })),
+    "behind newest",
+  ],
   ["the database is offline", { role: null }, { ...served(), role: null }, "behind newest"],
 ])("the copies stand right when %s", (_when, alpha, bravo, standings) => {
   expect(
@@ -136,6 +160,13 @@ it("the last primary loses nothing, however long ago it was a standby", () => {
         evidence: { params: { lsn: "0/BB8" } },
       },
     ],
+  });
+});
+
+it("the former data of a half-copied primary can be chosen, and loses what followed its last write", () => {
+  expect(conclude(halfCopied("/d"), replaced)).toMatchObject({
+    needsChoice: true,
+    copies: [{ standing: "unknown", servedLast: null, behindSince: 200 }, { standing: "absent" }],
   });
 });
 

@@ -30,7 +30,8 @@ export function dataSetOf(database: ReplicatedDatabase, present: readonly string
       // Granted, but not confirmed by the standby itself.
       if (!leading.report || (seen?.isGranted && !copy.report)) return "unknown";
     } else if (!present.includes(copy.node)) return "unknown";
-    if (copy.record?.isIncomplete || copy.report?.role === "rejoining") return "copying";
+    const isCopying = copy.record?.isIncomplete || copy.report?.role === "rejoining";
+    if (isCopying && (leading || !canGoBack(copy))) return "copying";
     if (leading) return "behind";
     if (copy.report?.isEligible || (newest && distance(newest, copy) === 0)) return "current";
     return !copy.record || copy === last ? "unknown" : "behind";
@@ -49,7 +50,7 @@ export function dataSetOf(database: ReplicatedDatabase, present: readonly string
     const missing = lagBytes ?? (newest && report?.engine === "postgresql" ? distance(newest, copy) : null);
     return dataCopy({
       ...place,
-      servedLast: last && doubted.length === 0 ? copy === last : null,
+      servedLast: last && !last.record?.isIncomplete && doubted.length === 0 ? copy === last : null,
       writtenAt,
       behindSince: isBehind && completeAt !== null ? completeAt - marginMs : null,
       behindBytes: isBehind && missing ? missing : null,
@@ -81,6 +82,10 @@ export const findDataSet = (
 /** For a node that has never reported, the members of a node that knows them count. */
 const hasCopy = ({ node, record }: DatabaseCopy, knowing: DatabaseCopy | undefined): boolean =>
   record === undefined ? (knowing?.record?.members.includes(node) ?? true) : record !== null;
+
+/** A forced promotion gives up an unfinished copy, and uses the data that it was to replace. */
+const canGoBack = ({ record, report }: DatabaseCopy): boolean =>
+  Boolean(record?.isIncomplete && report?.keptIn);
 
 const generationOf = ({ record }: DatabaseCopy): number => record?.generation ?? -1;
 
@@ -119,6 +124,8 @@ function furthestOf(
   copies: readonly DatabaseCopy[],
   present: readonly string[],
 ): DatabaseCopy | undefined {
+  // It was rejoining a later primary, and its former data cannot be compared.
+  if (last?.record?.isIncomplete) return undefined;
   const latest = ofLastGeneration(copies).filter(({ record }) => !record?.isIncomplete);
   if (!last) {
     const areAllHeard = copies.every(

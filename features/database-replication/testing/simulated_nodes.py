@@ -10,6 +10,7 @@ from unittest.mock import MagicMock, call
 import database_actions
 import database_host
 import database_lifecycle
+import database_mariadb
 import database_node
 import database_primary
 import database_standby
@@ -34,7 +35,7 @@ def pacemaker(program: str, *arguments: str) -> str:
 
 
 database_node.run = database_lifecycle.run = pacemaker
-database_host.write = database_standby.write = lambda path, text: path.write_text(text)
+database_host.write = database_standby.write = database_mariadb.write = lambda path, text: path.write_text(text)
 database_standby.spawn = lambda _action: 0
 database_node.ENGINES["postgresql"] = lambda settings: engines[settings["node"]]
 
@@ -170,6 +171,77 @@ def leaving_node() -> None:
     engines["alpha"].reset_mock()
     database_actions.REQUESTS["retire"](on("alpha"), {})
     assert engines["alpha"].mock_calls == [call.stop(), call.set_retired(True), call.uninstall()]
+
+
+def crashed_mariadb(arguments: list[str]) -> None:
+    """The request, and the start at which the crash recovery ends: 0 for a clean stop, 9 for never."""
+    request, needed = arguments[0], int(arguments[1])
+    set_up("alpha", "bravo")
+    for name in ("OPTIONS", "RETIRED", "LOGIN"):
+        setattr(database_mariadb, name, Path(root.name, name))
+    options, log = database_mariadb.OPTIONS, Path(root.name, "data", "understudy-bin.000010")
+    log.parent.mkdir()
+    engine = engines["alpha"] = database_mariadb.MariaDB({**on("alpha").settings, "data": log.parent})
+    engine.install()
+    # The flag of an earlier crash is never cleared.
+    log.with_suffix(".000009").write_bytes(bytes(21) + b"\1")
+    log.write_bytes(bytes(21) + bytes([needed > 0]))
+
+    def launch(*_options: str, **_limit: float) -> None:
+        if engine.launch.call_count <= needed:
+            assert log.exists() and "log_bin" in options.read_text(), "Found 1 prepared transactions"
+            if engine.launch.call_count < needed:
+                raise database_host.Failure("MariaDB does not start")
+            log.write_bytes(bytes(22))
+
+    engine.launch, engine.pid = MagicMock(side_effect=launch), lambda: None
+    engine.drop_account = engine.make_empty = lambda: None
+    database_actions.REQUESTS[request](on("alpha"), {})
+    assert not on("alpha").settings and not database_mariadb.LOGIN.exists()
+    assert engine.launch.call_count == {"erase": 0, "retire": min(needed, 1), "release": 2}[request]
+    assert log.exists() == options.exists() == (request == "retire" and needed == 9)
+    assert not options.exists() or "log_bin" in options.read_text() and "bind_address" not in options.read_text()
+
+
+def lose_primary_in_rejoin(arguments: list[str]) -> None:
+    """What the rewind finds, the step in which the primary dies, and whether bravo can be promoted then."""
+    finding, step, outcome = arguments
+    set_up("alpha", "bravo")
+    engine, failure = engines["bravo"], database_host.Failure("no answer")
+    engine.data = Path(root.name, "bravo", "data")
+    engine.CAN_REWIND = finding != "diverged"
+
+    def fill(text: str) -> None:
+        engine.data.mkdir()
+        (engine.data / "rows").write_text(text)
+
+    def copy_half(_primary: str) -> None:
+        fill("half")
+        raise failure
+
+    fill("whole")
+    engine.rewind.side_effect = {"behind": [False], "rewound": [True]}.get(finding, failure)
+    engine.follow.side_effect, engine.copy.side_effect = failure, copy_half
+    engine.greet.side_effect = [1, failure] if step == "follow" else lambda _primary: 1
+    if finding == "first":
+        on("bravo").history.save(generations=[], isIncomplete=True)
+    on("bravo").announce(eligible=False)
+    for _attempt in range(2 if step == "copy" else 1):
+        database_standby.rejoin(on("bravo"), False)
+    del announcements["alpha"]
+    engine.status.return_value = {"isPrimary": False, "streams": False, "position": 1}
+    monitor("bravo")
+    assert not said("bravo")["eligible"]
+    offered = on("bravo").report["keptIn"]
+    answer = database_actions.REQUESTS["force"](on("bravo"), {})
+    if outcome == "refused":
+        assert answer["fault"] == "unusable" and not said("bravo")["eligible"] and not offered
+        return
+    assert answer == {} and (engine.data / "rows").read_text() == "whole"
+    assert bool(offered) == engine.start.called == (step == "copy") and not on("bravo").history.get("isCopying")
+    monitor("bravo")
+    database_actions.promote(on("bravo"))
+    engine.promote.assert_called_once()
 
 
 def maintenance(paused: list[str]) -> None:

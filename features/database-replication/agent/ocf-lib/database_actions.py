@@ -14,14 +14,16 @@ from database_lifecycle import REQUESTS as LIFECYCLE_REQUESTS
 from database_node import ENGINES, RUNTIME, Node
 from database_primary import is_synchronous, lead, promote
 from database_setup import REQUESTS as SETUP_REQUESTS
-from database_standby import cancel_rejoin, rejoin, rejoin_pid, stand_by
+from database_standby import can_go_back, cancel_rejoin, rejoin, rejoin_pid, stand_by
 from database_watch import is_overdue, note_action, record_of, watch
 
 SUCCESS, ERROR, UNIMPLEMENTED, NOT_CONFIGURED, NOT_RUNNING, PROMOTED, FAILED_PROMOTED = 0, 1, 3, 6, 7, 8, 9
 
 
 def report(node: Node, role: str, status: Json, standbys: list[Json], is_paused: bool) -> None:
-    now, kept = int(time.time() * 1000), node.history.get("keptIn")
+    now = int(time.time() * 1000)
+    # The console offers to promote an incomplete copy that names a kept folder.
+    kept = node.history.get("keptIn") if can_go_back(node) or not node.history.get("isIncomplete") else None
     is_idle = role == "standby" and not status["streams"]
     node.report.save(
         engine=node.kind, at=now, role=role, isEligible=node.own["eligible"], isSynchronous=is_synchronous(),

@@ -1,13 +1,12 @@
 """Requests that give this node a copy, follow the cluster's nodes, and end the replication."""
 import shutil
-from pathlib import Path
 
 from database_host import Failure, Json, is_port_taken, refusal, run, succeeds
 from database_mariadb import MariaDB
 from database_members import access_settings, free_number, members_of, seed_of, set_members
 from database_node import ENGINES, Node
 from database_postgresql import PostgreSQL
-from database_standby import ROOM_FACTOR, cancel_rejoin
+from database_standby import ROOM_FACTOR, abandon_copy, cancel_rejoin
 from database_watch import record_of
 
 
@@ -65,15 +64,10 @@ def follow(node: Node, request: Json) -> Json:
 
 
 def disconnect(node: Node) -> None:
-    """Leaves a stopped, read-only database. An unfinished copy gives way to the folder that it was to replace."""
-    engine, kept = node.engine, node.history.get("keptIn")
-    cancel_rejoin(node)
-    engine.stop()
-    if node.history.get("isCopying") and kept and Path(kept).exists():
-        shutil.rmtree(engine.data, ignore_errors=True)
-        Path(kept).rename(engine.data)
-    engine.set_retired(True)
-    engine.uninstall()
+    """Leaves a stopped, read-only database."""
+    abandon_copy(node)
+    node.engine.set_retired(True)
+    node.engine.uninstall()
 
 
 def reopen(engine: PostgreSQL | MariaDB, may_be_damaged: bool) -> None:
@@ -89,6 +83,8 @@ def reopen(engine: PostgreSQL | MariaDB, may_be_damaged: bool) -> None:
             raise
     finally:
         engine.stop()
+    # Removes the logs that `disconnect` had to keep for a long crash recovery.
+    engine.uninstall()
 
 
 def forget(node: Node) -> None:
@@ -131,10 +127,10 @@ def erase(node: Node, request: Json) -> Json:
         data = node.engine.data
         cancel_rejoin(node)
         node.engine.stop()
-        node.engine.uninstall()
         for folder in [data, *data.parent.glob(f"{data.name}.previous"), *data.parent.glob(f"{data.name}.diverged-*")]:
             if folder.exists():
                 shutil.rmtree(folder)
+        node.engine.uninstall()
         node.engine.make_empty()
     elif node.settings:
         release(node, request)

@@ -15,6 +15,10 @@ SERVER = Path("/usr/sbin/mariadbd")
 OPTIONS = Path("/etc/mysql/mariadb.conf.d/99-understudy.cnf")
 RETIRED = Path("/etc/mysql/mariadb.conf.d/99-left-cluster.cnf")
 LOGIN = Path("/etc/mysql/understudy-replication.cnf")
+# An evicted node has 90 s for its whole clean-up.
+RECOVERY_SECONDS = 40
+# The flags of a binary log's first event. The lowest bit is set until the server closes the log.
+LOG_FLAGS_AT = 21
 
 
 def position_of(file: str, offset: str | int) -> int:
@@ -29,6 +33,7 @@ def sequences(state: str) -> dict[str, int]:
 class MariaDB:
     # It waits for only one standby.
     MAX_COPIES = 2
+    CAN_REWIND = False
 
     def __init__(self, settings: Json) -> None:
         self.settings = settings
@@ -62,12 +67,12 @@ class MariaDB:
     def pid(self) -> int | None:
         return live_pid(self.data / self.settings["pidFile"], "mariadbd")
 
-    def launch(self, *options: str) -> None:
+    def launch(self, *options: str, seconds: float = 580) -> None:
         run("install", "-d", "-omysql", "/run/mysqld")
         server = subprocess.Popen(["systemd-cat", "--identifier=mariadbd", SERVER, "--user=mysql", *options],
                                   stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL,
                                   env=ENVIRONMENT, start_new_session=True)
-        wait_until(lambda: server.poll() is not None or succeeds(lambda: run("mariadb-admin", "ping")), 580)
+        wait_until(lambda: server.poll() is not None or succeeds(lambda: run("mariadb-admin", "ping")), seconds)
         if not self.pid():
             server.kill()
             raise Failure("MariaDB does not start: see journalctl -t mariadbd")
@@ -236,9 +241,28 @@ class MariaDB:
         self.make_account(is_logged=False)
         self.drop_account(kept=set(self.settings["nodes"].values()))
 
+    def has_crashed(self) -> bool:
+        """Of a stopped server. Only the last log tells: recovery leaves the flag in the earlier ones."""
+        last = max(self.data.glob("understudy-bin.*[0-9]"), key=lambda file: position_of(file.name, 0), default=None)
+        if not last:
+            return False
+        with last.open("rb") as log:
+            head = log.read(LOG_FLAGS_AT + 1)
+        return len(head) <= LOG_FLAGS_AT or bool(head[LOG_FLAGS_AT] & 1)
+
     def uninstall(self) -> None:
-        for file in [OPTIONS, LOGIN, *self.data.glob("understudy-bin.*"), *self.data.glob("understudy-relay.*"),
-                     self.data / "master.info", self.data / "relay-log.info"]:
+        """After a crash, MariaDB does not start without the binary log, which decides its prepared transactions."""
+        if self.has_crashed():
+            succeeds(lambda: self.launch("--skip-networking", seconds=RECOVERY_SECONDS))
+            self.stop()
+        files = [LOGIN, *self.data.glob("understudy-relay.*"), self.data / "master.info", self.data / "relay-log.info"]
+        if self.has_crashed():
+            write(OPTIONS, "# For crash recovery. Delete this file after MariaDB has started and stopped once.\n"
+                           "[mariadbd]\nlog_bin = understudy-bin\n")
+            OPTIONS.chmod(0o644)
+        else:
+            files += [OPTIONS, *self.data.glob("understudy-bin.*")]
+        for file in files:
             file.unlink(missing_ok=True)
 
     def drop_account(self, kept: Collection[str] = ()) -> None:

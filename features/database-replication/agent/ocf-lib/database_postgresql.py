@@ -16,6 +16,7 @@ REWIND_FUNCTIONS = ("pg_ls_dir(text, boolean, boolean), pg_stat_file(text, boole
 
 class PostgreSQL:
     MAX_COPIES = 16
+    CAN_REWIND = True
 
     def __init__(self, settings: Json) -> None:
         self.settings = settings

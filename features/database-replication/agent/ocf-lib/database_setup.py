@@ -8,7 +8,7 @@ from pathlib import Path
 from database_host import Failure, Json, is_port_taken, refusal, run
 from database_lifecycle import release
 from database_node import ENGINES, Node
-from database_standby import copy, rejoin_pid
+from database_standby import abandon_copy, can_go_back, copy, rejoin_pid
 
 
 def inspect(node: Node, _request: Json) -> Json:
@@ -92,7 +92,13 @@ def undo(node: Node, request: Json) -> Json:
 def force(node: Node, _request: Json) -> Json:
     if any(said["eligible"] for said in node.announced.values()):
         return refusal("has-primary")
-    if node.own.get("role") != "standby" or node.history.get("isIncomplete") or rejoin_pid(node):
+    if node.own.get("role") != "standby":
+        return refusal("unusable")
+    if can_go_back(node):
+        abandon_copy(node)
+        node.history.save(isCopying=False, isKeptComplete=False, isIncomplete=False)
+        node.engine.start(False)
+    elif node.history.get("isIncomplete") or rejoin_pid(node):
         return refusal("unusable")
     os.environ["OCF_RESOURCE_INSTANCE"] = node.memory["resource"]
     node.announce(eligible=True, isForced=True)

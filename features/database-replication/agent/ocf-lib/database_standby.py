@@ -25,6 +25,22 @@ def cancel_rejoin(node: Node) -> None:
             os.killpg(pid, signal.SIGKILL)
 
 
+def abandon_copy(node: Node) -> None:
+    """Stops the database. An unfinished copy gives way to the folder that it was to replace."""
+    kept = node.history.get("keptIn")
+    cancel_rejoin(node)
+    node.engine.stop()
+    if node.history.get("isCopying") and kept and Path(kept).exists():
+        shutil.rmtree(node.engine.data, ignore_errors=True)
+        Path(kept).rename(node.engine.data)
+
+
+def can_go_back(node: Node) -> bool:
+    """Whether an unfinished copy was to replace a complete one, which is still there."""
+    return bool(node.history.get("isCopying") and node.history.get("isKeptComplete")
+                and Path(node.history["keptIn"]).exists())
+
+
 def has_newest_data(node: Node) -> bool:
     """After all nodes were stopped, only the last primary may serve, and only all nodes together know which it is."""
     if not node.history.get("wasPrimary") or node.history.get("isIncomplete"):
@@ -95,17 +111,18 @@ def copy(node: Node, primary: str, suffix: str) -> None:
         shutil.rmtree(data, ignore_errors=True)
     if shutil.disk_usage(data.parent).free < needed * ROOM_FACTOR:
         raise Failure(f"{data.parent} has no room for a copy of {needed >> 20} MB")
+    was_complete = not node.history.get("isIncomplete")
     node.history.save(isIncomplete=True)
     node.engine.stop()
     if data.exists():
         kept = Path(f"{data}.{suffix}")
         shutil.rmtree(kept, ignore_errors=True)
-        node.history.save(keptIn=str(kept))
+        node.history.save(keptIn=str(kept), isKeptComplete=was_complete)
         data.rename(kept)
     node.history.save(isCopying=True)
     node.engine.copy(primary)
     follow(node, primary)
-    node.history.save(isCopying=False)
+    node.history.save(isCopying=False, isKeptComplete=False)
 
 
 def rejoin(node: Node, wants_copy: bool) -> None:
@@ -120,8 +137,10 @@ def rejoin(node: Node, wants_copy: bool) -> None:
         how = None
         if is_related and not wants_copy and not node.history.get("isIncomplete"):
             with suppress(Failure):
-                node.history.save(isIncomplete=True)
+                # A rewind that fails may have changed the data. Rewound data needs the primary's log.
+                node.history.save(isIncomplete=node.engine.CAN_REWIND)
                 was_rewound = node.engine.rewind(primary)
+                node.history.save(isIncomplete=was_rewound)
                 follow(node, primary)
                 how = "rewound" if was_rewound else "followed"
         if not how:
