@@ -24,6 +24,14 @@ it.each<[string, SiteEnd, SiteEnd, string[], boolean]>([
   ["all is well", end("active", newer), end("standby", older, 5), ["newest", "behind"], false],
   ["no copy has arrived", end("active"), end("standby"), ["newest", "absent"], false],
   ["the active site is lost", lost, end("standby", older, 5), ["newest", "behind"], true],
+  ["it is lost before its first copy back", lost, end("standby", older), ["newest", "behind"], true],
+  [
+    "it is lost before the first copy of the link",
+    lost,
+    end("standby", { term: 0, role: "standby" }),
+    ["newest", "absent"],
+    true,
+  ],
   [
     "both are active",
     end("active", newer),

@@ -1,4 +1,4 @@
-import type { RemoteLink } from "@/features/remote-site/protocol";
+import type { FilesTerm, RemoteLink } from "@/features/remote-site/protocol";
 import { type DataCopy, dataCopy } from "@/protocol/application";
 import { phrase } from "@/protocol/phrase";
 
@@ -9,6 +9,9 @@ export interface SiteEnd {
   /** Its disk is mounted. */
   isPresent: boolean;
 }
+
+/** Whether a disk's own files are the application's data. The standby of a new link has term 0, and unrelated files. */
+export const wasActive = (files: FilesTerm | null | undefined): boolean => (files?.term ?? 0) > 0;
 
 /** The end that became active later, by the terms on the disks; null: unknown. */
 function laterOf(one: SiteEnd, other: SiteEnd): SiteEnd | null {
@@ -47,8 +50,10 @@ export function siteCopies(one: SiteEnd, other: SiteEnd): { copies: DataCopy[]; 
         evidence,
       });
     }
+    const at = link?.receivedAt ?? null;
+    const ignoresCopies = newest.isPresent && (link?.role === "active" || newest.link?.role === "standby");
     // Choosing it keeps its own files, not a copy that it has received.
-    if (newest.isPresent && (link?.role === "active" || newest.link?.role === "standby"))
+    if (ignoresCopies || (at === null && wasActive(link?.files)))
       return dataCopy({
         place,
         isPresent,
@@ -56,7 +61,6 @@ export function siteCopies(one: SiteEnd, other: SiteEnd): { copies: DataCopy[]; 
         servedLast: false,
         evidence: phrase("reason.site-older"),
       });
-    const at = link?.receivedAt ?? null;
     // A standby is never current: a takeover loses the writes since its last copy.
     const standing = at !== null ? "behind" : isPresent ? "absent" : "unknown";
     return dataCopy({ place, isPresent, standing, servedLast: false, writtenAt: at, behindSince: at });

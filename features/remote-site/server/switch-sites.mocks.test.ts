@@ -2,6 +2,7 @@ import { expect, it, vi } from "vitest";
 import type { FilesTerm } from "@/features/remote-site/protocol";
 import { Site } from "@/features/remote-site/server/site";
 import { rehearse, switchSites } from "@/features/remote-site/server/switch-sites";
+import { problemError } from "@/protocol/phrase";
 
 vi.mock("@/features/remote-site/server/site", () => ({ Site: { find: vi.fn() } }));
 
@@ -31,7 +32,10 @@ class FakeSite {
   writeTerm = async (files: FilesTerm | null) => Object.assign(this, { files });
   setRole = async (role: Role) => Object.assign(this, { role });
   send = async () => Object.assign(this.other, { received: this.data });
-  applyCopy = async () => Object.assign(this, { data: this.received });
+  applyCopy = async () => {
+    if (this.received === null) throw problemError({ code: "site.no-copy" });
+    this.data = this.received;
+  };
   takeSnapshot = async () => this.snapshots.push(this.data);
   setFilesAside = this.takeSnapshot;
   turnServices = async () => {};
@@ -49,6 +53,7 @@ function ask(
   force = false,
 ) {
   [site.other, other.other] = [other, site];
+  for (const each of [site, other]) each.link.role = each.role;
   vi.mocked(Site.find).mockResolvedValue(site as never);
   return operation({} as never, { force } as never, {} as never);
 }
@@ -106,4 +111,53 @@ it("a takeover deletes no copy that it has not applied (L4)", async () => {
   lost.owner = () => Promise.reject(new Error("not mounted"));
   await ask(switchSites, site, lost, true);
   expect(site).toMatchObject({ role: "active", data: "new", received: "copy" });
+});
+
+function takeOver(site: FakeSite, lost: FakeSite) {
+  lost.owner = () => Promise.reject(new Error("not mounted"));
+  return ask(switchSites, site, lost, true);
+}
+
+it.each<[string, FilesTerm | null, string | null]>([
+  ["it has no copy", { term: 1, role: "active" }, null],
+  ["it kept a copy from before it was active", { term: 1, role: "active" }, "January"],
+  ["an earlier release made the link", null, null],
+])("after a switch the old site takes over with its own files if %s (L7)", async (_, files, received) => {
+  const old = Object.assign(new FakeSite("active", "June", files), { received });
+  const lost = new FakeSite("standby", "", files && { term: 0, role: "standby" });
+  await ask(switchSites, lost, old);
+  await takeOver(old, lost);
+  expect(old).toMatchObject({ role: "active", data: "June", files: { term: 3, role: "active" } });
+  expect(lost.files?.term).toBe(2);
+});
+
+it("a copy that arrives after a switch replaces the old site's files at a takeover", async () => {
+  const [old, lost] = [newest("active"), stale("standby")];
+  await ask(switchSites, lost, old);
+  old.received = "newer";
+  await takeOver(old, lost);
+  expect(old.data).toBe("newer");
+});
+
+it("a demoted site does not take over with a copy from before it was active (L7)", async () => {
+  const [kept, demoted] = [newest("active"), new FakeSite("active", "June", { term: 1, role: "active" })];
+  demoted.received = "January";
+  await ask(switchSites, kept, demoted);
+  await takeOver(demoted, kept);
+  expect(demoted).toMatchObject({ role: "active", data: "June", files: { term: 3 } });
+});
+
+it("a site that never had the data cannot take over, also after the other was kept active", async () => {
+  const active = new FakeSite("active", "June", { term: 1, role: "active" });
+  const empty = new FakeSite("standby", "", { term: 0, role: "standby" });
+  await ask(switchSites, active, empty);
+  await expect(takeOver(empty, active)).rejects.toThrow(/no complete copy/);
+  expect(empty.role).toBe("standby");
+});
+
+it("a site that is kept active gets its role anew, so that its next copy is due", async () => {
+  const kept = newest("active");
+  const setRole = vi.spyOn(kept, "setRole");
+  await ask(switchSites, kept, new FakeSite("active", "other", { term: 3, role: "active" }));
+  expect(setRole).toHaveBeenCalledWith("active");
 });

@@ -1,6 +1,8 @@
+import { wasActive } from "@/features/remote-site/model/site-copies";
 import { Site } from "@/features/remote-site/server/site";
 import { numberOf, writeTerms } from "@/features/remote-site/server/terms";
 import { problemError } from "@/protocol/phrase";
+import { toProblem } from "@/protocol/problem";
 import type { Executor } from "@/server/operations/engine/operation-kind";
 import { Rollback } from "@/server/operations/engine/rollback";
 
@@ -39,6 +41,8 @@ async function handOver(from: Site, to: Site): Promise<void> {
   const term = numberOf(await from.readTerm());
   // Most of the data goes ahead while the services still run.
   await sendAndApply(from, to, term);
+  // A takeover may have kept some. Any copy at a standby must be later than its files.
+  await from.deleteCopies();
   const rollback = new Rollback();
   try {
     rollback.add(() => from.turnServices("online"));
@@ -72,8 +76,10 @@ async function activate(site: Site, other: Site): Promise<void> {
   await site.setRole("active");
 }
 
+type Source = "own-files" | "last-copy";
+
 /** The choice of a standby's data. Refused while an active site still has its disk, as nothing need be lost then. */
-async function takeOver(site: Site): Promise<"own-files" | "last-copy"> {
+async function takeOver(site: Site): Promise<Source> {
   const peer = await site.peer();
   const files = await site.readTerm();
   if (peer && (await peer.owner().catch(() => null))) {
@@ -85,14 +91,20 @@ async function takeOver(site: Site): Promise<"own-files" | "last-copy"> {
     await activate(site, peer);
     return "own-files";
   }
+  let source: Source = "own-files";
   if (files?.role !== "active") {
     await site.turnServices("offline");
     await site.setFilesAside({ isUrgent: true });
-    await site.applyCopy(null);
+    try {
+      await site.applyCopy(null);
+      source = "last-copy";
+    } catch (thrown) {
+      if (toProblem(thrown).code !== "site.no-copy" || !wasActive(files)) throw thrown;
+    }
   }
   await site.writeTerm({ term: numberOf(files) + 2, role: "active" });
   await site.setRole("active");
-  return files?.role === "active" ? "own-files" : "last-copy";
+  return source;
 }
 
 /** A lost site has come back as active, or its files are newer than its role says. */
@@ -100,7 +112,8 @@ async function keepActive(site: Site, other: Site): Promise<void> {
   const isSettled = other.link.role === "standby" && !(await other.owner().catch(() => null));
   if (isSettled) return;
   if (other.link.role === "active" || (await other.readTerm())?.role === "active") await demote(other);
-  await writeTerms(site, other);
+  // Setting the role again makes a copy due: the other site may have none.
+  await activate(site, other);
 }
 
 /** The snapshot keeps what the site wrote after its last copy. */
@@ -108,8 +121,10 @@ async function demote(site: Site): Promise<void> {
   await site.requireAgentsAlike();
   await site.turnServices("offline");
   await site.takeSnapshot();
-  // Before the role: a standby whose disk says that it is active would take over without its last copy.
   const files = await site.readTerm();
+  // They are from before it was active, and a takeover would apply them.
+  if ((files ?? site.link).role === "active") await site.deleteCopies();
+  // Before the role: a standby whose disk says that it is active would take over without its last copy.
   if (files) await site.writeTerm({ ...files, role: "standby" });
   await site.setRole("standby");
 }
