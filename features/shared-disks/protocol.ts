@@ -57,6 +57,10 @@ const sharedDiskSchema = z.strictObject({
   name: z.string().describe("of the resource that activates or mounts it"),
   group: z.string(),
   ids: z.array(z.string()).describe("its LUNs in /dev/disk/by-id; empty while it is offline"),
+  lastIds: z
+    .array(z.string())
+    .optional()
+    .describe("its disks in /dev/disk/by-id when it was last active, also by LVM's UUID; missing: unknown"),
   /** null: unknown, because the node does not report or no node has the volume group active. */
   nodes: z.array(
     z.strictObject({ node: z.string(), reaches: z.boolean().nullable(), lostPaths: z.number() }),

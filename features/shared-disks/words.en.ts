@@ -102,7 +102,9 @@ export const sharedDiskPhrases = {
   "finding.logins-remedy":
     "Correct this and the array's access list. Connect iSCSI Target then logs in every node that lacks a login.",
   "evidence.on-array": "The data is on the shared array.",
-  "evidence.array-unreachable": "This node cannot reach the array.",
+  "evidence.on-disk": "This node sees the disk.",
+  "evidence.disk-not-seen": "This node does not see the disk.",
+  "evidence.disk-unknown": "It is unknown whether this node sees the disk.",
   "step.start-initiators": "Start the iSCSI initiators",
   "step.find-target": "Discover the targets of {portal}",
   "step.iscsi-log-in": "Log {node} in to {target}",

@@ -102,7 +102,9 @@ export const sharedDiskPhrases: typeof en.sharedDiskPhrases = {
   "finding.logins-remedy":
     "请排除此问题并更正阵列的访问列表。之后“连接 iSCSI 目标”会为尚未登录的节点完成登录。",
   "evidence.on-array": "数据位于共享阵列上。",
-  "evidence.array-unreachable": "此节点无法访问阵列。",
+  "evidence.on-disk": "此节点可以访问该磁盘。",
+  "evidence.disk-not-seen": "此节点无法访问该磁盘。",
+  "evidence.disk-unknown": "无法确定此节点能否访问该磁盘。",
   "step.start-initiators": "启动 iSCSI 发起程序",
   "step.find-target": "发现 {portal} 上的目标",
   "step.iscsi-log-in": "{node} 登录 {target}",

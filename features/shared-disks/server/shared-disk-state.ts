@@ -1,5 +1,10 @@
 import { groupsOf, type ResourceObject } from "@/compiler/editing/cluster-objects";
-import { disksBelow, pathsTo, reachableDisk } from "@/features/shared-disks/model/reachable-disks";
+import {
+  disksBelow,
+  pathsTo,
+  reachableDisk,
+  volumeNameOf,
+} from "@/features/shared-disks/model/reachable-disks";
 import type { SharedDisk } from "@/features/shared-disks/protocol";
 import { sharedDataSets } from "@/features/shared-disks/server/shared-data-sets";
 import { isUniqueName, pathOfDisk } from "@/protocol/disk-names";
@@ -10,7 +15,7 @@ import type { Evidence } from "@/server/clusters/evidence";
 import type { StatePart } from "@/server/clusters/state-parts";
 
 /** Which nodes reach the cluster's shared disks. Pacemaker finds out only during a failover. */
-export const sharedDisksPart: StatePart<SharedDisk[]> = (definition, evidence) => {
+export const sharedDisksPart: StatePart<SharedDisk[]> = (definition, evidence, moment) => {
   const state = groupsOf(definition)
     // Such a group logs in to its array only on its owner.
     .filter(({ resources }) => !resources.some(({ type }) => type === "ocf:heartbeat:iscsi"))
@@ -23,7 +28,10 @@ export const sharedDisksPart: StatePart<SharedDisk[]> = (definition, evidence) =
           reaches: host && ids.length > 0 ? ids.every((id) => reachableDisk(host, id)) : null,
           lostPaths: host ? ids.flatMap((id) => pathsTo(host, id)).filter(({ isLost }) => isLost).length : 0,
         }));
-        return [{ name: resource.name, group, ids, nodes }];
+        const active = lunsOf(resource, evidence, volumeNameOf) ?? [];
+        const before = moment?.previous?.sharedDisks.find(({ name }) => name === resource.name);
+        const lastIds = active.length > 0 ? active : before?.lastIds;
+        return [{ name: resource.name, group, ids, ...(lastIds && { lastIds }), nodes }];
       }),
     );
   const dataGaps = state.flatMap((disk) =>
@@ -41,10 +49,14 @@ export const sharedDisksPart: StatePart<SharedDisk[]> = (definition, evidence) =
 };
 
 /** Names in /dev/disk/by-id. null: the resource is no shared disk. */
-function lunsOf({ type, parameters }: ResourceObject, { nodes }: Evidence): string[] | null {
+function lunsOf(
+  { type, parameters }: ResourceObject,
+  { nodes }: Evidence,
+  nameOf?: typeof volumeNameOf,
+): string[] | null {
   const volumeGroup = parameters.vgname ?? parameters.volgrpname;
   if (/^ocf:heartbeat:LVM(-activate)?$/.test(type) && volumeGroup)
-    return [...new Set(nodes.flatMap(({ host }) => (host ? disksBelow(host, volumeGroup) : [])))];
+    return [...new Set(nodes.flatMap(({ host }) => (host ? disksBelow(host, volumeGroup, nameOf) : [])))];
   const id = parameters.device?.split("/").at(-1) ?? "";
   return type === "ocf:heartbeat:Filesystem" && parameters.device === pathOfDisk(id) && isUniqueName(id)
     ? [id]
