@@ -47,6 +47,7 @@ import { readIscsi } from "@/features/shared-disks/agent/read-iscsi";
 import { readTransports } from "@/features/shared-disks/agent/read-transports";
 import { sharedDiskExecutors } from "@/features/shared-disks/agent/volume-tasks";
 import { readSnapshots } from "@/features/snapshots/agent/read-snapshots";
+import { deleteExportKey } from "@/features/snapshots/agent/remote-shell";
 import { sendIfDue } from "@/features/snapshots/agent/send-snapshot";
 import { snapshotCommands } from "@/features/snapshots/agent/snapshot-commands";
 import { snapshotExecutors } from "@/features/snapshots/agent/snapshot-tasks";
@@ -120,7 +121,11 @@ export const clusterFollowers: Record<ApplicationKind, ClusterFollower | { nothi
 };
 
 /** What else is undone on a server that leaves its cluster. */
-export const leaveFeatures: readonly ((timeoutMs: number) => Promise<void>)[] = [disableSbd, keepOwnTime];
+export const leaveFeatures: readonly ((timeoutMs: number) => Promise<void>)[] = [
+  disableSbd,
+  keepOwnTime,
+  deleteExportKey,
+];
 
 /** Runs when the agent starts: completes or undoes what the previous run left unfinished. Never throws. */
 export const recoverFeatures: readonly (() => Promise<void>)[] = [followConsole, undoLeftFault, sweepFolders];

@@ -4,13 +4,17 @@ import { once } from "node:events";
 import { join } from "node:path";
 import { lineOf } from "@/agent/ssh/authorized-keys";
 import { sshOptions } from "@/agent/ssh/client";
-import { KEY_FOLDER, makeKey } from "@/agent/ssh/keys";
+import { deleteKeys, KEY_FOLDER, makeKey } from "@/agent/ssh/keys";
 import { writeAtomically } from "@/agent/write-atomically";
 import type { Destination } from "@/features/snapshots/protocol";
 
 type Server = Destination["servers"][number];
 
 export const publicKeyFor = (id: string): Promise<string> => makeKey(join(KEY_FOLDER, id));
+
+/** For a server that leaves its cluster. The host keys of the backup servers go too. */
+export const deleteExportKey = (): Promise<void> =>
+  deleteKeys((name) => name === "export" || name === "known_hosts");
 
 /** The value of rsync's `--rsh`, which rsync splits at spaces without a shell. */
 export async function sshCommand(id: string, { host, port, hostKey }: Server): Promise<string> {
