@@ -13,6 +13,13 @@ export async function readCib(options: CommandOptions = {}): Promise<string> {
   return (await runCommand("cibadmin", ["--query"], options)).stdout;
 }
 
+/** Changes nothing, but goes through Corosync to all nodes. So it waits while a new membership forms. */
+export async function passAllNodes(): Promise<void> {
+  await runCommand("cibadmin", ["--modify", "--sync-call", "--scope", "nodes", "--xml-text", "<nodes/>"], {
+    timeoutMs: 30_000,
+  });
+}
+
 /** When nodes meet, the CIB with the highest version wins. A node that is off may have changed its own more often. */
 export async function outrankAbsentNodes(): Promise<void> {
   const next = Number(parseXml(await readCib()).attributes.admin_epoch ?? 0) + 1;

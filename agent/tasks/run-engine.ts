@@ -2,6 +2,7 @@ import { readFile } from "node:fs/promises";
 import { namesWitness } from "@/agent/corosync/corosync-conf";
 import { startQdevice, stopQdevice } from "@/agent/corosync/qdevice";
 import { readServices } from "@/agent/host/services";
+import { passAllNodes } from "@/agent/pacemaker/cib";
 import { rememberedNodes, removeNode } from "@/agent/pacemaker/crm-node";
 import { writeFirstCib } from "@/agent/pacemaker/first-cib";
 import { readCrmMon } from "@/agent/pacemaker/live";
@@ -119,6 +120,10 @@ export const forgetNode: Executor<"cluster.forget-node"> = async ({ node, second
       online = known?.online ?? false;
       if (online) return false;
       if (!known && !(await rememberedNodes()).includes(node)) return {};
+      // A reload of Corosync can lose the token. At the new membership the DC writes its nodes to the CIB again, and would
+      // fence one whose state has just been removed. The second pass comes after that write.
+      await passAllNodes();
+      await passAllNodes();
       await removeNode(node);
       return false;
     },
