@@ -111,6 +111,8 @@ const reloadRefused = (said: string) =>
 
 /** Tried again until it holds: a controller that still thinks the node is a member keeps it, without a word. */
 export const forgetNode: Executor<"cluster.forget-node"> = async ({ node, seconds }, context) => {
+  // A stopped Pacemaker remembers nothing, and gets the others' CIB when it starts.
+  if (!(await engineState()).pacemaker) return {};
   let online = false;
   return waitUntil(
     context,
