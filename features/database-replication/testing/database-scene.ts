@@ -116,8 +116,10 @@ export class DatabaseScene {
 
   /** Waits until one node is the primary of all and the other may take over. Asks the nodes, not the console. */
   settled(wanted?: LabHost): Promise<{ primary: LabHost; standby: LabHost }> {
-    return until("a primary and a standby", 180, async () => {
-      const status = await this.nodes[0].run(["sh", "-c", "sleep 0.5; crm_mon --output-as=xml"]);
+    let status = "";
+    const what = () => `a primary and a standby in ${status}`;
+    return until(what, 180, async () => {
+      status = await this.nodes[0].run(["sh", "-c", "sleep 0.5; crm_mon --output-as=xml"]);
       const [primary, standby] = ["primary", "standby"].map((role) =>
         this.nodes.find(
           ({ name }) =>
