@@ -1,11 +1,13 @@
 import { applicationsOf, claimsOf } from "@/compiler/applications/applications";
 import { type Claim, claimsMissingIn, isSameClaim } from "@/compiler/applications/claim";
 import { followersOf } from "@/compiler/applications/promotable-parts";
+import { clusterDisksOf } from "@/compiler/editing/cluster-disks";
 import { groupsOf, resourceIds } from "@/compiler/editing/cluster-objects";
 import { isNative } from "@/protocol/cib-model/native-part";
 import type { Definition } from "@/protocol/definition";
 import { phrase } from "@/protocol/phrase";
 import type { Phrase } from "@/protocol/problem";
+import { addressOfResource } from "@/protocol/resource-claims";
 
 /**
  * Applications that a change takes apart, or whose facts about data it rewrites (L1, L7).
@@ -44,7 +46,8 @@ function damageOf(
     id && !now.essentials[purpose] ? id : [],
   );
   const changed = lost.at(-1);
-  if (!changed) return untiedGroup(claim, now, [before, after], application);
+  if (!changed)
+    return [untiedGroup, lostMount].flatMap((find) => find(claim, now, [before, after], application));
   // A group loses its rules with its last resource, so the resource is the cause.
   const members = groupsOf(before)
     .filter(({ name }) => lost.includes(name))
@@ -71,6 +74,31 @@ function untiedGroup(
   if (isRenamed || !follows(before, clone) || follows(after, nextClone)) return [];
   if (isIn(after, main)) return [phrase("safety.part-changed", { part: main, application })];
   return essentials.group ? [phrase("safety.part-deleted", { part: main, application })] : [];
+}
+
+/** Services that stay without their disk's mount would write to the node's own disk. */
+function lostMount(
+  claim: Claim,
+  now: Claim,
+  [before, after]: [Definition, Definition],
+  application: string,
+): Phrase[] {
+  if (!claim.needsFencing) return [];
+  const disksOf = (definition: Definition, { groups }: Claim) =>
+    clusterDisksOf(definition).filter(({ group }) => groups.includes(group));
+  const kept = disksOf(after, now);
+  const writers = groupsOf(after)
+    .filter(({ name }) => now.groups.includes(name))
+    .flatMap(({ resources }) => resources)
+    .filter((each) => !addressOfResource(each) && !kept.some(({ resource }) => resource === each.name));
+  return disksOf(before, claim)
+    .filter(
+      (disk) => !kept.some((each) => each.device === disk.device || each.mountPoint === disk.mountPoint),
+    )
+    .filter(({ services }) => writers.some(({ name }) => services.includes(name)))
+    .map(({ resource: part }) =>
+      phrase(isIn(after, part) ? "safety.part-changed" : "safety.part-deleted", { part, application }),
+    );
 }
 
 /** The claim is gone. That is harmless only if all its essentials are gone too, and the nodes need no clean-up. */

@@ -53,6 +53,7 @@ const store = withGroup(
     resources: [
       { name: "Store-Volumes", type: "ocf:heartbeat:LVM-activate", parameters: { vgname: "Store" } },
       mountResource("Store", { device: "/dev/Store/data", mountPoint: "/srv/store", fileSystem: "ext4" }),
+      { name: "Store-Service", type: "systemd:store", parameters: {} },
     ],
   }),
 );
@@ -156,6 +157,14 @@ describe("a part without its application (L1)", () => {
     expect(verdict(two, withoutResource(two, "Shop"))).toMatchObject({ code: "safety.part-deleted" });
     expect(verdict(two, edited(two, { type: "rename", id: "Shop", name: "Store" }))).toBeNull();
     expect(verdict(two, withoutResource(two, "Web"))).toBeNull();
+  });
+
+  it("a shared disk can be taken apart from its service downwards", () => {
+    ["Store-Service", "Store-Files", "Store-Volumes"].reduce((before, part) => {
+      const after = withoutResource(before, part);
+      expect(verdict(before, after)).toBeNull();
+      return after;
+    }, store);
   });
 
   it("an adopted clone keeps the rule that ties its address to the primary", () => {
