@@ -15,11 +15,13 @@ export type ApiInput<N extends EndpointName> = {
   query?: z.input<Api[N]["query"]>;
   body?: BodyOf<N>;
   signal?: AbortSignal;
+  /** How long the answer may take. Missing: 30. */
+  seconds?: number;
 };
 
 /**
  * Calls an endpoint of protocol/api.ts and checks its answer (callers take it from api-client.ts). Throws a ProblemError: the console's own, or
- * `console.unreachable` when it does not answer within 30 s or at all.
+ * `console.unreachable` when it does not answer in time or at all.
  */
 export async function requestApi<N extends EndpointName>(
   name: N,
@@ -35,7 +37,7 @@ export async function requestApi<N extends EndpointName>(
       .filter(([, value]) => value !== undefined)
       .flatMap(([key, value]) => [value].flat().map((each) => [key, String(each)])),
   ).toString();
-  const deadline = AbortSignal.timeout(30_000);
+  const deadline = AbortSignal.timeout((input.seconds ?? 30) * 1000);
   const response = await fetch(query ? `${path}?${query}` : path, {
     method: endpoint.method.toUpperCase(),
     ...(endpoint.method === "post" || endpoint.method === "put"

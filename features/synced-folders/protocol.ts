@@ -203,6 +203,9 @@ const comparisonSchema = z.strictObject({
 });
 export type Comparison = z.infer<typeof comparisonSchema>;
 
+/** For each of the two passes of a comparison. They read every file. */
+export const COMPARE_SECONDS = 600;
+
 export const folderApi = {
   /** Compares a synchronised folder or a watched path on all nodes, by content, owner and rights. Changes nothing. */
   compareFolder: {

@@ -1,5 +1,5 @@
 import { foldersOf, watchedPathsOf } from "@/features/synced-folders/compiler/folders";
-import type { Comparison, Entry } from "@/features/synced-folders/protocol";
+import { COMPARE_SECONDS, type Comparison, type Entry } from "@/features/synced-folders/protocol";
 import { problemError } from "@/protocol/phrase";
 import type { FeatureParts } from "@/server/feature-parts";
 import type { Handlers } from "@/server/http/api-routes";
@@ -7,7 +7,7 @@ import type { Handlers } from "@/server/http/api-routes";
 const DIFFERENCES_MAX = 200;
 /** Keeps the answer of an agent small. */
 const LISTED_MAX = 2000;
-const deadline = { deadlineSeconds: 600 };
+const deadline = { deadlineSeconds: COMPARE_SECONDS };
 
 export const folderHandlers = ({
   clusters,

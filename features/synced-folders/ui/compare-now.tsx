@@ -9,7 +9,7 @@ import { Button } from "@/components/ui/button";
 import { PlainTable } from "@/components/ui/plain-table";
 import { sizeText } from "@/components/ui/size-text";
 import { Spinner } from "@/components/ui/spinner";
-import type { Comparison } from "@/features/synced-folders/protocol";
+import { COMPARE_SECONDS, type Comparison } from "@/features/synced-folders/protocol";
 import { toProblem } from "@/protocol/problem";
 
 /** The button with its result below it. `children`: other buttons of the same row. */
@@ -24,7 +24,8 @@ export function CompareNow({
 }) {
   const t = useTranslations("syncedFolders.compare");
   const { mutate, data, error, isPending } = useMutation({
-    mutationFn: () => callApi("compareFolder", { params: { id: clusterId }, body: { path } }),
+    mutationFn: () =>
+      callApi("compareFolder", { params: { id: clusterId }, body: { path }, seconds: 2 * COMPARE_SECONDS }),
   });
   return (
     <>
