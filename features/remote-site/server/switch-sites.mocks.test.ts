@@ -155,7 +155,7 @@ it("a site that never had the data cannot take over, also after the other was ke
   expect(empty.role).toBe("standby");
 });
 
-it("a site that is kept active gets its role anew, so that its next copy is due", async () => {
+it("Keep Active sets the role again, so that the next copy is due", async () => {
   const kept = newest("active");
   const setRole = vi.spyOn(kept, "setRole");
   await ask(switchSites, kept, new FakeSite("active", "other", { term: 3, role: "active" }));
