@@ -193,20 +193,21 @@ export async function startConsole(
   toEnd("clusters", () => clusters.close());
   const common = { database, hub, clusters, live, log, data: config, version: options.version };
   const operationEnds: OperationEnds = new EventEmitter();
+  const clusterParts = executorParts(clusters, servers, {
+    nodeSettings: featureNodeSettings,
+    lifecycles: featureLifecycles,
+    agentPackage: () => agentPackages.describe(),
+    agentOf: (serverId) =>
+      (hub.refusalOf(serverId) ? hub.greetingOf(serverId) : clusters.report(serverId).host)?.agentDigest ??
+      null,
+  });
   const operations = await createOperations({
     ...{ database, hub, live, log },
     kinds: {
       ...operationKinds,
       ...featureOperations({ ...common, disconnectFor: agents.disconnectFor }),
     },
-    executorParts: executorParts(...([clusters, servers] as const), {
-      nodeSettings: featureNodeSettings,
-      lifecycles: featureLifecycles,
-      agentPackage: () => agentPackages.describe(),
-      agentOf: (serverId) =>
-        (hub.refusalOf(serverId) ? hub.greetingOf(serverId) : clusters.report(serverId).host)?.agentDigest ??
-        null,
-    }),
+    executorParts: clusterParts,
     async ended(operation) {
       operationEnds.emit("ended", operation);
       await audit.operationEnded(operation);
@@ -251,7 +252,7 @@ export async function startConsole(
     audit: auditLog,
   };
   const handlers = refuseWhileFrozen(createHandlers(parts), database);
-  toEnd(...startCatchUp(parts, operationEnds));
+  toEnd(...startCatchUp({ ...parts, executorParts: clusterParts }, operationEnds));
   for (const ending of await startFeatures(parts)) toEnd(...ending);
   const screens = options.screens ? await createScreens(config, options.root) : noScreens;
   toEnd("screens", () => screens.close());

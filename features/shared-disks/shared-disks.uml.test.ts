@@ -136,26 +136,48 @@ it("no acknowledged write is lost when the owner crashes, and the old owner logs
   expect(await owner.run(["ls", mountPoint])).toContain("ledger");
 }, 900_000);
 
-it("an evicted server loses its logins, and a new node gets them with its system ID (L5)", async () => {
-  const { standby: host } = await findOwner(stand, mountPoint);
-  const { name: node, addresses } = host;
-  const serverId = (await stand.client.state()).clusters[clusterId]?.nodes[node]?.serverId ?? "";
-  await stand.client.operate({ type: "node.evict", clusterId, node, confirmName: node, reason: "A test" });
-  for (const mode of ["session", "node"])
-    expect((await host.exec(["iscsiadm", "--mode", mode])).stdout).toBe("");
-  await host.run(["sed", "--in-place", "/system_id_source/d", "/etc/lvm/lvm.conf"]);
-  const interfaces = {
-    private: { adapter: "eth1", address: addresses.private },
-    public: { adapter: "eth0", address: addresses.public },
-  };
-  await stand.client.operate(
-    { type: "cluster.add-node", clusterId, serverId, interfaces, plugs: { "power-switch": node } },
-    { seconds: 300 },
-  );
-  await waitSettled(stand, clusterId);
-  await stand.client.operate({ type: "group.move", clusterId, group: "Shared", node });
-  expect(await host.run(["ls", mountPoint])).toContain("lost+found");
-}, 600_000);
+it.each(["on", "off"])(
+  "a server that is evicted while %s loses its logins, and a new node gets them with its system ID (L5)",
+  async (power) => {
+    const { standby: host } = await findOwner(stand, mountPoint);
+    const { name: node, addresses } = host;
+    const serverId = (await stand.client.state()).clusters[clusterId]?.nodes[node]?.serverId ?? "";
+    if (power === "off")
+      await stand.client.operate({
+        type: "node.fence",
+        clusterId,
+        node,
+        action: "off",
+        confirmName: node,
+        reason: "A test",
+      });
+    await stand.client.operate({ type: "node.evict", clusterId, node, confirmName: node, reason: "A test" });
+    if (power === "off") {
+      await host.start();
+      await host.booted();
+      await until(
+        "no login",
+        120,
+        async () => (await host.exec(["iscsiadm", "--mode", "node"])).stdout === "",
+      );
+    }
+    for (const mode of ["session", "node"])
+      expect((await host.exec(["iscsiadm", "--mode", mode])).stdout).toBe("");
+    await host.run(["sed", "--in-place", "/system_id_source/d", "/etc/lvm/lvm.conf"]);
+    const interfaces = {
+      private: { adapter: "eth1", address: addresses.private },
+      public: { adapter: "eth0", address: addresses.public },
+    };
+    await stand.client.operate(
+      { type: "cluster.add-node", clusterId, serverId, interfaces, plugs: { "power-switch": node } },
+      { seconds: 300 },
+    );
+    await waitSettled(stand, clusterId);
+    await stand.client.operate({ type: "group.move", clusterId, group: "Shared", node });
+    expect(await host.run(["ls", mountPoint])).toContain("lost+found");
+  },
+  600_000,
+);
 
 it("a target that is not in use is disconnected", async () => {
   for (const resource of ["Shared-Files", "Shared-Volumes"])

@@ -1,7 +1,8 @@
 import { EventEmitter } from "node:events";
 import { afterEach, expect, it, vi } from "vitest";
 import type { Operation } from "@/protocol/operation";
-import { type CatchUpParts, type OperationEnds, startCatchUp } from "@/server/applications/catch-up";
+import { type OperationEnds, startCatchUp } from "@/server/applications/catch-up";
+import type { CatchUpParts } from "@/server/applications/evicted-servers";
 
 afterEach(() => vi.useRealTimers());
 

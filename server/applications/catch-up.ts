@@ -2,9 +2,8 @@ import { randomUUID } from "node:crypto";
 import type { EventEmitter } from "node:events";
 import { FOLLOWS_SINCE } from "@/protocol/agent-protocol";
 import type { Operation } from "@/protocol/operation";
-import { cleanUpIfEvicted } from "@/server/applications/evicted-servers";
+import { type CatchUpParts, cleanUpIfEvicted } from "@/server/applications/evicted-servers";
 import { FOLLOW_SECONDS, followInput } from "@/server/applications/follow-task";
-import type { FeatureParts } from "@/server/feature-parts";
 import { requireNoDrift } from "@/server/operations/checks/require-no-drift";
 import { participantsOf } from "@/server/operations/engine/commander";
 import { OperationRun } from "@/server/operations/engine/operation-run";
@@ -15,8 +14,6 @@ const LOOK_EVERY_MS = 1000;
 const SERVERS_PER_LOOK = 4;
 const FIRST_RETRY_MS = 5000;
 const LAST_RETRY_MS = 10 * 60_000;
-
-export type CatchUpParts = Pick<FeatureParts, "hub" | "clusters" | "operations" | "database" | "log">;
 
 export type OperationEnds = EventEmitter<{ ended: [Operation] }>;
 

@@ -1,15 +1,21 @@
+import { randomUUID } from "node:crypto";
 import { engineNameOf } from "@/compiler/corosync-conf/engine-name";
 import { stepSchema } from "@/protocol/step";
+import { prepareApplications } from "@/server/applications/lifecycle-steps";
 import type { FeatureParts } from "@/server/feature-parts";
+import type { ClusterParts } from "@/server/operations/engine/commander";
+import { OperationRun } from "@/server/operations/engine/operation-run";
 
-type Parts = Pick<FeatureParts, "hub" | "clusters" | "operations" | "database" | "log">;
+export type CatchUpParts = Pick<FeatureParts, "hub" | "clusters" | "operations" | "database" | "log"> & {
+  executorParts: ClusterParts;
+};
 
 /**
  * A server that was off when it was evicted comes back with the cluster's configuration and keys. They are removed as the
  * eviction would have done. Its data stays.
  */
-export async function cleanUpIfEvicted(parts: Parts, serverId: string): Promise<void> {
-  const { hub, clusters, operations, log } = parts;
+export async function cleanUpIfEvicted(parts: CatchUpParts, serverId: string): Promise<void> {
+  const { hub, clusters, operations, log, executorParts } = parts;
   const found = clusters.report(serverId).host?.existingCluster;
   if (!found?.corosyncConf) return;
   const clusterName = found.name ?? "";
@@ -24,14 +30,21 @@ export async function cleanUpIfEvicted(parts: Parts, serverId: string): Promise<
       (await hub.runTask(server, "cluster.read-configuration", {})).authkeyFingerprint;
     const own = await keyOf(serverId);
     if (!own || own !== (await keyOf(state.nodes[state.seenBy]?.serverId ?? ""))) continue;
-    await hub.runTask(serverId, "cluster.remove", { clusterName, seconds: 60 }, { deadlineSeconds: 90 });
+    const run = new OperationRun(randomUUID(), "console", hub, () => {});
+    const node = executorParts.participant(serverId);
+    const finish = await prepareApplications(run, executorParts, "cleanEvictedServer", { node });
+    await run.task(node, "cluster.remove", { clusterName, seconds: 60 }, 90);
+    await finish();
+    for (const { state: outcome, finding, problem } of run.steps)
+      if (outcome !== "succeeded")
+        log.warn({ server: serverId, finding, problem }, "something stays on an evicted server");
     log.info({ server: serverId, cluster: id }, "removed the configuration from an evicted server");
   }
 }
 
 /** Whether the last eviction of the server found it off. */
 async function missedEviction(
-  { clusters, database }: Parts,
+  { clusters, database }: CatchUpParts,
   clusterId: string,
   serverId: string,
 ): Promise<boolean> {

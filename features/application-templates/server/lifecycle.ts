@@ -7,6 +7,7 @@ const nothing = {
 export const templateLifecycle: FeatureLifecycle = {
   addNode: nothing,
   evictNode: nothing,
+  cleanEvictedServer: nothing,
   replaceServer: nothing,
   changeAddresses: nothing,
   maintenance: nothing,

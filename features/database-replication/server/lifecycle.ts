@@ -130,6 +130,7 @@ const deleteApplication: Hook<"deleteApplication"> = async (run, _parts, { befor
 export const databaseLifecycle: FeatureLifecycle = {
   addNode,
   evictNode,
+  cleanEvictedServer: { nothing: "The leaving agent removes its settings." },
   replaceServer,
   changeAddresses,
   maintenance,

@@ -14,6 +14,7 @@ export const targetLifecycle: FeatureLifecycle = {
   replaceServer: async (run, _parts, { after, node, isNewMachine }) =>
     isNewMachine ? checkServer(run, after, node) : undefined,
   evictNode: { nothing: ON_NO_NODE },
+  cleanEvictedServer: { nothing: ON_NO_NODE },
   changeAddresses: { nothing: "A target listens at its group's address, not at those of the nodes." },
   maintenance: { nothing: "The kernel serves the target without Pacemaker's monitors." },
   destroy: { nothing: ON_NO_NODE },

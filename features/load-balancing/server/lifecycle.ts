@@ -9,6 +9,7 @@ const STOPPED = { nothing: "The resource agent removes what it made when it stop
 export const farmLifecycle: FeatureLifecycle = {
   addNode: { nothing: "A node becomes a server only when the farm's settings name it." },
   evictNode: FOLLOWED,
+  cleanEvictedServer: STOPPED,
   async replaceServer(run, _parts, { after, node }) {
     const own = farmsOf(after).filter(({ servers }) => servers.some((each) => each.node === node.name));
     if (own.length > 0)

@@ -11,6 +11,7 @@ export const siteLifecycle: FeatureLifecycle = {
   addNode: admitServer,
   replaceServer: admitServer,
   evictNode: async (run, parts, event) => () => tellOtherSites(run, parts, event),
+  cleanEvictedServer: { nothing: "The leaving agent deletes its keys." },
   changeAddresses: async (run, parts, event) => () => tellOtherSites(run, parts, event),
   maintenance: { nothing: "A timer sends the copies, without Pacemaker's monitors." },
   destroy:

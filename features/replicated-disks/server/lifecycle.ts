@@ -40,6 +40,7 @@ export const replicatedDiskLifecycle: FeatureLifecycle = {
     nothing:
       "The guard keeps the last current copy, and the leaving agent removes its files. The other file may name it.",
   },
+  cleanEvictedServer: { nothing: "The leaving agent removes its files." },
   async replaceServer(run, parts, { after, node, isNewMachine }) {
     if (!isNewMachine) return undefined;
     const findings: [DrbdResource, Phrase][] = [];

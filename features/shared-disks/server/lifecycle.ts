@@ -8,6 +8,7 @@ import { fileSystemPackages, fileSystemSchema } from "@/protocol/file-system";
 import { phrase, problemError } from "@/protocol/phrase";
 import { type Phrase, toProblem } from "@/protocol/problem";
 import { type FeatureLifecycle, participantsOf } from "@/server/operations/engine/commander";
+import type { Afterwards } from "@/server/operations/engine/lifecycle";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
 import { installOn } from "@/server/operations/steps/on-all-nodes";
 
@@ -18,19 +19,11 @@ export const sharedDiskLifecycle: FeatureLifecycle = {
   replaceServer: async (run, _parts, { after, node, isNewMachine }) =>
     isNewMachine ? prepareServer(run, after, node) : undefined,
   async evictNode(run, _parts, { before, node }) {
-    if (!canTell(run, node)) {
-      if (sharedDiskClaims(before).length === 0) return undefined;
-      return () => warn(run, node, phrase("finding.logins-stay", { node: node.name }));
-    }
-    const { logins } = await run.task(node, "iscsi.read-logins", {});
-    return async () => {
-      for (const { target } of logins)
-        await attempt(run, node, phrase("step.iscsi-log-out", { target, node: node.name }), async () => {
-          await run.task(node, "iscsi.check-unused", { target }, TASK_S);
-          await run.task(node, "iscsi.log-out", { target }, TASK_S);
-        });
-    };
+    if (canTell(run, node)) return prepareLogOut(run, node);
+    if (sharedDiskClaims(before).length === 0) return undefined;
+    return () => warn(run, node, phrase("finding.logins-stay", { node: node.name }));
   },
+  cleanEvictedServer: (run, _parts, { node }) => prepareLogOut(run, node),
   changeAddresses: { nothing: "Logins name the array's addresses, not those of the nodes." },
   maintenance: { nothing: "Logins and multipath work without Pacemaker's monitors." },
   destroy: { nothing: "The logins stay, so that the last owner can still activate and mount the disk." },
@@ -41,6 +34,18 @@ export const sharedDiskLifecycle: FeatureLifecycle = {
 
 const canTell = (run: OperationRun, node: Participant) =>
   run.isConnected(node) && !run.isOlderThan(node, FOLLOWS_SINCE);
+
+/** The server logs out only after it has left, because its resources and SBD use the disks until then. */
+async function prepareLogOut(run: OperationRun, node: Participant): Promise<Afterwards> {
+  const { logins } = await run.task(node, "iscsi.read-logins", {});
+  return async () => {
+    for (const { target } of logins)
+      await attempt(run, node, phrase("step.iscsi-log-out", { target, node: node.name }), async () => {
+        await run.task(node, "iscsi.check-unused", { target }, TASK_S);
+        await run.task(node, "iscsi.log-out", { target }, TASK_S);
+      });
+  };
+}
 
 /** Gives a new server what the other nodes have. The array may not allow it yet, so a failed login is only a warning. */
 async function prepareServer(

@@ -32,6 +32,7 @@ export const folderLifecycle: FeatureLifecycle = {
       await reconnect(run, after);
       await forgetCopies(run, parts, clusterId, after, node.name);
     },
+  cleanEvictedServer: { nothing: "The leaving agent deletes its keys and records." },
   changeAddresses:
     async (run, _parts, { after }) =>
     () =>
