@@ -1,13 +1,11 @@
 // Long test: it installs and runs real applications on its hosts.
-import { join } from "node:path";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { chooseCommand } from "@/e2e/menus";
 import { openStorageScreen, type StorageScreen } from "@/e2e/storage-screen";
 import { DatabaseScene, engines } from "@/features/database-replication/testing/database-scene";
 import type { LabHost } from "@/lab/lab";
-import { folderOf } from "@/lab/lab-record";
-import { command } from "@/lab/run-command";
 import { joinServer } from "@/lab/stand/join-servers";
+import { startAsNewMachine } from "@/lab/stand/new-machine";
 import { openStand, type Stand } from "@/lab/stand/stand";
 import { until } from "@/lab/stand/until";
 
@@ -83,9 +81,7 @@ it("with only the outdated node left, the warning names the other, and no copy i
 
 it("a replaced server blocks no commit, and gets its databases back from the warning (L5)", async () => {
   const { clusterId } = scene;
-  await command(["umount", "--lazy", join(folderOf(stand.lab.name), "alpha")]);
-  await alpha.start();
-  await alpha.booted();
+  await startAsNewMachine(stand.lab, alpha);
   await joinServer(stand.client, alpha);
   await stand.client.waitForState("the new server", 60, ({ servers }) =>
     Object.values(servers).some(

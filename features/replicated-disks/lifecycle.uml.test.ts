@@ -4,10 +4,9 @@ import { setDiskScene } from "@/e2e/disk-scene";
 import { chooseCommand } from "@/e2e/menus";
 import type { StorageScreen } from "@/e2e/storage-screen";
 import type { LabHost } from "@/lab/lab";
-import { folderOf } from "@/lab/lab-record";
-import { command } from "@/lab/run-command";
 import { findOwner, makeReplicatedDisk, makeVolumes, waitProtected } from "@/lab/stand/disk-cluster";
 import { joinServer } from "@/lab/stand/join-servers";
+import { startAsNewMachine } from "@/lab/stand/new-machine";
 import type { Stand } from "@/lab/stand/stand";
 import { until } from "@/lab/stand/until";
 
@@ -149,10 +148,7 @@ it(
     await dead.crash();
     await waitMounted(survivor);
     await write(survivor, "survived");
-    // Without its disks, the host starts as a new machine.
-    await command(["umount", "--lazy", `${folderOf(stand.lab.name)}/${dead.name}`]);
-    await dead.start();
-    await dead.booted();
+    await startAsNewMachine(stand.lab, dead);
     const serverId = await join(dead);
     await stand.client.operate(
       { type: "node.replace-server", ...confirmed(dead), serverId },

@@ -1,8 +1,6 @@
-import { join } from "node:path";
-import { folderOf } from "@/lab/lab-record";
 import { adapters } from "@/lab/layout";
-import { command } from "@/lab/run-command";
 import { joinServer } from "@/lab/stand/join-servers";
+import { startAsNewMachine } from "@/lab/stand/new-machine";
 import { until } from "@/lab/stand/until";
 import { cableOf, networkOn } from "@/lab/torture/month/cables";
 import type { Scene } from "@/lab/torture/month/scene";
@@ -75,9 +73,7 @@ export const membership = {
         return scene.violated(`the application was shown as protected, but needs ${node}`);
       const host = scene.host(node);
       const { lab, client } = scene.place.stand;
-      await command(["umount", "--lazy", join(folderOf(lab.name), node)]);
-      await host.start();
-      await host.booted();
+      await startAsNewMachine(lab, host);
       scene.agentless.delete(node);
       await scene.subject.prepare(host);
       await joinServer(client, host);

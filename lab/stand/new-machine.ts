@@ -1,0 +1,11 @@
+import { join } from "node:path";
+import type { Lab, LabHost } from "@/lab/lab";
+import { folderOf } from "@/lab/lab-record";
+import { command } from "@/lab/run-command";
+
+/** Starts a host that is off without its disks, like a new machine with the same name and addresses. */
+export async function startAsNewMachine(lab: Lab, host: LabHost): Promise<void> {
+  await command(["umount", "--lazy", join(folderOf(lab.name), host.name)]);
+  await host.start();
+  await host.booted();
+}
