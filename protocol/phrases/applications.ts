@@ -1,7 +1,7 @@
 /** Texts about applications and their data. */
 export const applications = {
   "safety.part-deleted":
-    "{part} is a part of {application}, which cannot work without it. To remove it, delete the application {application}.",
+    "{part} is a part of the application {application}, which cannot work without it. To remove it, delete the application {application}.",
   "safety.part-changed":
     "This change of {part} would separate {application} from its data, or let two nodes write it. Keep the setting, or delete the application {application} first.",
   "safety.application-deleted":

@@ -2,7 +2,7 @@ import type { applications as english } from "@/protocol/phrases/applications";
 
 export const applications: Record<keyof typeof english, string> = {
   "safety.part-deleted":
-    "{part} 是 {application} 的组成部分，缺少它应用程序无法运行。如需移除，请删除应用程序 {application}。",
+    "{part} 是应用程序 {application} 的组成部分，缺少它应用程序无法运行。如需移除，请删除应用程序 {application}。",
   "safety.part-changed":
     "对 {part} 的这项更改会使 {application} 脱离其数据，或导致两个节点同时写入。请保留原设置，或先删除应用程序 {application}。",
   "safety.application-deleted":
