@@ -15,7 +15,7 @@ export type ApiInput<N extends EndpointName> = {
   query?: z.input<Api[N]["query"]>;
   body?: BodyOf<N>;
   signal?: AbortSignal;
-  /** How long the answer may take. Missing: 30. */
+  /** How long the answer may take: more than the deadlines of the tasks that its handler runs in turn. Missing: 30. */
   seconds?: number;
 };
 

@@ -63,7 +63,7 @@ function Wizard({ cluster }: { cluster: ClusterState }) {
   const test = useQuery({
     queryKey: ["farm-check", clusterId, address, settings],
     queryFn: ({ signal }) =>
-      callApi("checkFarm", { params: { id: clusterId }, body: { address, settings }, signal }),
+      callApi("checkFarm", { params: { id: clusterId }, body: { address, settings }, signal, seconds: 90 }),
     enabled: pageIds[at] === "mechanism" && !operation,
     ...{ retry: false, gcTime: 0, refetchOnWindowFocus: false },
   });

@@ -22,7 +22,8 @@ export function ChooseData({ clusterId, resource }: DiskProps) {
   const [wantsSnapshot, setWantsSnapshot] = useState(true);
   const contents = useQuery({
     queryKey: ["copies", clusterId, resource],
-    queryFn: ({ signal }) => callApi("readCopies", { params: { id: clusterId, name: resource }, signal }),
+    queryFn: ({ signal }) =>
+      callApi("readCopies", { params: { id: clusterId, name: resource }, signal, seconds: 70 }),
     retry: false,
     gcTime: 0,
     refetchOnWindowFocus: false,
