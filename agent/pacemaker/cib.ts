@@ -1,5 +1,4 @@
 import { verifyCib } from "@/agent/pacemaker/crm-verify";
-import { withoutHistories } from "@/agent/pacemaker/without-histories";
 import { parseXml, type XmlElement } from "@/agent/pacemaker/xml";
 import { type CommandOptions, runCommand } from "@/agent/run-command";
 import { problemError } from "@/protocol/phrase";
@@ -38,8 +37,8 @@ export const cibChanged = (guard: string, live: string) =>
   problemError({ code: "cib.changed", params: { guard, live } });
 
 /** Verifies and puts in a whole CIB, built on the live one; Pacemaker refuses it when that has moved on. */
-export async function applyCib(xml: string): Promise<void> {
-  await verifyCib(withoutHistories(xml));
+export async function applyCib(xml: string, live: string): Promise<void> {
+  await verifyCib(xml, live);
   await runCommand("cibadmin", ["--replace", "--xml-pipe"], { input: xml, timeoutMs: 30_000 }).catch(
     (error) => {
       const stderr = error instanceof ProblemError ? (error.problem.detail.command?.stderr ?? "") : "";

@@ -1,3 +1,4 @@
+import { withoutHistories } from "@/agent/pacemaker/without-histories";
 import { runCommand } from "@/agent/run-command";
 import { problemError } from "@/protocol/phrase";
 import { ProblemError } from "@/protocol/problem";
@@ -13,17 +14,17 @@ export function warningsIn(said: string): string[] | null {
 }
 
 /**
- * Pacemaker's own check of a whole CIB. What it warns of and does already in the live one is let through: it runs, and
- * refusing would keep every other change of an older configuration from being made.
+ * Pacemaker's own check of a whole CIB. Warnings that `before` already causes are let through, or an older configuration
+ * could never be changed. Both must have the same status, because a node that waits to be fenced also causes warnings.
  * @throws ProblemError `cib.invalid` with its words
  */
-export async function verifyCib(xml: string): Promise<void> {
-  const found = await check(["--xml-pipe"], xml);
+export async function verifyCib(xml: string, before: string): Promise<void> {
+  const found = await check(xml);
   if (found === null) return;
   const warnings = warningsIn(found.problem.detail.command?.stderr ?? "");
   if (warnings !== null) {
-    const live = await check(["--live-check"]);
-    const known = live && warningsIn(live.problem.detail.command?.stderr ?? "");
+    const earlier = await check(before);
+    const known = earlier && warningsIn(earlier.problem.detail.command?.stderr ?? "");
     if (known && warnings.every((warning) => known.includes(warning))) return;
   }
   const { command, text } = found.problem.detail;
@@ -31,9 +32,11 @@ export async function verifyCib(xml: string): Promise<void> {
 }
 
 /** The refusal with Pacemaker's words, or null. What is no refusal (a timeout, no such program) is thrown on. */
-async function check(source: string[], input?: string): Promise<ProblemError | null> {
+async function check(xml: string): Promise<ProblemError | null> {
   try {
-    await runCommand("crm_verify", ["--verbose", "--verbose", ...source], { input });
+    await runCommand("crm_verify", ["--verbose", "--verbose", "--xml-pipe"], {
+      input: withoutHistories(xml),
+    });
     return null;
   } catch (thrown) {
     if (thrown instanceof ProblemError && thrown.problem.code === "command.failed") return thrown;

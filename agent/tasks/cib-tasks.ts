@@ -20,7 +20,7 @@ export const applyConfiguration: Executor<"cib.apply"> = async ({ configuration,
     checkGuard(parseXml(live), guard);
     try {
       // The live epoch stays in it, so Pacemaker itself refuses it when someone is quicker.
-      await applyCib(replaceSections(live, configuration));
+      await applyCib(replaceSections(live, configuration), live);
       return { epoch: epochOf(await readParsedCib()) };
     } catch (thrown) {
       const quicker = thrown instanceof ProblemError && thrown.problem.code === "cib.changed";

@@ -5,7 +5,6 @@ import { verifyCib } from "@/agent/pacemaker/crm-verify";
 import { readCrmMon, readParsedCib } from "@/agent/pacemaker/live";
 import { replaceSections } from "@/agent/pacemaker/replace-sections";
 import { injected, simulate } from "@/agent/pacemaker/simulation";
-import { withoutHistories } from "@/agent/pacemaker/without-histories";
 import { parseXml } from "@/agent/pacemaker/xml";
 import type { Executor } from "@/agent/tasks/task-context";
 
@@ -23,7 +22,8 @@ export const simulateChange: Executor<"simulate"> = async ({ change }) => {
 
 /** Checked first: the simulator works around mistakes for which the cluster would refuse the whole. */
 export const simulateConfiguration: Executor<"simulate.configuration"> = async ({ configuration }) => {
-  const wanted = replaceSections(await readCib(), configuration);
-  await verifyCib(withoutHistories(wanted));
+  const live = await readCib();
+  const wanted = replaceSections(live, configuration);
+  await verifyCib(wanted, live);
   return simulate(parseXml(wanted));
 };
