@@ -23,9 +23,9 @@ const goBack = async ({ scene }: Turn, place: Place, revision: number): Promise<
     revision,
   });
 
-/** What must not be deleted alone. Deleting the only group deletes the application. */
-const partsOf = ({ name, groups, essentials }: Application): string[] =>
-  essentials.filter((part) => groups.length > 1 || part !== name);
+/** What must not be deleted alone. Deleting the only group deletes the application; a folder's resource is its deletion. */
+const partsOf = ({ name, groups, essentials, kinds }: Application): string[] =>
+  kinds.includes("folder") ? [] : essentials.filter((part) => groups.length > 1 || part !== name);
 
 /** The earlier definition may be one in maintenance, or one without the service. Restoring that can need all nodes. */
 async function returnTo(turn: Turn, place: Place, revision: number): Promise<void> {

@@ -36,6 +36,12 @@ export const removals = {
         scene.ask({ type: "application.delete", clusterId, application: name, groups }),
       ),
   },
+  "stop-synchronising": {
+    weight: 1,
+    isPossible: ({ dataSet }) => dataSet.kind === "folder",
+    play: ({ scene, clusterId, dataSet: { resource } }) =>
+      removeAndSetUpAgain(scene, () => scene.ask({ type: "resource.delete", clusterId, resource })),
+  },
   destroy: {
     weight: 1,
     isPossible: canSetUpAgain,

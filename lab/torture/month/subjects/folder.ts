@@ -3,6 +3,7 @@ import type { LabHost } from "@/lab/lab";
 import { addressResource } from "@/lab/stand/web-cluster";
 import {
   APPLICATION,
+  clusterAt,
   findingsOf,
   type Place,
   type Subject,
@@ -32,16 +33,24 @@ export const folderSubject: Subject = {
     await installOffered(host, ["openssh-server"]);
     await host.run(["systemctl", "enable", "--now", "ssh"], { timeoutMs: 60_000 });
   },
-  async create({ stand: { client }, clusterId, address }, source) {
+  async create(place, source) {
+    const {
+      stand: { client },
+      clusterId,
+      address,
+    } = place;
+    // It stays after Stop Synchronising, and may have been renamed.
+    const [kept] = Object.keys((await clusterAt(place)).groups);
     await source.run(["mkdir", "-p", FOLDER]);
     const resources = [{ name: `${APPLICATION}-Address`, ...addressResource(address, false) }];
-    await client.operate({
-      type: "group.create",
-      clusterId,
-      group: { name: APPLICATION, preferredOwners: [source.name], resources },
-    });
+    if (!kept)
+      await client.operate({
+        type: "group.create",
+        clusterId,
+        group: { name: APPLICATION, preferredOwners: [source.name], resources },
+      });
     await client.operate(
-      { type: "folder.synchronise", clusterId, group: APPLICATION, settings: { directory: FOLDER } },
+      { type: "folder.synchronise", clusterId, group: kept ?? APPLICATION, settings: { directory: FOLDER } },
       { seconds: 400 },
     );
   },
