@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
-import { requireEmpty, requireEmptyFolder } from "@/agent/disks/empty-disk";
+import { requireEmpty, requireEmptyFolder, requireUnused } from "@/agent/disks/empty-disk";
 import {
   eraseSignatures,
   labelFor,
@@ -20,6 +20,12 @@ const LVM_CONF = "/etc/lvm/lvm.conf";
 /** Without `--foreign`, LVM hides the volume groups of other nodes. */
 const NAMES = ["--foreign", "--noheadings", "--options", "vg_name"];
 
+/** Another node may have written since this one last read. */
+const dropCache = (device: string) => runCommand("blockdev", ["--flushbufs", device], SLOW);
+
+/** udev does not notice what another node writes or erases. */
+const tellUdev = (device: string) => runCommand("udevadm", ["trigger", "--settle", device], SLOW);
+
 async function groupOn(device: string): Promise<string> {
   // LVM remembers which disks had volumes, and would overlook one that another node has just formatted.
   await runCommand("pvscan", ["--cache"], SLOW);
@@ -28,8 +34,7 @@ async function groupOn(device: string): Promise<string> {
 
 /** How `shared-disk.format` formatted the device for this name; null: it did not. */
 async function formatOf(name: string, device: string): Promise<"lvm" | "plain" | null> {
-  // Another node may have written since this one last read.
-  await runCommand("blockdev", ["--flushbufs", device], SLOW);
+  await dropCache(device);
   if ((await signaturesOn(device)).includes("LVM2_member"))
     return (await groupOn(device).catch(() => "")) === name ? "lvm" : null;
   return (await signaturesOn(device, "LABEL")).includes(labelFor(name)) ? "plain" : null;
@@ -46,6 +51,10 @@ const check: Executor<"shared-disk.check"> = async ({
   layout,
   reservePercent,
 }) => {
+  await requireUnused(device);
+  await dropCache(device);
+  // On a disk with volumes, udev's rules might activate them.
+  if ((await signaturesOn(device).catch(() => null))?.length === 0) await tellUdev(device);
   const { bytes } = await requireEmpty(device);
   requireRoomFor(fileSystem, device, bytes, layout === "plain" ? 1 : 1 - reservePercent / 100);
   await requireEmptyFolder(mountPoint);
@@ -106,8 +115,7 @@ async function makeThinPool(group: string, percent: number): Promise<string[]> {
 
 const find: Executor<"shared-disk.find"> = async ({ name, device }) => {
   const found = (await formatOf(name, device)) !== null;
-  // udev does not notice what another node writes, and would still report the disk as empty.
-  await runCommand("udevadm", ["trigger", "--settle", device], SLOW);
+  await tellUdev(device);
   return { found };
 };
 
