@@ -29,6 +29,9 @@ export const operations = {
   "step.remove-configuration": "Remove the cluster's configuration from {node}",
   "step.clean-up": "Remove the cluster's configuration from {node}",
   "create.other-cluster": "{node} now has another cluster, which was not changed",
+  "add-node.nodes-away":
+    "The agents on {nodes} are not connected. A node that does not know the new one would disturb the whole cluster when it returns. Nothing was changed. Start these servers and their agents first, or evict the nodes.",
+  // Stored operations contain it.
   "add-node.missed":
     "{node} is off and does not know {added} yet. When it is back, choose Restore Configuration in the warning about its corosync.conf.",
   "remove.not-stopped":

@@ -48,6 +48,10 @@ export async function addNode(
   parts: Parts,
 ): Promise<void> {
   const stored = await parts.definitions.load(request.clusterId);
+  const missing = away(run, participantsOf(stored.definition)).map(({ name }) => name);
+  // If one returns with the old list of nodes, Corosync forms memberships without end and takes a whole processor.
+  if (missing.length > 0)
+    throw problemError({ code: "add-node.nodes-away", params: { nodes: missing.join(", ") } });
   const added: Participant = { name: parts.hostnameOf(request.serverId), serverId: request.serverId };
   const entry: AddedNode = {
     node: {
@@ -67,10 +71,6 @@ export async function addNode(
   await tellDangers(run, dangersOfChange(stored.definition, definition).standing);
   const on = await commander(run, parts, stored);
   await requireNoDrift(run, stored, on);
-  const missing = away(run, participantsOf(stored.definition));
-  if (stored.definition.witness) requireAgents(missing);
-  // A running node that does not know the new one would split the cluster.
-  requireAgents(missing.filter(({ name }) => parts.nodeState(stored.clusterId, name) !== "down"));
   await run.step(phrase("step.check-server", { node: added.name }), { node: added.name }, async () => {
     const { existingCluster } = await run.task(added, "host.report", {}, 15);
     if (existingCluster.corosyncConf || existingCluster.cib) throw clusterExists(added, existingCluster.name);
@@ -115,11 +115,6 @@ export async function addNode(
     await attachWitness(run, stored.definition, { ...present, replaces }, parts).catch(() => {});
     throw thrown;
   }
-  for (const { name: node } of missing)
-    await run.check(phrase("step.write-configuration", { node }), { node }, async () => ({
-      state: "warning",
-      finding: phrase("add-node.missed", { node, added: added.name }),
-    }));
   await follow();
 }
 
