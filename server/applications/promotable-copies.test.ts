@@ -60,8 +60,11 @@ it.each([[onBeta(-1000)], [[]]])(
   },
 );
 
-it("nor does one whose standby is banned from the promoted role", () => {
-  const xml = `<rsc_location id="cli-ban-ms_pg-on-beta" rsc="ms_pg" role="Promoted" node="beta" score="-INFINITY"/>`;
+it.each([
+  `<rsc_location id="cli-ban-ms_pg-on-beta" rsc="ms_pg" role="Promoted" node="beta" score="-INFINITY"/>`,
+  `<rsc_location id="ban" rsc="ms_pg"><rule id="ban-rule" role="Promoted" score="-INFINITY">
+    <expression id="ban-name" attribute="#uname" operation="ne" value="alpha"/></rule></rsc_location>`,
+])("nor does one whose standby is banned from the promoted role: %#", (xml) => {
   const banned = applyElementEdit(definition, { type: "set-element", section: "constraints", id: null, xml });
   const state = stateWith(onBeta(1000), banned);
   expect(state.survives).toBe(0);

@@ -4,8 +4,10 @@ import { groupsOf } from "@/compiler/editing/cluster-objects";
 import { isSameNodeName } from "@/compiler/editing/node-names";
 import { possibleOwnersOf } from "@/compiler/editing/possible-owners";
 import { INFINITY, scoreNumber } from "@/compiler/score";
+import { holds } from "@/compiler/why/rule-words";
 import { type DataCopy, type DataSet, dataCopy, isUpToDate } from "@/protocol/application";
 import type { Location } from "@/protocol/cib-model/constraints";
+import { isNative } from "@/protocol/cib-model/native-part";
 import { withoutInstance } from "@/protocol/clone-instance";
 import type { DataGap } from "@/protocol/data-gap";
 import type { Definition } from "@/protocol/definition";
@@ -41,6 +43,13 @@ const refusedCopies = ({ copies }: DataSet) =>
 const lacksStandby = ({ copies }: DataSet): boolean =>
   copies.filter(isUpToDate).length === 1 && !copies.some(({ standing }) => standing === "unknown");
 
+/** Whether the constraint bans the node, as far as the configuration says. */
+const bans = (location: Location, node: string, { configuration }: Definition): boolean =>
+  (isSameNodeName(location.node, node) && scoreNumber(location.score) <= -INFINITY) ||
+  location.rules.some(
+    (rule) => !isNative(rule) && scoreNumber(rule.score) <= -INFINITY && holds(rule, node, configuration),
+  );
+
 function dataSetOf(definition: Definition, { nodes, chosen }: Evidence, claim: Claim): DataSet {
   const resource = claim.data ?? "";
   const clone = groupsOf(definition).find(({ resources }) => resources.some(({ name }) => name === resource));
@@ -65,7 +74,7 @@ function dataSetOf(definition: Definition, { nodes, chosen }: Evidence, claim: C
       return { standing: primaries.length > 0 ? "behind" : "unknown" };
     }
     if (!scores || primaries.length === 0) return { standing: "unknown" };
-    if (roleRules.some((each) => isSameNodeName(each.node, node) && scoreNumber(each.score) <= -INFINITY))
+    if (roleRules.some((each) => bans(each, node, definition)))
       return { standing: "behind", evidence: phrase("reason.promotion-barred", { node, resource }) };
     const own = scores.filter((each) => each.node === node && members.includes(each.resource));
     // The scheduler adds up the scores of a cloned group's members, and takes none for -1.
