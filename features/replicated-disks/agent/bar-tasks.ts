@@ -30,8 +30,9 @@ const allowOnly: Executor<"drbd.allow-only"> = async ({ drbd, node, outranks }) 
   const saysPromoted = handlers.includes(FENCE_PEER_FILE) || handlers.includes("Promoted");
   const role = constraint?.role ?? (saysPromoted ? "Promoted" : "Master");
   if (outranks) await outrankAbsentNodes();
+  // DRBD 9's handler gives its expressions other ids, so a modification would add to them.
   await cibadmin(
-    ["--modify", "--allow-create", "--scope", "constraints"],
+    [...(constraint ? ["--replace"] : ["--modify", "--allow-create"]), "--scope", "constraints"],
     writeXml(fenceConstraint(drbd, clone, node, role)),
   );
   return { before: constraint?.allowed ?? null, endsWithResync: handlers.includes("crm-unfence-peer") };
