@@ -123,7 +123,8 @@ export const forgetNode: Executor<"cluster.forget-node"> = async ({ node, second
       if (online) return false;
       if (!known && !(await rememberedNodes()).includes(node)) return {};
       // A reload of Corosync can lose the token. At the new membership the DC writes its nodes to the CIB again, and would
-      // fence one whose state has just been removed. The second pass comes after that write.
+      // fence one whose state has just been removed. The first pass waits for the membership, and the second gives the DC time
+      // for that write. Nothing confirms it.
       await passAllNodes();
       await passAllNodes();
       await removeNode(node);
