@@ -126,15 +126,23 @@ async function playStep(
   await step.play(turn).catch((thrown) => scene.violated(`${name} broke off: ${thrown}`));
   if (mayLoseMs > 0) ledger.excuse(began - mayLoseMs, performance.now());
   if (scene.violations.length > 0) return 0;
-  if (!(await bringBack(scene))) {
-    scene.violated("the service could not be brought back from the console");
-    return 0;
-  }
-  const lost = await ledger.takeLoss(
-    () => until("the entries", 90, () => subject.read(scene.place)),
-    subject.arrivalSeconds,
-  );
+  const lost = await serveAndJudge(scene).catch((thrown) => {
+    scene.violated(String(thrown));
+    return [];
+  });
   if (lost.length > 0)
     scene.violated(`${lost.length} acknowledged writes are lost, from ${lost[0]} to ${lost.at(-1)}`);
   return lost.length;
+}
+
+/** Returns the lost entries. */
+async function serveAndJudge(scene: Scene): Promise<number[]> {
+  const { subject, ledger } = scene;
+  const serve = async () => {
+    if (!(await bringBack(scene))) throw new Error("the service could not be brought back from the console");
+  };
+  const read = (seconds: number) => until("the entries", seconds, () => subject.read(scene.place));
+  await serve();
+  // The service can stop again after a write, for example when the step has cost the quorum.
+  return ledger.takeLoss(() => read(10).catch(() => serve().then(() => read(90))), subject.arrivalSeconds);
 }
