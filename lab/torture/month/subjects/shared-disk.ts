@@ -26,6 +26,7 @@ async function emptyLun(lastOwner: LabHost): Promise<string> {
   await lastOwner.run(["umount", "/mnt"]);
   await lastOwner.run(["vgremove", "--yes", APPLICATION]);
   await lastOwner.run(["pvremove", device]);
+  await lastOwner.run(["dd", "if=/dev/zero", `of=${device}`, "bs=1M", "count=1", "conv=fsync"]);
   return ledger;
 }
 
