@@ -1,8 +1,8 @@
 import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
-import { mkdir, mkdtemp, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
+import { mkdir, mkdtemp, readdir, rename, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { setTimeout as pause } from "node:timers/promises";
+import { lockFolder, type Release } from "@/lab/folder-lock";
 import { labsFolder } from "@/lab/layout";
 import { fetchPackages, indexPackages, missingIn, offeredPackages } from "@/lab/offered-packages";
 import { writeSourcesOf } from "@/lab/package-sources";
@@ -85,7 +85,7 @@ export async function debianCache(
     existsSync(cache.base) && (await missingIn(cache.packages, offered)).length === 0;
   if (existsSync(cache.cluster) && (part === "cluster" || (await isComplete()))) return cache;
   await mkdir(cacheFolder(), { recursive: true });
-  const release = await lockCache(join(cacheFolder(), "making"), say);
+  const release = await lockCache(say);
   try {
     // The roots hold programs that run as root, and get no updates.
     await mkdir(folder, { recursive: true, mode: 0o700 });
@@ -155,25 +155,10 @@ async function debootstrap(
   );
 }
 
-/** A lock folder with the owner's pid; one left by a process that died is taken over. */
-export async function lockCache(path: string, say: (line: string) => void): Promise<() => Promise<void>> {
-  let told = false;
-  for (const deadline = performance.now() + 1_200_000; performance.now() < deadline; await pause(500)) {
-    try {
-      await mkdir(path);
-      await writeFile(join(path, "pid"), String(process.pid));
-      return () => rm(path, { recursive: true, force: true });
-    } catch {
-      const owner = await readFile(join(path, "pid"), "utf8").catch(() => "");
-      if (owner && !existsSync(`/proc/${owner}`)) await rm(path, { recursive: true, force: true });
-      else if (!told) say(`lab: process ${owner} is making the servers' Debian root; waiting for it`);
-      told = true;
-    }
-  }
-  throw new Error(
-    `another process has been making the lab's Debian root for 20 minutes; if none is, remove ${path}`,
+export const lockCache = (say: (line: string) => void): Promise<Release> =>
+  lockFolder(join(cacheFolder(), "making"), 1200, (owner) =>
+    say(`lab: process ${owner} is making the servers' Debian root; waiting for it`),
   );
-}
 
 /**
  * Roots of older recipes of the same release, and of makings that were interrupted; what others keep in the cache stays.

@@ -4,6 +4,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import { ControlGroup } from "@/lab/control-group";
 import type { DebianCache } from "@/lab/debian-root";
 import { enterHost } from "@/lab/enter-host";
+import { lockFolder } from "@/lab/folder-lock";
 import { DISK_BYTES, prepareHostDisk } from "@/lab/host-disk";
 import { folderOf, type LabRecord, readRecord, writeRecord } from "@/lab/lab-record";
 import { addressOf, controlGroupOf, firstNetworks, type NetworkName } from "@/lab/layout";
@@ -65,11 +66,27 @@ export class LabHost {
     return (await (await this.group()).processOne()) !== null;
   }
 
+  /** Cuts the power; the disk stays. */
+  crash(): Promise<void> {
+    return this.#switchPower(() => this.powerOff());
+  }
+
+  /** Power on; resolves as soon as process 1 runs. {@link booted} waits for the rest. */
+  start(): Promise<void> {
+    return this.#switchPower(() => this.powerOn());
+  }
+
+  /** A test and the power switch, which is another process, may do it at the same time. */
+  async #switchPower(work: () => Promise<void>): Promise<void> {
+    const release = await lockFolder(`${this.folder}.power`, 300);
+    await work().finally(release);
+  }
+
   /**
-   * Cuts the power: kills every process and disconnects the networks; the disk stays. The processes are frozen first.
-   * Otherwise they would notice the missing adapters or say goodbye to their peers, which a server without power cannot.
+   * Kills every process and disconnects the networks. The processes are frozen first. Otherwise they would notice the
+   * missing adapters or say goodbye to their peers, which a server without power cannot.
    */
-  async crash(): Promise<void> {
+  protected async powerOff(): Promise<void> {
     const group = await this.group();
     if (group.exists) await group.freeze(true);
     await unwireHost(this.lab.index, this.name);
@@ -77,8 +94,7 @@ export class LabHost {
     await group.remove();
   }
 
-  /** Power on; resolves as soon as process 1 runs. {@link booted} waits for the rest. */
-  async start(): Promise<void> {
+  protected async powerOn(): Promise<void> {
     if (await this.running()) return;
     const record = await this.record();
     const unplugged = record.unplugged

@@ -32,7 +32,7 @@ export async function umlCache(
   const folder = join(cacheFolder(), name);
   const cache = { kernel: join(folder, "kernel"), disk: join(folder, "disk.img") };
   if (existsSync(folder)) return cache;
-  const release = await lockCache(join(cacheFolder(), "making"), say);
+  const release = await lockCache(say);
   try {
     if (existsSync(folder)) return cache;
     const making = await mkdtemp(join(cacheFolder(), "making-"));

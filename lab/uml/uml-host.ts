@@ -65,16 +65,16 @@ export class UmlHost extends LabHost {
     return (await this.group()).populated();
   }
 
-  override async crash(): Promise<void> {
-    await super.crash();
+  protected override async powerOff(): Promise<void> {
+    await super.powerOff();
     await removeChannelTap(this.lab.index, this.name);
   }
 
-  override async start(): Promise<void> {
+  protected override async powerOn(): Promise<void> {
     if (await this.running()) return;
     const { sharedDisks, unplugged } = await this.record();
     const cut = unplugged.filter((cable) => cable.host === this.name).map((cable) => cable.network);
-    await this.crash(); // what is left of it when it switched itself off
+    await this.powerOff(); // what is left of it when it switched itself off
     await this.prepareDisk();
     const guest = join(this.folder, "guest");
     const shared = sharedDisks.map((disk) => disk.device);
