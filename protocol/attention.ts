@@ -63,6 +63,7 @@ export const attentionRemedySchema = z.union([
     z.strictObject({ do: z.literal("show-incident"), incident: z.number().int() }),
     z.strictObject({ do: z.literal("start-cluster") }),
     z.strictObject({ do: z.literal("power-on"), node: z.string() }),
+    z.strictObject({ do: z.literal("evict"), node: z.string() }),
     z.strictObject({ do: z.literal("drain"), node: z.string() }),
     /** Fences a node where a resource hangs; the cluster then starts its groups on other nodes. */
     z.strictObject({ do: z.literal("fence"), node: z.string() }),

@@ -18,6 +18,7 @@ export function remedyAction(
   switch (remedy.do) {
     case "confirm-off":
     case "drain":
+    case "evict":
     case "fence":
       return onNode(remedy.do, remedy.node);
     case "power-on":

@@ -49,6 +49,15 @@ describe("the attention list", () => {
     expect(first?.id).toBe("node-not-fenced:beta");
   });
 
+  it("offers to finish an eviction that broke off after the node had lost its configuration", () => {
+    const bare = attentionWhen((reported, server) => {
+      betaLost(false)(reported, server);
+      reported.report.connected = true;
+      if (server === BETA) Object.assign(reported.view, { engine: "none", pacemaker: null });
+    }).find(({ kind }) => kind === "node-down");
+    expect(bare?.remedies).toEqual([{ do: "evict", node: "beta" }]);
+  });
+
   it("distinguishes a node that is down from one whose cluster service was stopped", () => {
     const off = attentionWhen(betaLost(false)).find(({ kind }) => kind === "node-down");
     expect(off && told(off)).toEqual(["node-down:beta", "beta is down.", ["power-on"]]);

@@ -29,6 +29,8 @@ export function nodeRemedies(
     case "fencing":
       return [{ do: "confirm-off", node }];
     case "down":
+      // An interrupted eviction leaves it so, and there is nothing to start.
+      if (reason?.code === "reason.no-cluster-here") return [{ do: "evict", node }];
       return backOn();
     case "unknown":
       // Without quorum the cluster cannot tell whether the node is off, and it needs its vote.

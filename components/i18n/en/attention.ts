@@ -41,6 +41,7 @@ export const attention = {
     "show-incident": "Show Incident",
     "start-cluster": "Start Cluster",
     "power-on": "Switch On {name}",
+    evict: "Evict {name}…",
     fence: "Restart {name} Hard…",
     "edit-parameters": "Edit {name}…",
     drain: "Move Groups Away from {name}…",

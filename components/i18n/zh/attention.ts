@@ -42,6 +42,7 @@ export const attention: typeof en = {
     "show-incident": "查看故障记录",
     "start-cluster": "启动群集",
     "power-on": "开启 {name} 的电源",
+    evict: "逐出 {name}…",
     fence: "强制重启 {name}…",
     "edit-parameters": "编辑 {name}…",
     drain: "从 {name} 迁出所有组…",

@@ -24,6 +24,14 @@ function requestOf(remedy: AttentionRemedy, clusterId: string): Request | null {
       return { type: "node.fence", clusterId, node: remedy.node, action: "on", confirmName: "" };
     case "start-service":
       return { type: "node.start-service", clusterId, node: remedy.node };
+    case "evict":
+      return {
+        type: "node.evict",
+        clusterId,
+        node: remedy.node,
+        confirmName: remedy.node,
+        reason: "advised",
+      };
     case "start-cluster":
       return { type: "cluster.start-service", clusterId };
     case "resume":
