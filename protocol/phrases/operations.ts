@@ -29,6 +29,10 @@ export const operations = {
   "step.remove-configuration": "Remove the cluster's configuration from {node}",
   "step.clean-up": "Remove the cluster's configuration from {node}",
   "create.other-cluster": "{node} now has another cluster, which was not changed",
+  "evict.nodes-away":
+    "The agents on {nodes} are not connected. These nodes would bring {node} back when they return, and the cluster would start nothing until it is removed again. Nothing was changed. Start these servers and their agents first, or evict them first.",
+  "evict.missed":
+    "{node} still knows {evicted}. When it is back, the cluster may start nothing until you choose Restore Configuration in the warning about its corosync.conf.",
   "add-node.nodes-away":
     "The agents on {nodes} are not connected. A node that does not know the new one would disturb the whole cluster when it returns. Nothing was changed. Start these servers and their agents first, or evict the nodes.",
   // Stored operations contain it.

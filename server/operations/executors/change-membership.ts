@@ -48,10 +48,10 @@ export async function addNode(
   parts: Parts,
 ): Promise<void> {
   const stored = await parts.definitions.load(request.clusterId);
-  const missing = away(run, participantsOf(stored.definition)).map(({ name }) => name);
+  const missing = away(run, participantsOf(stored.definition));
   // If one returns with the old list of nodes, Corosync forms memberships without end and takes a whole processor.
   if (missing.length > 0)
-    throw problemError({ code: "add-node.nodes-away", params: { nodes: missing.join(", ") } });
+    throw problemError({ code: "add-node.nodes-away", params: { nodes: namesOf(missing) } });
   const added: Participant = { name: parts.hostnameOf(request.serverId), serverId: request.serverId };
   const entry: AddedNode = {
     node: {
@@ -140,7 +140,11 @@ export async function evictNode(
     rest.find((node) => run.isConnected(node) && parts.nodeState(stored.clusterId, node.name) !== "down");
   if (!on) throw problemError({ code: "evict.nobody-else", params: { node: evicted.name } });
   await requireNoDrift(run, stored, on);
-  if (stored.definition.witness) requireAgents(away(run, rest));
+  const missing = away(run, rest);
+  if (stored.definition.witness) requireAgents(missing);
+  // Of two nodes that are lost for good, one must be evicted first.
+  if (missing.length > 0 && parts.nodeState(stored.clusterId, evicted.name) !== "down")
+    throw problemError({ code: "evict.nodes-away", params: { nodes: namesOf(missing), node: evicted.name } });
   const change = { clusterId: stored.clusterId, before: stored.definition, after: definition };
   const follow = await prepareForNode(run, parts, "evictNode", { ...change, node: evicted });
   const present = [evicted, ...rest].filter((node) => run.isConnected(node));
@@ -176,6 +180,11 @@ export async function evictNode(
     await run.check(phrase("step.clean-up", { node: evicted.name }), { node: evicted.name }, async () => ({
       state: "warning",
       finding: phrase("application.cleaned-later", { node: evicted.name }),
+    }));
+  for (const { name: node } of missing)
+    await run.check(phrase("step.write-configuration", { node }), { node }, async () => ({
+      state: "warning",
+      finding: phrase("evict.missed", { node, evicted: evicted.name }),
     }));
   await follow();
 }
@@ -213,6 +222,8 @@ export function definitionWithout(
 }
 
 const away = (run: OperationRun, nodes: Participant[]) => nodes.filter((node) => !run.isConnected(node));
+
+const namesOf = (nodes: Participant[]) => nodes.map(({ name }) => name).join(", ");
 
 /** A stopped node leaves: the others get the membership without it, forget it, and what refers to it goes. */
 async function dismiss(

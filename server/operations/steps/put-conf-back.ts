@@ -11,6 +11,7 @@ import { phrase, problemError } from "@/protocol/phrase";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
 import { settleAll } from "@/server/operations/engine/settle-all";
 import { connect } from "@/server/operations/steps/attach-witness";
+import { forgetNode } from "@/server/operations/steps/forget-node";
 import {
   distributeConf,
   readSpeakers,
@@ -19,6 +20,7 @@ import {
   waitTaken,
   waitTiming,
 } from "@/server/operations/steps/link-steps";
+import { missedEvictions } from "@/server/operations/steps/missed-evictions";
 
 /**
  * corosync.conf as it was decided, on every connected node that has another one, and reread by all. Nodes that are not
@@ -31,7 +33,8 @@ export async function putConfBack(run: OperationRun, definition: Definition, on:
     .map(({ name, serverId }) => ({ name, serverId }))
     .filter((node) => run.isConnected(node));
   const found = await Promise.all(nodes.map((node) => run.task(node, "cluster.read-configuration", {})));
-  if (found.every((each) => isSame(each.corosyncConf, corosyncConf))) return;
+  const confs = found.map((each) => each.corosyncConf);
+  if (confs.every((each) => isSame(each, corosyncConf))) return;
   const speakers = await readSpeakers(run, nodes, definition);
   const links = heartbeatLinks(definition).map(({ number }) => number);
   // A node that was off when another was added is no member, so it has no connection to lose.
@@ -39,7 +42,7 @@ export async function putConfBack(run: OperationRun, definition: Definition, on:
   const members = speakers.filter((each) => !strangers.includes(each));
   requireTogether(members, standing(speakers, links, readMembers(corosyncConf, definition.nodes).nodes));
   const decided = timingOf(definition);
-  const longest = longestOf(found.map((each) => each.corosyncConf)) ?? decided;
+  const longest = longestOf(confs) ?? decided;
   for (const stage of timingStages(longest, decided, definition.nodes.length)) {
     await distributeConf(run, nodes, withTiming(definition, stage), engineNameOf(definition), on);
     for (const { node } of strangers)
@@ -49,6 +52,7 @@ export async function putConfBack(run: OperationRun, definition: Definition, on:
     await waitTaken(run, speakers, links);
     if (stage !== decided) await waitTiming(run, speakers, stage, definition);
   }
+  for (const node of missedEvictions(definition, confs, speakers)) await forgetNode(run, nodes, node);
   if (!definition.witness) return;
   await settleAll(
     nodes.map((node) =>

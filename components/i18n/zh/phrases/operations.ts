@@ -30,6 +30,10 @@ export const operations: Record<keyof typeof english, string> = {
   "step.remove-configuration": "删除 {node} 上的群集配置",
   "step.clean-up": "删除 {node} 上的群集配置",
   "create.other-cluster": "{node} 上现在有另一个群集，未对其做任何更改",
+  "evict.nodes-away":
+    "{nodes} 上的代理未连接。这些节点恢复后会把 {node} 带回群集，在再次移除它之前，群集不会启动任何资源。未做任何更改。请先启动这些服务器及其代理，或先逐出它们。",
+  "evict.missed":
+    "{node} 的配置中仍有 {evicted}。它恢复后，请在有关其 corosync.conf 的警告中选择“还原配置”，在此之前群集可能不会启动任何资源。",
   "add-node.nodes-away":
     "{nodes} 上的代理未连接。不知道新节点的节点恢复后会干扰整个群集。未做任何更改。请先启动这些服务器及其代理，或逐出这些节点。",
   "add-node.missed":
