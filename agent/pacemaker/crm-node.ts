@@ -5,12 +5,9 @@ export async function rememberedNodes(): Promise<string[]> {
   return namesIn((await runCommand("crm_node", ["--list"])).stdout);
 }
 
-/** Lines without a name are nodes that were seen by their number only. */
+/** A node that was seen by its number only has no name, and one that only corosync.conf named has no state. */
 export function namesIn(list: string): string[] {
-  return list.split("\n").flatMap((line) => {
-    const [, name, state] = line.trim().split(/\s+/);
-    return name && state ? [name] : [];
-  });
+  return list.split("\n").flatMap((line) => line.split(" ")[1] || []);
 }
 
 /** `crm_node --remove`: out of the CIB, and out of the memory of every daemon that knows it is gone. */

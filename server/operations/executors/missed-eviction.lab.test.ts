@@ -44,6 +44,6 @@ it("Restore Configuration removes an evicted node that another one has brought b
 
   await stand.client.operate({ type: "cluster.put-back", clusterId }, { seconds: 200 });
   await alpha.run(["crm_resource", "--wait", "--timeout=60s"], { timeoutMs: 70_000 });
-  expect(await status()).toMatch(/2 nodes configured[^]*Started/);
+  expect(await status()).toMatch(/2 nodes configured.*Started/s);
   for (const host of [alpha, bravo]) expect(await host.run(["crm_node", "--list"])).not.toContain("charlie");
 }, 600_000);
