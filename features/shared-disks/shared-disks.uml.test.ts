@@ -142,7 +142,7 @@ it.each(["on", "off"])(
     const { standby: host } = await findOwner(stand, mountPoint);
     const { name: node, addresses } = host;
     const serverId = (await stand.client.state()).clusters[clusterId]?.nodes[node]?.serverId ?? "";
-    if (power === "off")
+    if (power === "off") {
       await stand.client.operate({
         type: "node.fence",
         clusterId,
@@ -151,6 +151,12 @@ it.each(["on", "off"])(
         confirmName: node,
         reason: "A test",
       });
+      await stand.client.waitForState(
+        `${node} is down`,
+        60,
+        ({ clusters }) => clusters[clusterId]?.nodes[node]?.state === "down",
+      );
+    }
     await stand.client.operate({ type: "node.evict", clusterId, node, confirmName: node, reason: "A test" });
     if (power === "off") {
       await host.start();
