@@ -35,9 +35,6 @@ export const operations = {
     "{node} still knows {evicted}. When it is back, the cluster may start nothing until you choose Restore Configuration in the warning about its corosync.conf.",
   "add-node.nodes-away":
     "The agents on {nodes} are not connected. A node that does not know the new one would disturb the whole cluster when it returns. Nothing was changed. Start these servers and their agents first, or evict the nodes.",
-  // Stored operations contain it.
-  "add-node.missed":
-    "{node} is off and does not know {added} yet. When it is back, choose Restore Configuration in the warning about its corosync.conf.",
   "remove.not-stopped":
     "{resources} could not be stopped before the nodes. Only the node that stops last is certain to have the last writes.",
   "remove.unreachable": "{node} is not connected and still has this cluster's configuration",
