@@ -1,4 +1,5 @@
 import { execFileSync } from "node:child_process";
+import { readFileSync } from "node:fs";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -15,6 +16,11 @@ it("finds the project's tests with their marks", () => {
       { path: "features/patching/patching.lab.test.ts", part: "hosts", isLong: false, runsAlone: true },
     ]),
   );
+});
+
+it("has no unit test that replaces a module while it shares its modules with other files", () => {
+  const sharing = findTestFiles().filter(({ path, part }) => part === "unit" && !path.includes(".mocks."));
+  expect(sharing.filter(({ path }) => /^vi\.mock\(/m.test(readFileSync(path, "utf8")))).toEqual([]);
 });
 
 it("counts committed, edited, moved and new files as changed, and refuses an unknown revision", async () => {
