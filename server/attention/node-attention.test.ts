@@ -69,6 +69,16 @@ describe("the attention list", () => {
     expect(stopped && told(stopped)).toEqual(["node-down:beta", "beta is down.", ["start-service"]]);
   });
 
+  it("does not call a fence device broken that is stopped because all nodes are paused", () => {
+    const kindsWhen = (standby: boolean) =>
+      attentionWhen(({ pacemaker }) => {
+        pacemaker.resources[1] = sampleResource("Power", null);
+        for (const node of pacemaker.nodes) node.standby = standby;
+      }).map(({ kind }) => kind);
+    expect(kindsWhen(false)).toContain("fence-device-failed");
+    expect(kindsWhen(true)).not.toContain("fence-device-failed");
+  });
+
   it("contains fencing that is off, a failed device, and one that was not tested since its last change", () => {
     const off = attentionWhen(({ pacemaker }) => Object.assign(pacemaker, { fencingEnabled: false }));
     expect(off.map(({ id }) => id)).toEqual(["fencing-off:Shop"]);

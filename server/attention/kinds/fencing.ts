@@ -45,8 +45,10 @@ export const fenceDeviceFailed: FindTrouble = ({ cluster, definition }) => {
   const { enabled, devices } = cluster.fencing;
   if (enabled !== true || cluster.quorum?.quorate === false) return [];
   const unprotected = unfenceable(definition, enabled, devices);
+  // A paused node runs no fence device.
+  const canRun = Object.values(cluster.nodes).some(({ state }) => state === "up");
   return Object.values(devices)
-    .filter(({ state }) => state === "failed" || state === "blocked" || state === "offline")
+    .filter(({ state }) => state === "failed" || state === "blocked" || (state === "offline" && canRun))
     .map(({ name, reason, since, plugs }) => ({
       ...{ kind: "fence-device-failed", level: "at-risk", about: { kind: "fence-device", name }, since },
       phrase: phrase(
