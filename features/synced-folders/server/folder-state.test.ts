@@ -5,6 +5,7 @@ import { type FolderCopy, folderSettingsSchema, type Placement } from "@/feature
 import { syncedFoldersPart } from "@/features/synced-folders/server/folder-state";
 import type { ClusterView } from "@/protocol/cluster-view";
 import { phrase } from "@/protocol/phrase";
+import { attentionWhen } from "@/server/attention/testing/changed-reports";
 import { collectEvidence } from "@/server/clusters/evidence";
 import { sampleDefinition, sampleReports, sampleResource } from "@/server/clusters/sample-reports";
 
@@ -150,4 +151,19 @@ it("needs the last active node while the group is offline", () => {
     view.resources = [];
   });
   expect(copies.map(({ isNeeded }) => isNeeded)).toEqual([undefined, true]);
+});
+
+it("offers to resume a paused node that has the only files, and does not suggest giving them up", () => {
+  const waits = attentionWhen(
+    ({ pacemaker, report: { host } }) => {
+      const conflicts = { count: 0, folder: "", newest: [] };
+      const hasFiles = host?.hostname === "beta";
+      if (host) host.syncedFolders = [{ id, copies: [], conflicts, placement: alone, hasFiles }];
+      pacemaker.resources = [sampleResource("Address", null), sampleResource("Web-Sync", null)];
+      Object.assign(pacemaker.nodes[1] ?? {}, { standby: true });
+    },
+    { definition },
+  ).find(({ kind }) => kind === "folder-waits");
+  expect(waits?.remedies[0]).toEqual({ do: "resume", node: "beta" });
+  expect(waits?.causes).toEqual([]);
 });

@@ -4,6 +4,7 @@ import type { SyncedFolder, WatchedPath } from "@/features/synced-folders/protoc
 import { folderDataSet } from "@/features/synced-folders/server/folder-data-set";
 import { isUpToDate, newestCopyOf } from "@/protocol/application";
 import { phrase } from "@/protocol/phrase";
+import { nodeRemedies } from "@/server/attention/node-remedies";
 import type { FindTrouble, Situation, Trouble } from "@/server/attention/situation";
 import type { StatePart } from "@/server/clusters/state-parts";
 
@@ -70,7 +71,8 @@ export const watchedPathsPart: StatePart<WatchedPath[]> = (definition, { nodes }
 /** Time for a resource that has just started to appear in its node's report. */
 const REPORTED_WITHIN_MS = 60_000;
 
-export const folderTroubles: FindTrouble = ({ cluster, now }) => {
+export const folderTroubles: FindTrouble = (situation) => {
+  const { cluster, now } = situation;
   const folders = cluster.syncedFolders.flatMap(({ resource: name, settings, active, copies, conflicts }) => {
     const path = settings.directory;
     const resource = cluster.resources[name];
@@ -110,11 +112,12 @@ export const folderTroubles: FindTrouble = ({ cluster, now }) => {
       ? [{ ...item, level: "at-risk", phrase: first, causes, since: null, remedies: [{ do: "storage" }] }]
       : [],
   );
-  return [...waitingFolders(cluster), ...warnings];
+  return [...waitingFolders(situation), ...warnings];
 };
 
-const waitingFolders = ({ applications, syncedFolders, groups }: Situation["cluster"]): Trouble[] =>
-  Object.values(applications)
+function waitingFolders(situation: Situation): Trouble[] {
+  const { applications, syncedFolders, groups, nodes } = situation.cluster;
+  return Object.values(applications)
     .flatMap(({ dataSets }) => dataSets)
     .flatMap((dataSet): Trouble[] => {
       const folder = syncedFolders.find(({ resource }) => resource === dataSet.resource);
@@ -122,6 +125,8 @@ const waitingFolders = ({ applications, syncedFolders, groups }: Situation["clus
       const { group, resource, settings } = folder;
       const awaited = dataSet.copies.filter(isUpToDate);
       const canChoose = dataSet.copies.some(({ isPresent, standing }) => isPresent && standing === "behind");
+      const areFilesHere = awaited.some(({ isPresent }) => isPresent);
+      const mayBeLost = !canChoose && !areFilesHere;
       const params = { group, path: settings.directory, nodes: awaited.map(({ place }) => place).join(", ") };
       return [
         {
@@ -129,15 +134,14 @@ const waitingFolders = ({ applications, syncedFolders, groups }: Situation["clus
           level: "down",
           about: { kind: "resource", name: resource },
           phrase: phrase(awaited.length > 0 ? "attention.folder-waits" : "attention.folder-lost", params),
-          causes: canChoose ? [] : [phrase("reason.folder-no-copy")],
+          causes: mayBeLost ? [phrase("reason.folder-no-copy")] : [],
           since: groups[group]?.since ?? null,
           remedies: [
-            ...awaited
-              .filter(({ isPresent }) => !isPresent)
-              .map(({ place: node }) => ({ do: "power-on", node }) as const),
-            ...(awaited.some(({ isPresent }) => isPresent) ? [{ do: "show-why", name: group } as const] : []),
+            ...awaited.flatMap(({ place }) => (nodes[place] ? nodeRemedies(nodes[place], situation) : [])),
+            ...(areFilesHere ? [{ do: "show-why", name: group } as const] : []),
             canChoose ? { do: "choose-folder-copy", group } : { do: "storage" },
           ],
         },
       ];
     });
+}
