@@ -48,12 +48,14 @@ export async function restartRounds(id: string): Promise<void> {
 export async function forget(id: string): Promise<void> {
   await authorize(id, []);
   const { replacedByPeers, settingUp, records } = placesOf(id);
-  for (const path of [replacedByPeers, settingUp, records]) await rm(path, { recursive: true, force: true });
+  // The records go first: a peer that is just connecting then leaves nothing behind.
+  for (const path of [records, replacedByPeers, settingUp]) await rm(path, { recursive: true, force: true });
 }
 
 /** Folders that have records or authorised keys on this node. */
 export async function knownFolders(): Promise<string[]> {
-  const names = await readdir(RECORDS).catch(ifMissing<string[]>([]));
+  const entries = await readdir(RECORDS).catch(ifMissing<string[]>([]));
+  const names = entries.map((name) => name.replace(/-(replaced|setting-up)$/, ""));
   const owners = (await readOwners()).flatMap(({ owner, command }) =>
     command.startsWith(SERVE) ? owner : [],
   );

@@ -55,6 +55,17 @@ def bind(source: str, path: str, is_writable: bool = False) -> None:
         call("mount", None, target, None, MS_REMOUNT | MS_BIND | MS_RDONLY, None)
 
 
+def make_replaced(records: str) -> str:
+    """Apart from this node's own backups, so that a link in them leads no later backup astray."""
+    replaced = f"{records}-replaced"
+    os.makedirs(replaced, 0o700, exist_ok=True)
+    # The agent may forget the folder while a peer connects. It removes the records first.
+    if not os.path.isdir(records):
+        shutil.rmtree(replaced, ignore_errors=True)
+        sys.exit("Error: this node no longer synchronises this folder")
+    return replaced
+
+
 def confine(records: str, directory: str | None) -> None:
     """Afterwards this process has no network, and can change only the folder and Unison's records of it."""
     call("unshare", CLONE_NEWNS | CLONE_NEWIPC | CLONE_NEWNET)
@@ -66,9 +77,7 @@ def confine(records: str, directory: str | None) -> None:
     bind(records, records, is_writable=True)
     for name in HIDDEN_RECORDS:
         bind("/dev/null", f"{records}/{name}")
-    # Apart from this node's own backups, so that a link in them leads no later backup astray.
-    os.makedirs(f"{records}-replaced", 0o700, exist_ok=True)
-    bind(f"{records}-replaced", f"{records}/replaced", is_writable=True)
+    bind(make_replaced(records), f"{records}/replaced", is_writable=True)
     if directory:
         os.makedirs(directory, exist_ok=True)
         bind(directory, directory, is_writable=True)
