@@ -70,7 +70,14 @@ function untiedGroup(
 ): Phrase[] {
   const follows = (definition: Definition, of = "") =>
     followersOf(definition, of).some(({ group }) => group.name === main);
-  const isRenamed = !groupsOf(before).some(({ name }) => name === next);
+  const membersOf = (definition: Definition, group = "") =>
+    groupsOf(definition).flatMap(({ name, resources }) =>
+      name === group ? resources.map((each) => each.name) : [],
+    );
+  // The new name may be one that another group had.
+  const isRenamed =
+    !groupsOf(before).some(({ name }) => name === next) ||
+    (next !== main && membersOf(before, main).every((name) => membersOf(after, next).includes(name)));
   if (isRenamed || !follows(before, clone) || follows(after, nextClone)) return [];
   if (isIn(after, main)) return [phrase("safety.part-changed", { part: main, application })];
   return essentials.group ? [phrase("safety.part-deleted", { part: main, application })] : [];

@@ -159,6 +159,15 @@ describe("a part without its application (L1)", () => {
     expect(verdict(two, withoutResource(two, "Web"))).toBeNull();
   });
 
+  it("a group can take the name that its clone gives up in the same change", () => {
+    const swapped = edited(
+      shop,
+      { type: "rename", id: "Shop-Replicas", name: "Copies" },
+      { type: "rename", id: "Shop", name: "Shop-Replicas" },
+    );
+    expect(verdict(shop, swapped)).toBeNull();
+  });
+
   it("a shared disk can be taken apart from its service downwards", () => {
     ["Store-Service", "Store-Files", "Store-Volumes"].reduce((before, part) => {
       const after = withoutResource(before, part);
