@@ -1,4 +1,3 @@
-import { groupsOf } from "@/compiler/editing/cluster-objects";
 import { type Folder, foldersOf } from "@/features/synced-folders/compiler/folders";
 import { FOLDERS_SINCE, folderPackages, type NodeKeys } from "@/features/synced-folders/protocol";
 import {
@@ -8,7 +7,7 @@ import {
   withPublishedKeys,
 } from "@/features/synced-folders/server/connect-nodes";
 import { placingNode } from "@/features/synced-folders/server/place-folder";
-import { requireEqualCopies } from "@/features/synced-folders/server/require-equal-copies";
+import { keepsRunning, requireEqualCopies } from "@/features/synced-folders/server/require-equal-copies";
 import type { Definition } from "@/protocol/definition";
 import { phrase, problemError } from "@/protocol/phrase";
 import { revisionReason } from "@/protocol/revision-summary";
@@ -92,9 +91,7 @@ async function restoreFolder(
   const nodes = participantsOf(after);
   const away = nodes.find((node) => !run.isConnected(node));
   if (away) throw problemError({ code: "folder.needs-node", params: { node: away.name } });
-  const state = parts.stateOf(clusterId);
-  const members = groupsOf(after).find(({ name }) => name === folder.group)?.resources ?? [];
-  if (!members.some(({ name }) => state?.resources[name]?.state === "online"))
+  if (!keepsRunning(folder.group, after, parts.stateOf(clusterId)))
     await requireEqualCopies(run, nodes, folder.settings);
   await installOn(run, nodes, [...folderPackages]);
   const keys = await run.step(phrase("step.folder-keys", { path: folder.settings.directory }), {}, () =>

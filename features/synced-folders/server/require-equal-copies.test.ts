@@ -1,7 +1,9 @@
 import { expect, it } from "vitest";
+import { withOnline } from "@/compiler/editing/edit-groups";
 import { folderSettingsSchema } from "@/features/synced-folders/protocol";
-import { requireEqualCopies } from "@/features/synced-folders/server/require-equal-copies";
+import { keepsRunning, requireEqualCopies } from "@/features/synced-folders/server/require-equal-copies";
 import type { AgentHub } from "@/server/agents/agent-hub";
+import { nothing, stateWhen } from "@/server/attention/testing/changed-reports";
 import { ALPHA, sampleDefinition } from "@/server/clusters/sample-reports";
 import { participantsOf } from "@/server/operations/engine/commander";
 import { OperationRun } from "@/server/operations/engine/operation-run";
@@ -26,4 +28,10 @@ it("a deleted folder does not come back while an old copy could become its sourc
 it("it comes back if the other copy is equal or empty", async () => {
   await expect(compareWith({ count: 3, buckets: ["new"] })).resolves.toBeUndefined();
   await expect(compareWith({ count: 1, buckets: ["empty"] })).resolves.toBeUndefined();
+});
+
+it("a running group is no source if the same change takes it offline", () => {
+  const running = stateWhen(nothing);
+  expect(keepsRunning("Web", sampleDefinition, running)).toBe(true);
+  expect(keepsRunning("Web", withOnline(sampleDefinition, "Web", false), running)).toBe(false);
 });
