@@ -49,7 +49,9 @@ export async function forget(id: string): Promise<void> {
   await authorize(id, []);
   const { replacedByPeers, settingUp, records } = placesOf(id);
   // The records go first: a peer that is just connecting then leaves nothing behind.
-  for (const path of [records, replacedByPeers, settingUp]) await rm(path, { recursive: true, force: true });
+  for (const path of [records, replacedByPeers, settingUp])
+    // The last round may still write here, and then the folder is not empty.
+    await rm(path, { recursive: true, force: true, maxRetries: 10 });
 }
 
 /** Folders that have records or authorised keys on this node. */
