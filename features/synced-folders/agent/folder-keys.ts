@@ -49,8 +49,8 @@ export async function forget(id: string): Promise<void> {
   await authorize(id, []);
   const { replacedByPeers, settingUp, records } = placesOf(id);
   // The records go first: a peer that is just connecting then leaves nothing behind.
+  // It is retried because the last round may still make files.
   for (const path of [records, replacedByPeers, settingUp])
-    // The last round may still write here, and then the folder is not empty.
     await rm(path, { recursive: true, force: true, maxRetries: 10 });
 }
 
