@@ -30,11 +30,12 @@ export function folderDataSet(
       place === newest
         ? { standing: "newest", evidence: phrase("reason.folder-served") }
         : standbyFacts(place, reportOf(id, node)?.hasFiles, folder, placement, isStopped);
+    // The services start before the synchronisation, so it is stopped for a moment in every move.
+    const mayHaveLastFiles =
+      ["current", "behind"].includes(facts.standing) || (isStopped && facts.standing === "unknown");
     const isNeeded =
       node.live &&
-      (serving === undefined
-        ? place === newest
-        : ["current", "behind"].includes(facts.standing) && awaitsRound(folder, serving, place));
+      (serving === undefined ? place === newest : mayHaveLastFiles && awaitsRound(folder, serving, place));
     const servedLast = newest ? place === newest : null;
     return dataCopy({ place, isPresent: node.live, servedLast, ...facts, ...(isNeeded && { isNeeded }) });
   });

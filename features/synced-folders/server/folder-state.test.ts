@@ -167,3 +167,9 @@ it("offers to resume a paused node that has the only files, and does not suggest
   expect(waits?.remedies[0]).toEqual({ do: "resume", node: "beta" });
   expect(waits?.causes).toEqual([]);
 });
+
+it("needs the other node while the group has started and its synchronisation has not (L1)", () => {
+  const placement: Placement = { active: "alpha", current: ["beta"], behind: [] };
+  const { copies } = conclude({ placement, round: {}, syncs: false });
+  expect(copies.map(({ isNeeded }) => isNeeded)).toEqual([true, undefined]);
+});
