@@ -79,6 +79,14 @@ describe("the attention list", () => {
     expect(kindsWhen(true)).not.toContain("fence-device-failed");
   });
 
+  it("still warns of a stopped fence device while all nodes are in maintenance", () => {
+    const items = attentionWhen(({ pacemaker }) => {
+      pacemaker.resources[1] = sampleResource("Power", null);
+      for (const node of pacemaker.nodes) node.maintenance = true;
+    });
+    expect(items.map(({ kind }) => kind)).toContain("fence-device-failed");
+  });
+
   it("contains fencing that is off, a failed device, and one that was not tested since its last change", () => {
     const off = attentionWhen(({ pacemaker }) => Object.assign(pacemaker, { fencingEnabled: false }));
     expect(off.map(({ id }) => id)).toEqual(["fencing-off:Shop"]);

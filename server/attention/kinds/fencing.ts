@@ -46,9 +46,11 @@ export const fenceDeviceFailed: FindTrouble = ({ cluster, definition }) => {
   if (enabled !== true || cluster.quorum?.quorate === false) return [];
   const unprotected = unfenceable(definition, enabled, devices);
   // A paused node runs no fence device.
-  const canRun = Object.values(cluster.nodes).some(({ state }) => state === "up");
+  const mayRun = Object.values(cluster.nodes).some(
+    ({ state }) => !["paused", "draining", "down"].includes(state),
+  );
   return Object.values(devices)
-    .filter(({ state }) => state === "failed" || state === "blocked" || (state === "offline" && canRun))
+    .filter(({ state }) => state === "failed" || state === "blocked" || (state === "offline" && mayRun))
     .map(({ name, reason, since, plugs }) => ({
       ...{ kind: "fence-device-failed", level: "at-risk", about: { kind: "fence-device", name }, since },
       phrase: phrase(
