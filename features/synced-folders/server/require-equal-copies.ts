@@ -1,5 +1,4 @@
-import type { FolderSettings } from "@/features/synced-folders/protocol";
-import { TASK_S } from "@/features/synced-folders/server/connect-nodes";
+import { COMPARE_SECONDS, type FolderSettings } from "@/features/synced-folders/protocol";
 import { phrase, problemError } from "@/protocol/phrase";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
 
@@ -18,7 +17,7 @@ export async function requireEqualCopies(
     const copies = await Promise.all(
       nodes.map(async (node) => ({
         node: node.name,
-        ...(await run.task(node, "folder.digest", { directory: path, excludes, owners }, TASK_S)),
+        ...(await run.task(node, "folder.digest", { directory: path, excludes, owners }, COMPARE_SECONDS)),
       })),
     );
     // The folder itself is counted too.
