@@ -192,6 +192,17 @@ describe("a part without its application (L1)", () => {
     expect(verdict(offline, removed)).toBeNull();
   });
 
+  it("nor while a node that does not answer may have its current files (L3)", () => {
+    const offline = withOnline(folder, "Web", false);
+    const removed = withoutResource(offline, "Web-Sync");
+    const unknown = { alpha: "unknown", bravo: "unknown", charlie: "unknown" } as const;
+    expect(verdict(offline, removed, { ...unknown, bravo: "unknown, off" })).toMatchObject({
+      code: "safety.copies-away",
+      node: "bravo",
+    });
+    expect(verdict(offline, removed, unknown)).toBeNull();
+  });
+
   it("a shared disk can be taken apart from its service downwards", () => {
     ["Store-Service", "Store-Files", "Store-Volumes"].reduce((before, part) => {
       const after = withoutResource(before, part);

@@ -49,14 +49,19 @@ function staleStart(
       claim.groups.includes(name) && resources.some((each) => stays.includes(each.name)),
   );
   if (!claim.startsEmpty || !group) return [];
-  const awaited = dataSets
-    .filter(({ kind, resource }) => kind === claim.kind && resource === claim.data)
-    .filter(({ needsChoice, copies }) => needsChoice || (!group.online && !copies.every(isUpToDate)))
-    .flatMap(({ copies }) => copies.filter(isUpToDate));
-  const copy = awaited.find(({ isPresent }) => isPresent) ?? awaited[0];
-  if (!copy || (abandonData && !copy.isPresent)) return [];
-  const code = copy.isPresent ? "safety.stale-start" : "safety.stale-start-away";
-  return [phrase(code, { node: copy.place, application })];
+  const needsChoice = dataSets.some(
+    (each) => each.kind === claim.kind && each.resource === claim.data && each.needsChoice,
+  );
+  const copies = copiesOf(before, claim, dataSets).flat();
+  if (!needsChoice && (group.online || copies.every(isUpToDate))) return [];
+  const current = copies.filter(isUpToDate);
+  const here = current.find(({ isPresent }) => isPresent);
+  if (here) return [phrase("safety.stale-start", { node: here.place, application })];
+  if (abandonData) return [];
+  if (current[0]) return [phrase("safety.stale-start-away", { node: current[0].place, application })];
+  // If all nodes answer and none is known to be current, no node is barred, so the change frees none.
+  const silent = copies.find(({ standing, isPresent }) => standing === "unknown" && !isPresent);
+  return silent ? [phrase("safety.copies-away", { node: silent.place, application })] : [];
 }
 
 /** An adopted clone has no id but its resource's name. */
