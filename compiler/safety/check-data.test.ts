@@ -192,6 +192,14 @@ describe("a part without its application (L1)", () => {
     expect(verdict(offline, removed)).toBeNull();
   });
 
+  it("nor from a group that should be online, but does not run", () => {
+    const state = stateWith(folder, { ...allCurrent, bravo: "behind" });
+    const removing = () => requireDataSafe(folder, withoutResource(folder, "Web-Sync"), state);
+    expect(refusalOf(removing)).toBeNull();
+    Object.assign(state.applications.Web?.dataSets[0]?.copies[0] ?? {}, { isNeeded: true });
+    expect(refusalOf(removing)).toMatchObject({ code: "safety.stale-start", node: "alpha" });
+  });
+
   it("nor while a node that does not answer may have its current files (L3)", () => {
     const offline = withOnline(folder, "Web", false);
     const removed = withoutResource(offline, "Web-Sync");

@@ -53,7 +53,10 @@ function staleStart(
     (each) => each.kind === claim.kind && each.resource === claim.data && each.needsChoice,
   );
   const copies = copiesOf(before, claim, dataSets).flat();
-  if (!needsChoice && (group.online || copies.every(isUpToDate))) return [];
+  // The newest copy is needed only while nothing serves it, as when the group waits for another.
+  const isStopped =
+    !group.online || copies.some(({ standing, isNeeded }) => standing === "newest" && isNeeded);
+  if (!needsChoice && (!isStopped || copies.every(isUpToDate))) return [];
   const current = copies.filter(isUpToDate);
   const here = current.find(({ isPresent }) => isPresent);
   if (here) return [phrase("safety.stale-start", { node: here.place, application })];

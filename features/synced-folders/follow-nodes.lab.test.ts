@@ -88,6 +88,8 @@ describe("a synchronised folder", { timeout: 480_000 }, () => {
     await operate({ type: "group.move", group: "Web", node: standby.name });
     [active, standby] = [standby, active];
     await eventually(active, PLACEMENT).toContain(`unfetched=${standby.name}`);
+    await scene.screen.press("Stop Synchronising…");
+    await scene.screen.shows(`${standby.name} may have changes that no other node`, "folder-unfetched");
     await operate({ type: "group.take-offline", group: "Web" });
     await expect.poll(standings, slow).toMatchObject({ [active.name]: "newest" });
     await expect(operate({ type: "node.evict", ...named(standby.name) })).rejects.toThrow(/not been fetched/);
@@ -95,6 +97,21 @@ describe("a synchronised folder", { timeout: 480_000 }, () => {
     await operate({ type: "group.bring-online", group: "Web" });
     await findActive();
     await eventually(active, PLACEMENT).not.toContain("unfetched");
+    await isProtected();
+  });
+
+  it("has no current standby after its synchronisation and then its group went offline (L3)", async () => {
+    await operate({ type: "resource.take-offline", resource: "Web-Sync" });
+    await sh(active, "echo 1 >unsynchronised");
+    await operate({ type: "group.take-offline", group: "Web" });
+    await expect.poll(standings, slow).toMatchObject({ [active.name]: "newest", [standby.name]: "unknown" });
+    await expect(operate({ type: "folder.remove", resource: "Web-Sync" })).rejects.toThrow(/current files/);
+    await operate({ type: "group.bring-online", group: "Web" });
+    await operate({ type: "resource.bring-online", resource: "Web-Sync" });
+    await findActive();
+    for (const host of [active, standby]) await eventually(host, "cat unsynchronised").toBe("1");
+    await sh(active, "rm unsynchronised");
+    await eventually(standby, "ls").toBe("gone\npage");
     await isProtected();
   });
 

@@ -43,6 +43,7 @@ export const syncedFolders = {
     title: "Stop synchronising {path}",
     action: "Stop Synchronising",
     text: "Each node keeps its files and conflict copies. Later changes will be missing after a failover.",
+    unfetched: "{node} may have changes that no other node has fetched yet. They will stay only there.",
   },
   choose: {
     text: "No node with the current files can run the group. The group starts on the copy that you choose. When the other nodes return, their files that differ are kept there as conflict copies, and replaced.",
@@ -132,7 +133,7 @@ export const folderPhrases = {
   "reason.folder-served": "The group runs on this node, or ran there last.",
   "reason.folder-never-complete": "No round has been completed with this node.",
   "reason.folder-missed-rounds": "This node has missed rounds of the synchronisation.",
-  "reason.folder-stopped": "The group runs, but its synchronisation is stopped.",
+  "reason.folder-stopped": "The synchronisation is stopped, so this copy may lack later changes.",
   "reason.folder-failed": "The last round failed: {reason}",
   "reason.folder-emptied":
     "The folder is empty or missing on the active node, so the other copies are left as they are. Move the group to restore the files, or create a file in the folder to confirm the deletion.",

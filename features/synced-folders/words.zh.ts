@@ -43,6 +43,7 @@ export const syncedFolders: typeof en.syncedFolders = {
     title: "停止同步 {path}",
     action: "停止同步",
     text: "各节点保留现有文件和冲突副本。此后的更改在故障转移后将会缺失。",
+    unfetched: "{node} 上可能有尚未同步到其他节点的更改，这些更改将只保留在该节点上。",
   },
   choose: {
     text: "持有最新文件的节点都无法运行该组。组将使用所选副本启动。其他节点恢复后，其上不一致的文件会先保留为冲突副本，再被替换。",
@@ -122,7 +123,7 @@ export const folderPhrases: typeof en.folderPhrases = {
   "reason.folder-served": "组正在此节点上运行，或最后在此节点上运行。",
   "reason.folder-never-complete": "此节点尚未完成任何一轮同步。",
   "reason.folder-missed-rounds": "此节点错过了若干轮同步。",
-  "reason.folder-stopped": "组正在运行，但其同步已停止。",
+  "reason.folder-stopped": "同步已停止，此副本可能缺少之后的更改。",
   "reason.folder-failed": "上一轮同步失败：{reason}",
   "reason.folder-emptied":
     "活动节点上的文件夹为空或不存在，因此其他副本保持不变。移动该组可恢复文件；在文件夹中新建一个文件则确认删除。",

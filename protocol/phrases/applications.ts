@@ -21,9 +21,9 @@ export const applications = {
   "safety.copy-needed":
     "{node} may have the last writes of {application}, and they have not been fetched yet. Wait until {application} is online and synchronised. To give these writes up, switch {node} off first.",
   "safety.stale-start":
-    "{application} could start without its current files, which are on {node}. Let it run there first, or use Choose Copy.",
+    "{application} could start without its current files, which are on {node}. Bring it online there first.",
   "safety.stale-start-away":
-    "{application} could start without its current files, which are on {node}. Switch {node} on. If it is lost for good, use Choose Copy, or give the files up in Stop Synchronising.",
+    "{application} could start without its current files, which are on {node}. Switch {node} on. If it is lost for good, give the files up in Stop Synchronising.",
   "safety.copies-unknown":
     "It is unknown whether {node} has the only current copy of the data of {application}. Bring {application} online on another node first.",
   "safety.rename-unprotected":

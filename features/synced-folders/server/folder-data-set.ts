@@ -23,7 +23,10 @@ export function folderDataSet(
   const [syncing] = resources.find(({ name }) => name === folder.resource)?.nodes ?? [];
   const [serving] = resources.flatMap(({ group, nodes: on }) => (group === folder.group ? on : []));
   const newest = serving ?? folder.active ?? placement?.active;
-  const isStopped = serving !== undefined && syncing === undefined && folder.active === null;
+  const group = groupsOf(definition).find(({ name }) => name === folder.group);
+  const isTakenOffline = group?.resources.some(({ name, online }) => name === folder.resource && !online);
+  const isStopped =
+    (serving !== undefined || isTakenOffline === true) && syncing === undefined && folder.active === null;
   const copies = nodes.map((node) => {
     const place = node.definition.name;
     const facts: Facts =
@@ -41,13 +44,14 @@ export function folderDataSet(
     const servedLast = newest ? place === newest : null;
     return dataCopy({ place, isPresent: node.live, servedLast, ...facts, ...(isNeeded && { isNeeded }) });
   });
-  const isWanted = groupsOf(definition).some(({ name, online }) => name === folder.group && online);
+  // The placement does not bar a copy that is unknown.
+  const isAllowed = (copy: DataCopy) => isUpToDate(copy) || copy.standing === "unknown";
   const needsChoice =
-    isWanted &&
+    group?.online === true &&
     pacemaker !== null &&
     placement !== null &&
     !serving &&
-    !copies.some((copy) => isUpToDate(copy) && canRun(folder.group, copy.place, definition, pacemaker));
+    !copies.some((copy) => isAllowed(copy) && canRun(folder.group, copy.place, definition, pacemaker));
   return {
     kind: "folder",
     resource: folder.resource,
@@ -94,7 +98,7 @@ function canRun(
   );
 }
 
-/** `isStopped`: the group runs without its synchronisation, so the placement is no longer updated. */
+/** `isStopped`: the group runs, or may have run, without its synchronisation, so the placement is out of date. */
 function standbyFacts(
   node: string,
   hasFiles: boolean | undefined,

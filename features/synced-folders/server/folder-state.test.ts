@@ -1,5 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { describe, expect, it } from "vitest";
+import { withOnline } from "@/compiler/editing/edit-groups";
 import { withFolder } from "@/features/synced-folders/compiler/folders";
 import { firstPlacement, withUnfetched } from "@/features/synced-folders/model/placement-changes";
 import { type FolderCopy, folderSettingsSchema, type Placement } from "@/features/synced-folders/protocol";
@@ -30,10 +31,20 @@ interface Scene {
   syncs?: boolean;
   hasFiles?: boolean;
   isPending?: boolean;
+  /** What is taken offline. */
+  offline?: string[];
 }
 
 function conclude(
-  { placement, round, isQuorate = true, syncs = true, hasFiles = true, isPending = false }: Scene,
+  {
+    placement,
+    round,
+    isQuorate = true,
+    syncs = true,
+    hasFiles = true,
+    isPending = false,
+    offline = [],
+  }: Scene,
   ...changes: ((view: Pacemaker) => unknown)[]
 ) {
   const reports = sampleReports(1000);
@@ -55,10 +66,8 @@ function conclude(
       if (node.name === "beta" && !round) Object.assign(node, { online: isPending, pending: isPending });
     for (const change of changes) change(view.pacemaker);
   }
-  const { dataSets, dataGaps } = syncedFoldersPart(
-    definition,
-    collectEvidence(definition, reports, 1000, false),
-  );
+  const wanted = offline.reduce((before, name) => withOnline(before, name, false), definition);
+  const { dataSets, dataGaps } = syncedFoldersPart(wanted, collectEvidence(wanted, reports, 1000, false));
   const [{ copies = [], needsChoice = undefined } = {}] = dataSets ?? [];
   return {
     standings: copies.map(({ standing }) => standing),
@@ -99,6 +108,21 @@ describe("the copies of a folder on alpha and beta", () => {
     [
       "only the synchronisation is stopped (L3)",
       { placement: both, round: {}, syncs: false },
+      ["unknown", "newest"],
+      ["alpha"],
+      false,
+    ],
+    ["the group is offline", { placement: both, offline: ["Web"] }, ["current", "newest"], [], false],
+    [
+      "the group went offline after its synchronisation (L3)",
+      { placement: both, offline: ["Web-Sync", "Web"] },
+      ["unknown", "newest"],
+      ["alpha"],
+      false,
+    ],
+    [
+      "beta failed while the synchronisation was offline (L3)",
+      { placement: both, offline: ["Web-Sync"] },
       ["unknown", "newest"],
       ["alpha"],
       false,

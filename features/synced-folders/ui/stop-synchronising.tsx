@@ -2,6 +2,7 @@
 import { useState } from "react";
 import { useTranslations } from "use-intl";
 import { AbandonData } from "@/components/applications/abandon-data";
+import { useDataSet } from "@/components/applications/use-data-set";
 import { OperationForm } from "@/components/dialogs/operation-form";
 
 interface Props {
@@ -15,9 +16,17 @@ export function StopSynchronising({ clusterId, resource, path }: Props) {
   const [abandonData, abandon] = useState(false);
   const request = { type: "folder.remove", clusterId, resource } as const;
   const draft = { ...request, abandonData };
+  const unfetched = useDataSet(clusterId, "folder", resource)?.dataSet.copies.filter(
+    ({ isNeeded }) => isNeeded,
+  );
   return (
     <OperationForm danger title={t("title", { path })} action={t("action")} judged={draft} draft={draft}>
       <p>{t("text")}</p>
+      {unfetched?.map(({ place }) => (
+        <p key={place} className="font-semibold">
+          {t("unfetched", { node: place })}
+        </p>
+      ))}
       <AbandonData draft={request} checked={abandonData} onChange={abandon} />
     </OperationForm>
   );

@@ -19,9 +19,9 @@ export const applications: Record<keyof typeof english, string> = {
   "safety.copy-needed":
     "{application} 最后写入的数据可能仍在 {node} 上，尚未同步到其他节点。请等待 {application} 联机并完成同步。若要放弃这些数据，请先关闭 {node}。",
   "safety.stale-start":
-    "{application} 的最新文件在 {node} 上，此操作可能使它在缺少这些文件的情况下启动。请先让它在该节点上运行，或使用“选择副本”。",
+    "{application} 的最新文件在 {node} 上，此操作可能使它在缺少这些文件的情况下启动。请先使它在该节点上联机。",
   "safety.stale-start-away":
-    "{application} 的最新文件在 {node} 上，此操作可能使它在缺少这些文件的情况下启动。请启动 {node}。如果该节点已无法恢复，请使用“选择副本”，或在“停止同步”中放弃这些文件。",
+    "{application} 的最新文件在 {node} 上，此操作可能使它在缺少这些文件的情况下启动。请启动 {node}。如果该节点已无法恢复，请在“停止同步”中放弃这些文件。",
   "safety.copies-unknown":
     "无法确定 {application} 唯一的最新数据副本是否在 {node} 上。请先使 {application} 在另一个节点上联机。",
   "safety.rename-unprotected":
