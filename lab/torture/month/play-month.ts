@@ -70,6 +70,8 @@ export async function playMonth(options: MonthOptions): Promise<MonthResult> {
   let scene: Scene | undefined;
   try {
     scene = await setUp(stand, subject, say);
+    scene.ledger.start();
+    await requireProtected(scene);
     const deadline = performance.now() + minutes * 60_000;
     let [played, lost] = [0, 0];
     while (played < options.steps && performance.now() < deadline && scene.violations.length === 0)
@@ -95,8 +97,6 @@ async function setUp(stand: Stand, subject: Subject, say: Scene["say"]): Promise
   const scene = new Scene({ stand, clusterId, address: groupAddress(lab), servers }, subject, say);
   await subject.create(scene.place, lab.host("alpha"), true);
   scene.otherSite = (await subject.addSite?.(scene.place)) ?? null;
-  scene.ledger.start();
-  await requireProtected(scene);
   return scene;
 }
 
