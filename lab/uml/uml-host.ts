@@ -31,6 +31,8 @@ const always = [
   "LIBMOUNT_FORCE_MOUNT2=always",
   // This kernel panics under Node 20 and newer if they may use io_uring.
   "sysctl.kernel.io_uring_disabled=2",
+  // systemd makes two units of each terminal, and reads all of them again at every reload.
+  "pty.legacy_count=0",
   ...["con=null", "con0=null,fd:1", "console=tty0", "loglevel=4", "panic=-1"],
 ];
 /** Units of the Debian root that a server in a rack of one would not miss, and each costs seconds of its start. */
@@ -158,6 +160,12 @@ export class UmlHost extends LabHost {
     // This kernel's softdog cannot be stopped unless it is told so: whatever feeds it could not end without a reset.
     await mkdir(join(files, "etc/modprobe.d"), { recursive: true });
     await writeFile(join(files, "etc/modprobe.d/lab.conf"), "options softdog nowayout=0\n");
+    // No units for its 64 serial lines either.
+    await mkdir(join(files, "etc/udev/rules.d"), { recursive: true });
+    await writeFile(
+      join(files, "etc/udev/rules.d/99-lab.rules"),
+      'KERNEL=="ttyS*", ENV{SYSTEMD_READY}="0"\n',
+    );
     for (const unit of needlessUnits) await tryCommand(["ln", "-s", "/dev/null", join(units, unit)]);
     const blocks = metadataNetworks.map((network) => `ExecStart=ip route replace unreachable ${network}\n`);
     await writeFile(
