@@ -33,7 +33,12 @@ export const siteSteps = {
   /** The standby takes over. It may lose the writes after the recovery point that the dialog shows, and no others. */
   "lose-site": withSite(3, async ({ scene }, other) => {
     await requireProtected(scene);
-    await until("a recovery point", 360, async () => (await readSite(other)).link?.receivedAt);
+    const hasCopy = async () => (await readSite(other)).link?.receivedAt;
+    // As its timer would, but that takes up to five minutes.
+    if (!(await hasCopy()))
+      for (const name of scene.place.servers)
+        await scene.host(name).run(["systemctl", "start", "--no-block", "understudy-job@update-remote-site"]);
+    await until("a recovery point", 360, hasCopy);
     await Promise.all(scene.place.servers.map((name) => scene.host(name).crash()));
     const since = await until("a takeover is offered", 90, async () => {
       const { needsChoice, link } = await readSite(other);
