@@ -92,7 +92,7 @@ export const remoteSiteOperations = [
       .boolean()
       .default(false)
       .describe(
-        "the other site is lost: start from the last copy; or no site or the wrong one is active: keep this site's files",
+        "the other site is lost: start from the last copy; or no site is active, the wrong one is, or the other served later: keep this site's files",
       ),
     reason,
   }),

@@ -141,6 +141,10 @@ it("a lost site is taken over from the last copy, and becomes the standby when i
     ({ clusters }) => clusters[farId]?.groups.Data?.state === "online",
   );
   await screen.shows(/Both sites of .* are active/, "both-sites-active");
+  await expect(
+    stand.client.operate({ type: "remote-site.switch", clusterId: farId, resource, reason: "Planned" }),
+  ).rejects.toThrow(/became active after far/);
+  expect(await serves(await near())).toBe(true);
   await choose("disks", "choose-site");
   expect(await serves(far)).toBe(false);
   expect(await far.run(["lvs", "Data"])).toContain("data-manual");

@@ -71,6 +71,8 @@ export const remoteSitePhrases = {
     "The other site of {disk} does not answer, and keeps its end of the link. Choose Remove Link there.",
   "site.has-newer":
     "{site} has newer files than {other}, which would overwrite them. Nothing was changed. Choose the active site on the Storage page.",
+  "site.served-later":
+    "{other} became active after {site}, so keeping {site} would discard what was written there. Nothing was changed. Choose the active site on the Storage page.",
   "site.newest-unknown":
     "No site is active, and the disks do not record which was active last. Nothing was changed. Choose the active site on the Storage page.",
   "site.agents-differ":

@@ -68,6 +68,8 @@ export const remoteSitePhrases: typeof en.remoteSitePhrases = {
   "step.site-not-ended": "{disk} 的另一站点没有响应，仍保留其一端的链接。请在该站点移除链接。",
   "site.has-newer":
     "{site} 的文件比 {other} 的新，继续将覆盖这些文件。未做任何更改。请在“存储”页面选择活动站点。",
+  "site.served-later":
+    "{other} 在 {site} 之后成为活动站点，保留 {site} 将丢弃其间写入的数据。未做任何更改。请在“存储”页面选择活动站点。",
   "site.newest-unknown":
     "没有活动站点，且磁盘上没有记录哪个站点最后处于活动状态。未做任何更改。请在“存储”页面选择活动站点。",
   "site.agents-differ": "{site} 的各代理版本不一致。未做任何更改。请先完成代理更新，再切换。",

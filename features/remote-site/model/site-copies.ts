@@ -10,8 +10,11 @@ export interface SiteEnd {
   isPresent: boolean;
 }
 
+/** A link of an older release has no records until its next switch. */
+export const numberOf = (files: FilesTerm | null | undefined): number => files?.term ?? 0;
+
 /** Whether a disk's own files are the application's data. The standby of a new link has term 0, and unrelated files. */
-export const wasActive = (files: FilesTerm | null | undefined): boolean => (files?.term ?? 0) > 0;
+export const wasActive = (files: FilesTerm | null | undefined): boolean => numberOf(files) > 0;
 
 /** The end that became active later, by the terms on the disks; null: unknown. */
 function laterOf(one: SiteEnd, other: SiteEnd): SiteEnd | null {

@@ -1,4 +1,5 @@
 import { type ClusterDisk, clusterDisksOf } from "@/compiler/editing/cluster-disks";
+import { groupsOf } from "@/compiler/editing/cluster-objects";
 import { settingsOf, withDiskSettings } from "@/compiler/editing/disk-settings";
 import {
   destinationOf,
@@ -79,6 +80,16 @@ export class Site<Parts extends ClusterParts = ExecutorParts> {
 
   turnServices(this: Site, to: "online" | "offline"): Promise<void> {
     return turnResources(this.run, this.parts, this.place.clusterId, this.place.disk.services, to);
+  }
+
+  /** Brings online the services that were not taken offline when the operation began. */
+  restoreServices(this: Site): Promise<void> {
+    const { clusterId, definition, disk } = this.place;
+    const wanted = groupsOf(definition)
+      .flatMap(({ resources }) => resources)
+      .filter(({ name, online }) => online && disk.services.includes(name))
+      .map(({ name }) => name);
+    return turnResources(this.run, this.parts, clusterId, wanted, "online");
   }
 
   /** Only a standby accepts copies. null: the link ends. */

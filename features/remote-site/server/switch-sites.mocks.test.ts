@@ -38,12 +38,14 @@ class FakeSite {
   };
   takeSnapshot = async () => this.snapshots.push(this.data);
   setFilesAside = this.takeSnapshot;
-  turnServices = async () => {};
-  acceptCopies = this.turnServices;
-  learnNodesOf = this.turnServices;
-  admit = this.turnServices;
+  serves = true;
+  turnServices = async (to: string) => Object.assign(this, { serves: to === "online" });
+  restoreServices = () => this.turnServices("online");
+  acceptCopies = async () => {};
+  learnNodesOf = this.acceptCopies;
+  admit = this.acceptCopies;
   deleteCopies = async () => Object.assign(this, { received: null });
-  requireAgentsAlike = this.turnServices;
+  requireAgentsAlike = this.acceptCopies;
 }
 
 function ask(
@@ -158,6 +160,22 @@ it("a site that never had the data cannot take over, also after the other was ke
 it("Keep Active sets the role again, so that the next copy is due", async () => {
   const kept = newest("active");
   const setRole = vi.spyOn(kept, "setRole");
-  await ask(switchSites, kept, new FakeSite("active", "other", { term: 3, role: "active" }));
+  await ask(switchSites, kept, new FakeSite("active", "other", { term: 1, role: "active" }));
   expect(setRole).toHaveBeenCalledWith("active");
+});
+
+it("a site that has returned as active replaces the one that took over only by force (L7)", async () => {
+  const [returned, later] = [new FakeSite("active", "old", { term: 1, role: "active" }), newest("active")];
+  await expect(ask(switchSites, returned, later)).rejects.toThrow(/became active after/);
+  expect(later).toMatchObject({ role: "active", serves: true, snapshots: [] });
+  await ask(switchSites, returned, later, true);
+  expect(later).toMatchObject({ role: "standby", serves: false, snapshots: ["new"] });
+  expect(returned.files).toEqual({ term: 3, role: "active" });
+});
+
+it("a site whose snapshot fails is not demoted, and serves again", async () => {
+  const other = new FakeSite("active", "old", { term: 1, role: "active" });
+  other.takeSnapshot = () => Promise.reject(new Error("no room"));
+  await expect(ask(switchSites, newest("active"), other)).rejects.toThrow("no room");
+  expect(other).toMatchObject({ role: "active", serves: true, files: { term: 1, role: "active" } });
 });

@@ -1,6 +1,6 @@
-import { wasActive } from "@/features/remote-site/model/site-copies";
+import { numberOf, wasActive } from "@/features/remote-site/model/site-copies";
 import { Site } from "@/features/remote-site/server/site";
-import { numberOf, writeTerms } from "@/features/remote-site/server/terms";
+import { writeTerms } from "@/features/remote-site/server/terms";
 import { problemError } from "@/protocol/phrase";
 import { toProblem } from "@/protocol/problem";
 import type { Executor } from "@/server/operations/engine/operation-kind";
@@ -11,7 +11,7 @@ export const switchSites: Executor<"remote-site.switch"> = async (run, request, 
   const site = await Site.find(run, parts, request);
   await site.owner();
   let keepsCopies = false;
-  if (site.link.role === "active") await keepActive(site, await site.requirePeer());
+  if (site.link.role === "active") await keepActive(site, await site.requirePeer(), request.force);
   else if (request.force) keepsCopies = (await takeOver(site)) === "own-files";
   else await switchTo(site, await site.requirePeer());
   // They are older than the disk from now on.
@@ -108,19 +108,29 @@ async function takeOver(site: Site): Promise<Source> {
 }
 
 /** A lost site has come back as active, or its files are newer than its role says. */
-async function keepActive(site: Site, other: Site): Promise<void> {
+async function keepActive(site: Site, other: Site, force: boolean): Promise<void> {
   const isSettled = other.link.role === "standby" && !(await other.owner().catch(() => null));
   if (isSettled) return;
-  if (other.link.role === "active" || (await other.readTerm())?.role === "active") await demote(other);
+  const theirs = await other.readTerm();
+  // A planned switch is the same request, and its sender may not know that this site has returned as active (L7).
+  if (!force && numberOf(theirs) > numberOf(await site.readTerm()))
+    throw problemError({ code: "site.served-later", params: { site: site.name, other: other.name } });
+  if (other.link.role === "active" || theirs?.role === "active") await demote(other);
   // Setting the role again makes a copy due: the other site may have none.
   await activate(site, other);
 }
 
-/** The snapshot keeps what the site wrote after its last copy. */
+/** The snapshot keeps what the site wrote after its last copy. If that fails, the site serves as before. */
 async function demote(site: Site): Promise<void> {
   await site.requireAgentsAlike();
-  await site.turnServices("offline");
-  await site.takeSnapshot();
+  const rollback = new Rollback();
+  try {
+    rollback.add(() => site.restoreServices());
+    await site.turnServices("offline");
+    await site.takeSnapshot();
+  } catch (thrown) {
+    throw await rollback.after(thrown);
+  }
   const files = await site.readTerm();
   // They are from before it was active, and a takeover would apply them.
   if ((files ?? site.link).role === "active") await site.deleteCopies();

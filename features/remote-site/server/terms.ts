@@ -1,8 +1,5 @@
-import type { FilesTerm } from "@/features/remote-site/protocol";
+import { numberOf } from "@/features/remote-site/model/site-copies";
 import type { Site } from "@/features/remote-site/server/site";
-
-/** A link of an older release has no records until its next switch. */
-export const numberOf = (files: FilesTerm | null): number => files?.term ?? 0;
 
 /** Makes the active site's term one higher than the standby's. If one site cannot record it, neither has a term. */
 export async function writeTerms(active: Site, standby: Site): Promise<void> {

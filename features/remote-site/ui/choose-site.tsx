@@ -4,7 +4,7 @@ import { ChooseCopy } from "@/components/applications/choose-copy";
 import { useDataSet } from "@/components/applications/use-data-set";
 import { useCluster } from "@/components/console/use-console";
 import { endIn } from "@/features/remote-site/model/link-ends";
-import { siteCopies } from "@/features/remote-site/model/site-copies";
+import { numberOf, siteCopies } from "@/features/remote-site/model/site-copies";
 
 /** Take Over and Keep Active. Each cluster's state has only its own copy, so this combines the two. */
 export function ChooseSite({ clusterId, resource }: { clusterId: string; resource: string }) {
@@ -22,9 +22,10 @@ export function ChooseSite({ clusterId, resource }: { clusterId: string; resourc
       dataSet={{ ...found.dataSet, ...siteCopies(here, there) }}
       intro={t(here.isPresent && there.isPresent ? "choose.both" : "choose.lost")}
       draft={(place, reason) => {
-        const [id, chosen] = place === here.name ? [clusterId, link] : [link.peerClusterId, there.link];
+        const [id, chosen, other] =
+          place === here.name ? [clusterId, link, there.link] : [link.peerClusterId, there.link, link];
         if (!chosen) return null;
-        const force = chosen.role === "standby";
+        const force = chosen.role === "standby" || numberOf(chosen.files) < numberOf(other?.files);
         return { type: "remote-site.switch", clusterId: id, resource: chosen.resource, force, reason };
       }}
     />
