@@ -24,6 +24,7 @@ import { folderSettingsSchema } from "@/features/synced-folders/protocol";
 import { clusterPlanSchema } from "@/protocol/cluster-plan";
 import { type Definition, groupDefinitionSchema, resourceDefinitionSchema } from "@/protocol/definition";
 import { editSchema } from "@/protocol/edit";
+import { phrase } from "@/protocol/phrase";
 import { toProblem } from "@/protocol/problem";
 
 const empty = definitionOfPlan(clusterPlanSchema.parse(threeNodes));
@@ -209,6 +210,16 @@ describe("a part without its application (L1)", () => {
       node: "bravo",
     });
     expect(verdict(offline, removed, unknown)).toBeNull();
+  });
+
+  it("nor while a node that answers has not reported the folder (L3)", () => {
+    const offline = withOnline(folder, "Web", false);
+    const state = stateWith(offline, { alpha: "unknown", bravo: "unknown", charlie: "unknown" });
+    const evidence = phrase("reason.folder-not-reported");
+    Object.assign(state.applications.Web?.dataSets[0]?.copies[1] ?? {}, { evidence });
+    expect(
+      refusalOf(() => requireDataSafe(offline, withoutResource(offline, "Web-Sync"), state)),
+    ).toMatchObject({ code: "safety.copy-not-reported", node: "bravo" });
   });
 
   it("a shared disk can be taken apart from its service downwards", () => {

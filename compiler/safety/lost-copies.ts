@@ -62,9 +62,12 @@ function staleStart(
   if (here) return [phrase("safety.stale-start", { node: here.place, application })];
   if (abandonData) return [];
   if (current[0]) return [phrase("safety.stale-start-away", { node: current[0].place, application })];
-  // If all nodes answer and none is known to be current, no node is barred, so the change frees none.
-  const silent = copies.find(({ standing, isPresent }) => standing === "unknown" && !isPresent);
-  return silent ? [phrase("safety.copies-away", { node: silent.place, application })] : [];
+  const unknown = copies.filter(({ standing }) => standing === "unknown");
+  const silent = unknown.find(({ isPresent }) => !isPresent);
+  if (silent) return [phrase("safety.copies-away", { node: silent.place, application })];
+  // Without evidence, a node has reported that the data never served: no node is barred, so the change frees none.
+  const late = unknown.find(({ evidence }) => evidence !== null);
+  return late ? [phrase("safety.copy-not-reported", { node: late.place, application })] : [];
 }
 
 /** An adopted clone has no id but its resource's name. */

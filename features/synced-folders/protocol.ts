@@ -122,6 +122,10 @@ const syncedFolderSchema = z.strictObject({
   /** The node that synchronises it; null: none reports that it does. */
   active: z.string().nullable(),
   copies: z.array(copySchema),
+  unfetched: z
+    .array(z.string())
+    .optional()
+    .describe("nodes, also ones that are off, whose last files no round has fetched"),
   conflicts: z.array(conflictsSchema.extend({ node: z.string() })),
 });
 export type SyncedFolder = z.infer<typeof syncedFolderSchema>;

@@ -134,6 +134,7 @@ export const folderPhrases = {
   "reason.folder-never-complete": "No round has been completed with this node.",
   "reason.folder-missed-rounds": "This node has missed rounds of the synchronisation.",
   "reason.folder-stopped": "The synchronisation is stopped, so this copy may lack later changes.",
+  "reason.folder-not-reported": "This node has not reported the folder.",
   "reason.folder-failed": "The last round failed: {reason}",
   "reason.folder-emptied":
     "The folder is empty or missing on the active node, so the other copies are left as they are. Move the group to restore the files, or create a file in the folder to confirm the deletion.",

@@ -124,6 +124,7 @@ export const folderPhrases: typeof en.folderPhrases = {
   "reason.folder-never-complete": "此节点尚未完成任何一轮同步。",
   "reason.folder-missed-rounds": "此节点错过了若干轮同步。",
   "reason.folder-stopped": "同步已停止，此副本可能缺少之后的更改。",
+  "reason.folder-not-reported": "此节点尚未报告该文件夹的状态。",
   "reason.folder-failed": "上一轮同步失败：{reason}",
   "reason.folder-emptied":
     "活动节点上的文件夹为空或不存在，因此其他副本保持不变。移动该组可恢复文件；在文件夹中新建一个文件则确认删除。",

@@ -24,6 +24,8 @@ export const applications = {
     "{application} could start without its current files, which are on {node}. Bring it online there first.",
   "safety.stale-start-away":
     "{application} could start without its current files, which are on {node}. Switch {node} on. If it is lost for good, give the files up in Stop Synchronising.",
+  "safety.copy-not-reported":
+    "{node} has not reported whether its files of {application} are current. Try again in a minute, or bring {application} online first.",
   "safety.copies-unknown":
     "It is unknown whether {node} has the only current copy of the data of {application}. Bring {application} online on another node first.",
   "safety.rename-unprotected":

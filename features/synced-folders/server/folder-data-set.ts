@@ -24,19 +24,19 @@ export function folderDataSet(
   const [serving] = resources.flatMap(({ group, nodes: on }) => (group === folder.group ? on : []));
   const newest = serving ?? folder.active ?? placement?.active;
   const group = groupsOf(definition).find(({ name }) => name === folder.group);
-  const isTakenOffline = group?.resources.some(({ name, online }) => name === folder.resource && !online);
-  const isStopped =
-    (serving !== undefined || isTakenOffline === true) && syncing === undefined && folder.active === null;
+  const isHeldBack = isStoppedAlone(group?.resources ?? [], folder.resource);
+  const isStopped = (serving !== undefined || isHeldBack) && syncing === undefined && folder.active === null;
   const copies = nodes.map((node) => {
     const place = node.definition.name;
     const facts: Facts =
       place === newest
         ? { standing: "newest", evidence: phrase("reason.folder-served") }
-        : standbyFacts(place, reportOf(id, node)?.hasFiles, folder, placement, isStopped);
+        : standbyFacts(place, reportOf(id, node), folder, placement, isStopped);
     // The services start before the synchronisation, so it is stopped for a moment in every move.
+    // While it was stopped, the group may have run on any node that is not barred.
     const mayHaveLastFiles =
       serving === undefined
-        ? place === newest
+        ? place === newest || (isStopped && facts.standing === "unknown")
         : ["current", "behind", "unknown"].includes(facts.standing) &&
           awaitsRound(folder, placement, serving, place);
     const isUnfetched = place !== serving && placement?.unfetched?.includes(place);
@@ -60,6 +60,12 @@ export function folderDataSet(
     needsChoice,
     canErase: false,
   };
+}
+
+/** An offline member also stops those after it. The first one stops them all, so nothing writes without the folder. */
+function isStoppedAlone(members: readonly { name: string; online: boolean }[], resource: string): boolean {
+  const last = members.findIndex(({ name }) => name === resource);
+  return members.slice(Math.min(1, last), last + 1).some(({ online }) => !online);
 }
 
 /**
@@ -101,7 +107,7 @@ function canRun(
 /** `isStopped`: the group runs, or may have run, without its synchronisation, so the placement is out of date. */
 function standbyFacts(
   node: string,
-  hasFiles: boolean | undefined,
+  report: ReturnType<typeof reportOf>,
   { active, copies, settings }: SyncedFolder,
   placement: Placement | null,
   isStopped: boolean,
@@ -112,7 +118,7 @@ function standbyFacts(
   if (isBarred) {
     const isNew = !late || (late.since === null && late.source !== null);
     if (isNew && copy && !copy.problem) return { standing: "copying" };
-    if (hasFiles === false) return { standing: "absent", evidence: copy?.problem ?? null };
+    if (report?.hasFiles === false) return { standing: "absent", evidence: copy?.problem ?? null };
     return {
       standing: "behind",
       behindSince: late?.since ?? null,
@@ -125,13 +131,14 @@ function standbyFacts(
   if (placement?.active !== active && copy && isBehind(copy, settings))
     return { standing: "behind", evidence: copy.problem };
   if (placement) return { standing: "current", evidence: copy?.problem ?? null };
-  return { standing: typeof copy?.behindSeconds === "number" ? "current" : "unknown" };
+  if (typeof copy?.behindSeconds === "number") return { standing: "current" };
+  return { standing: "unknown", evidence: report ? null : phrase("reason.folder-not-reported") };
 }
 
 const reportOf = (id: string, { host }: NodeEvidence) => host?.syncedFolders?.find((each) => each.id === id);
 
 /** A node outside the quorate partition may have an old CIB. Its placement counts only if all nodes agree. */
-function placementOf(id: string, { nodes, chosen }: Evidence): Placement | null {
+export function placementOf(id: string, { nodes, chosen }: Evidence): Placement | null {
   const members = nodes.filter(({ view }) => view?.pacemaker?.quorate && view.pacemaker.dc !== null);
   const all = nodes.map((node) => reportOf(id, node)?.placement ?? null);
   if (members.length === 0)

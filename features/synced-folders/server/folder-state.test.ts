@@ -1,11 +1,12 @@
 import { randomUUID } from "node:crypto";
 import { describe, expect, it } from "vitest";
-import { withOnline } from "@/compiler/editing/edit-groups";
+import { withMember, withOnline } from "@/compiler/editing/edit-groups";
 import { withFolder } from "@/features/synced-folders/compiler/folders";
 import { firstPlacement, withUnfetched } from "@/features/synced-folders/model/placement-changes";
 import { type FolderCopy, folderSettingsSchema, type Placement } from "@/features/synced-folders/protocol";
 import { syncedFoldersPart } from "@/features/synced-folders/server/folder-state";
 import type { ClusterView } from "@/protocol/cluster-view";
+import { resourceDefinitionSchema } from "@/protocol/definition";
 import { phrase } from "@/protocol/phrase";
 import { attentionWhen } from "@/server/attention/testing/changed-reports";
 import { collectEvidence } from "@/server/clusters/evidence";
@@ -13,7 +14,12 @@ import { sampleDefinition, sampleReports, sampleResource } from "@/server/cluste
 
 const id = randomUUID();
 const settings = folderSettingsSchema.parse({ directory: "/srv/web" });
-const definition = withFolder(sampleDefinition, { id, settings, resource: "Web-Sync", group: "Web" });
+const withCron = withMember(
+  sampleDefinition,
+  "Web",
+  resourceDefinitionSchema.parse({ name: "Cron", type: "systemd:cron" }),
+);
+const definition = withFolder(withCron, { id, settings, resource: "Web-Sync", group: "Web" });
 const both: Placement = { active: "beta", current: ["alpha"], behind: [] };
 const alone: Placement = {
   active: "beta",
@@ -30,6 +36,7 @@ interface Scene {
   isQuorate?: boolean;
   syncs?: boolean;
   hasFiles?: boolean;
+  isReported?: boolean;
   isPending?: boolean;
   /** What is taken offline. */
   offline?: string[];
@@ -42,6 +49,7 @@ function conclude(
     isQuorate = true,
     syncs = true,
     hasFiles = true,
+    isReported = true,
     isPending = false,
     offline = [],
   }: Scene,
@@ -56,6 +64,7 @@ function conclude(
     host.syncedFolders = [
       { id, copies, conflicts: { count: 0, folder: "", newest: [] }, placement, hasFiles },
     ];
+    if (!isReported) host.syncedFolders = undefined;
     report.connected = !isBeta || round !== undefined;
     view.pacemaker.quorate = isQuorate;
     view.pacemaker.resources = [
@@ -67,13 +76,17 @@ function conclude(
     for (const change of changes) change(view.pacemaker);
   }
   const wanted = offline.reduce((before, name) => withOnline(before, name, false), definition);
-  const { dataSets, dataGaps } = syncedFoldersPart(wanted, collectEvidence(wanted, reports, 1000, false));
+  const { state, dataSets, dataGaps } = syncedFoldersPart(
+    wanted,
+    collectEvidence(wanted, reports, 1000, false),
+  );
   const [{ copies = [], needsChoice = undefined } = {}] = dataSets ?? [];
   return {
     standings: copies.map(({ standing }) => standing),
     gaps: dataGaps?.map(({ node }) => node),
     needsChoice,
     copies,
+    unfetched: state[0]?.unfetched,
   };
 }
 
@@ -118,6 +131,20 @@ describe("the copies of a folder on alpha and beta", () => {
       { placement: both, offline: ["Web-Sync", "Web"] },
       ["unknown", "newest"],
       ["alpha"],
+      false,
+    ],
+    [
+      "the group went offline after a member that the synchronisation follows (L3)",
+      { placement: both, offline: ["Cron", "Web"] },
+      ["unknown", "newest"],
+      ["alpha"],
+      false,
+    ],
+    [
+      "its first member is offline",
+      { placement: both, offline: ["Address"] },
+      ["current", "newest"],
+      [],
       false,
     ],
     [
@@ -218,4 +245,22 @@ it("needs the other node while the group has started and its synchronisation has
   const placement: Placement = { active: "alpha", current: ["beta"], behind: [] };
   const { copies } = conclude({ placement, round: {}, syncs: false });
   expect(copies.map(({ isNeeded }) => isNeeded)).toEqual([true, undefined]);
+});
+
+const nothingRuns = (view: Pacemaker) => Object.assign(view, { resources: [] });
+
+it("needs every node on which the group may have run without its synchronisation (L1)", () => {
+  const scene = { placement: both, round: {}, syncs: false, offline: ["Web-Sync", "Web"] };
+  expect(conclude(scene, nothingRuns).copies.map(({ isNeeded }) => isNeeded)).toEqual([true, true]);
+});
+
+it("names a node with unfetched files also while it is off (L4)", () => {
+  const placement = { active: "alpha", current: ["beta"], behind: [], unfetched: ["beta"] };
+  expect(conclude({ placement }).unfetched).toEqual(["beta"]);
+});
+
+it("tells a folder that is not reported from one that never ran (L3)", () => {
+  const evidenceIf = (isReported: boolean) =>
+    conclude({ round: {}, syncs: false, isReported }, nothingRuns).copies[0]?.evidence?.code;
+  expect([evidenceIf(false), evidenceIf(true)]).toEqual(["reason.folder-not-reported", undefined]);
 });

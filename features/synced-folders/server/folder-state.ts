@@ -1,7 +1,7 @@
 import { foldersOf, watchedPathsOf } from "@/features/synced-folders/compiler/folders";
 import { isBehind } from "@/features/synced-folders/model/is-behind";
 import type { SyncedFolder, WatchedPath } from "@/features/synced-folders/protocol";
-import { folderDataSet } from "@/features/synced-folders/server/folder-data-set";
+import { folderDataSet, placementOf } from "@/features/synced-folders/server/folder-data-set";
 import { isUpToDate, newestCopyOf } from "@/protocol/application";
 import { phrase } from "@/protocol/phrase";
 import { nodeRemedies } from "@/server/attention/node-remedies";
@@ -31,6 +31,7 @@ export const syncedFoldersPart: StatePart<SyncedFolder[]> = (definition, evidenc
               problem: phrase("reason.folder-new-node"),
             },
         ),
+      unfetched: placementOf(id, evidence)?.unfetched ?? [],
       conflicts: reports.flatMap(({ node, report }) =>
         report?.conflicts.count ? [{ node, ...report.conflicts }] : [],
       ),
