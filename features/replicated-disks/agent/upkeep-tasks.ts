@@ -1,5 +1,6 @@
 import os from "node:os";
 import { requireEmpty } from "@/agent/disks/empty-disk";
+import { waitUntilSettled } from "@/agent/pacemaker/crm-resource";
 import { runCommand } from "@/agent/run-command";
 import { type Executor, waitUntil } from "@/agent/tasks/task-context";
 import { startComparison } from "@/features/replicated-disks/agent/compare-command";
@@ -106,6 +107,8 @@ const grow: Executor<"drbd.grow"> = async ({ drbd, bytes }, context) => {
 };
 
 const replace: Executor<"drbd.replace"> = async ({ drbd, device, bytes }) => {
+  // On a node that has just joined, Pacemaker still tries to start DRBD, and would attach the disk at the same time.
+  await waitUntilSettled(WAIT_S).catch(() => {});
   const file = await requireOwnFile(drbd);
   const [volume] = await volumesIfUp(drbd);
   if (volume && volume.disk !== "Diskless") throw problemError({ code: "disk.not-failed", params: { drbd } });

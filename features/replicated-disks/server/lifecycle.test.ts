@@ -49,6 +49,7 @@ function setUp({ beta = "current", withFile = ["alpha", "beta"], off, protocol =
   const parts = {
     definitions: { load: async () => ({ definition: before }) },
     stateOf: () => ({ applications: { Data: { dataSets } }, replicatedDisks: [] }),
+    hostnameOf: nameOf,
     participant: (serverId: string) => ({ name: nameOf(serverId), serverId }),
   } as unknown as ExecutorParts;
   return { tasks, parts, run: new OperationRun(ALPHA, "root", hub as unknown as AgentHub, () => {}) };
@@ -127,6 +128,15 @@ it("a changed address of the replication network reaches both files, or is refus
   expect(await hook("changeAddresses", { after: moved(otherNetwork?.name) })).toEqual({});
 });
 
+const request = {
+  id: ALPHA,
+  clusterId: ALPHA,
+  type: "replicated-disk.replace",
+  resource: "Data-Copy",
+  node: "alpha",
+  device,
+} as const;
+
 it.each<[string, string, object]>([
   ["from a copy that only calls itself up to date", "disk.no-source", { inUse: false }],
   ["while it is merely drained", "disk.not-known-failed", { inUse: true }],
@@ -137,14 +147,14 @@ it.each<[string, string, object]>([
       beta: { usable: true, bytes: 1e9, ...beta },
     },
   });
-  const request = {
-    id: ALPHA,
-    clusterId: ALPHA,
-    type: "replicated-disk.replace",
-    resource: "Data-Copy",
-    node: "alpha",
-    device,
-  } as const;
   expect((await replaceDisk(run, request, parts, () => null).then(() => null, toProblem))?.code).toBe(code);
   expect(tasks).toEqual({});
+});
+
+it("a start that fails while the disk is replaced is tried again", async () => {
+  const { run, parts, tasks } = setUp({
+    inspected: { alpha: { isUp: true, inUse: false }, beta: { usable: true, bytes: 1e9, inUse: true } },
+  });
+  await replaceDisk(run, request, parts, () => null);
+  expect(tasks["failures.clean beta"]).toEqual({ resource: "Data-Copy", node: "alpha" });
 });

@@ -68,8 +68,8 @@ export async function replaceDisk(
     const both = layout?.map((copy) => (copy.hostname === hostname ? { ...copy, device } : copy));
     if (both && source.layout) await run.task(source.node, "drbd.set-copies", { drbd, copies: both }, TASK_S);
     else await run.task(source.node, "drbd.set-peer-device", { drbd, device, hostname });
-    // DRBD could not start without its disk, and Pacemaker does not retry a failed start.
-    if (!own?.isUp) await run.task(source.node, "failures.clean", { resource: disk, node: name }, TASK_S);
+    // Pacemaker does not retry a failed start. DRBD also looks up during a start that is about to fail.
+    await run.task(source.node, "failures.clean", { resource: disk, node: name }, TASK_S);
   });
   if (banned.includes(name))
     await changeDefinition(run, parts, clusterId, revisionReason("revised.copy-added", params), (before) =>
