@@ -1,3 +1,4 @@
+import { until } from "@/lab/stand/until";
 import type { Scene } from "@/lab/torture/month/scene";
 import { APPLICATION, clusterAt, type Place } from "@/lab/torture/month/subjects/subject";
 
@@ -38,6 +39,29 @@ async function deleteOldestSnapshot(scene: Scene, site: Place): Promise<void> {
   if (!oldest) return;
   const { node, snapshot } = oldest;
   await scene.ask({ type: "snapshot.delete", clusterId: site.clusterId, resource, node, snapshot });
+}
+
+/** Starts the job that sends the copy, as its timer would within five minutes. */
+async function sendCopy(scene: Scene): Promise<void> {
+  for (const name of scene.place.servers)
+    await scene.host(name).run(["systemctl", "start", "--no-block", "understudy-job@update-remote-site"]);
+}
+
+/** Waits until the standby site has a copy. Where the console says that there is no room to send one, makes room. */
+export async function requireRecoveryPoint(scene: Scene, other: Place): Promise<void> {
+  const hasCopy = async () => (await readSite(other)).link?.receivedAt;
+  if (!(await hasCopy())) await sendCopy(scene);
+  let answeredAt = 0;
+  await until("a recovery point", 360, async () => {
+    if (await hasCopy()) return true;
+    const { remoteLinks, snapshotDisks } = await clusterAt(scene.place);
+    const run = snapshotDisks.flatMap(({ runs }) => runs).find(({ id }) => id === remoteLinks[0]?.term);
+    if (run?.problem?.code !== "snapshot.no-room" || run.at === answeredAt) return false;
+    answeredAt = run.at;
+    await deleteOldestSnapshot(scene, scene.place);
+    await sendCopy(scene);
+    return false;
+  });
 }
 
 /** Makes the link again if it is gone, and keeps the site that the console says served last. Returns whether all was well. */

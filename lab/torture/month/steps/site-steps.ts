@@ -1,6 +1,6 @@
 import { until } from "@/lab/stand/until";
 import { requireProtected } from "@/lab/torture/month/follow-advice";
-import { readSite, resource } from "@/lab/torture/month/sites";
+import { readSite, requireRecoveryPoint, resource } from "@/lab/torture/month/sites";
 import { goBackAndForth } from "@/lab/torture/month/steps/edits";
 import type { Step, Turn } from "@/lab/torture/month/steps/step";
 import type { Place } from "@/lab/torture/month/subjects/subject";
@@ -33,12 +33,7 @@ export const siteSteps = {
   /** The standby takes over. It may lose the writes after the recovery point that the dialog shows, and no others. */
   "lose-site": withSite(3, async ({ scene }, other) => {
     await requireProtected(scene);
-    const hasCopy = async () => (await readSite(other)).link?.receivedAt;
-    // As its timer would, but that takes up to five minutes.
-    if (!(await hasCopy()))
-      for (const name of scene.place.servers)
-        await scene.host(name).run(["systemctl", "start", "--no-block", "understudy-job@update-remote-site"]);
-    await until("a recovery point", 360, hasCopy);
+    await requireRecoveryPoint(scene, other);
     await Promise.all(scene.place.servers.map((name) => scene.host(name).crash()));
     const since = await until("a takeover is offered", 90, async () => {
       const { needsChoice, link } = await readSite(other);
