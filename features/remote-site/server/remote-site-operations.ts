@@ -1,3 +1,4 @@
+import { endIn } from "@/features/remote-site/model/link-ends";
 import type { remoteSiteCancellations } from "@/features/remote-site/protocol";
 import { linkSites } from "@/features/remote-site/server/link-sites";
 import { Site } from "@/features/remote-site/server/site";
@@ -23,6 +24,12 @@ function requireApprovalOfBoth(live: LiveState, clusterIds: readonly string[]): 
     throw problemError({ code: "site.needs-approval", params: { site: other.name } });
 }
 
+/** Whether this is a standby whose other site has lost its disk. A takeover then changes nothing there. */
+function isLeftAlone({ clusterId, resource }: DiskName, { current: { clusters } }: LiveState): boolean {
+  const link = clusters[clusterId]?.remoteLinks.find((each) => each.resource === resource);
+  return link?.role === "standby" && !endIn(clusters[link.peerClusterId], link.id, "").isPresent;
+}
+
 export const remoteSiteOperations = ({
   hub,
   live,
@@ -38,7 +45,7 @@ export const remoteSiteOperations = ({
   "remote-site.switch": {
     targets,
     check(request) {
-      if (!request.force) requireApprovalOfBoth(live, targets(request, live));
+      if (!request.force || !isLeftAlone(request, live)) requireApprovalOfBoth(live, targets(request, live));
     },
     execute: switchSites,
   },
