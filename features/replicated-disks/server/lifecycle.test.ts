@@ -151,6 +151,16 @@ it.each<[string, string, object]>([
   expect(tasks).toEqual({});
 });
 
+it("a healthy copy is refused at once, before Pacemaker can stop it (L2)", async () => {
+  const { run, parts, tasks } = setUp({
+    inspected: { alpha: { isUp: true, usable: true }, beta: { usable: true, bytes: 1e9, inUse: true } },
+  });
+  await expect(replaceDisk(run, request, parts, () => null)).rejects.toMatchObject({
+    problem: { code: "disk.not-failed" },
+  });
+  expect(tasks).toEqual({});
+});
+
 it("a start that fails while the disk is replaced is tried again", async () => {
   const { run, parts, tasks } = setUp({
     inspected: { alpha: { isUp: true, inUse: false }, beta: { usable: true, bytes: 1e9, inUse: true } },

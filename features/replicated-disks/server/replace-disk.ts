@@ -47,6 +47,7 @@ export async function replaceDisk(
     (copy) => copy !== own && copy.usable && (copy.inUse || isUsable(copy.node.name)),
   );
   if (!source?.bytes) throw problemError({ code: "disk.no-source", params });
+  if (own?.usable) throw problemError({ code: "disk.not-failed", params: { drbd } });
   if (own && !own.isUp && own.deviceBytes !== null && !state?.needDisk?.includes(name))
     throw problemError({ code: "disk.not-known-failed", params });
   requireDifferentDisks([source, { node, device }], reportOf);
