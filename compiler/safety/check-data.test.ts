@@ -210,16 +210,24 @@ describe("a part without its application (L1)", () => {
       node: "bravo",
     });
     expect(verdict(offline, removed, unknown)).toBeNull();
+    expect(
+      verdict(folder, withoutResource(folder, "Web-Sync"), { ...unknown, bravo: "unknown, off" }),
+    ).toMatchObject({
+      code: "safety.copies-away",
+    });
   });
 
   it("nor while a node that answers has not reported the folder (L3)", () => {
     const offline = withOnline(folder, "Web", false);
-    const state = stateWith(offline, { alpha: "unknown", bravo: "unknown", charlie: "unknown" });
+    const state = stateWith(offline, { alpha: "unknown, off", bravo: "unknown", charlie: "unknown" });
     const evidence = phrase("reason.folder-not-reported");
     Object.assign(state.applications.Web?.dataSets[0]?.copies[1] ?? {}, { evidence });
-    expect(
-      refusalOf(() => requireDataSafe(offline, withoutResource(offline, "Web-Sync"), state)),
-    ).toMatchObject({ code: "safety.copy-not-reported", node: "bravo" });
+    for (const abandonData of [false, true])
+      expect(
+        refusalOf(() =>
+          requireDataSafe(offline, withoutResource(offline, "Web-Sync"), state, { abandonData }),
+        ),
+      ).toMatchObject({ code: "safety.copy-not-reported", node: "bravo" });
   });
 
   it("a shared disk can be taken apart from its service downwards", () => {

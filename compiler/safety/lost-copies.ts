@@ -54,20 +54,20 @@ function staleStart(
   );
   const copies = copiesOf(before, claim, dataSets).flat();
   // The newest copy is needed only while nothing serves it, as when the group waits for another.
-  const isStopped =
-    !group.online || copies.some(({ standing, isNeeded }) => standing === "newest" && isNeeded);
-  if (!needsChoice && (!isStopped || copies.every(isUpToDate))) return [];
+  const isServed =
+    group.online && copies.some(({ standing, isNeeded }) => standing === "newest" && !isNeeded);
+  if (!needsChoice && (isServed || copies.every(isUpToDate))) return [];
   const current = copies.filter(isUpToDate);
   const here = current.find(({ isPresent }) => isPresent);
   if (here) return [phrase("safety.stale-start", { node: here.place, application })];
-  if (abandonData) return [];
-  if (current[0]) return [phrase("safety.stale-start-away", { node: current[0].place, application })];
+  if (current[0])
+    return abandonData ? [] : [phrase("safety.stale-start-away", { node: current[0].place, application })];
   const unknown = copies.filter(({ standing }) => standing === "unknown");
-  const silent = unknown.find(({ isPresent }) => !isPresent);
-  if (silent) return [phrase("safety.copies-away", { node: silent.place, application })];
   // Without evidence, a node has reported that the data never served: no node is barred, so the change frees none.
-  const late = unknown.find(({ evidence }) => evidence !== null);
-  return late ? [phrase("safety.copy-not-reported", { node: late.place, application })] : [];
+  const late = unknown.find(({ isPresent, evidence }) => isPresent && evidence !== null);
+  if (late) return [phrase("safety.copy-not-reported", { node: late.place, application })];
+  const silent = unknown.find(({ isPresent }) => !isPresent);
+  return silent && !abandonData ? [phrase("safety.copies-away", { node: silent.place, application })] : [];
 }
 
 /** An adopted clone has no id but its resource's name. */

@@ -24,7 +24,7 @@ export function folderDataSet(
   const [serving] = resources.flatMap(({ group, nodes: on }) => (group === folder.group ? on : []));
   const newest = serving ?? folder.active ?? placement?.active;
   const group = groupsOf(definition).find(({ name }) => name === folder.group);
-  const isHeldBack = isStoppedAlone(group?.resources ?? [], folder.resource);
+  const isHeldBack = placement !== null && isStoppedAlone(group?.resources ?? [], folder.resource);
   const isStopped = (serving !== undefined || isHeldBack) && syncing === undefined && folder.active === null;
   const copies = nodes.map((node) => {
     const place = node.definition.name;

@@ -259,8 +259,11 @@ it("names a node with unfetched files also while it is off (L4)", () => {
   expect(conclude({ placement }).unfetched).toEqual(["beta"]);
 });
 
-it("tells a folder that is not reported from one that never ran (L3)", () => {
-  const evidenceIf = (isReported: boolean) =>
-    conclude({ round: {}, syncs: false, isReported }, nothingRuns).copies[0]?.evidence?.code;
-  expect([evidenceIf(false), evidenceIf(true)]).toEqual(["reason.folder-not-reported", undefined]);
-});
+it.each([["Web"], ["Web", "Web-Sync"]])(
+  "tells a folder that is not reported from one that never ran (L3)",
+  (...offline) => {
+    const evidenceIf = (isReported: boolean) =>
+      conclude({ round: {}, syncs: false, isReported, offline }, nothingRuns).copies[0]?.evidence?.code;
+    expect([evidenceIf(false), evidenceIf(true)]).toEqual(["reason.folder-not-reported", undefined]);
+  },
+);
