@@ -14,3 +14,8 @@ export function namesIn(list: string): string[] {
 export async function removeNode(node: string): Promise<void> {
   await runCommand("crm_node", ["--force", `--remove=${node}`], { timeoutMs: 30_000 });
 }
+
+/** This node's name in the cluster, which need not be its host name. */
+export async function ownNodeName(): Promise<string> {
+  return (await runCommand("crm_node", ["--name"])).stdout.trim();
+}

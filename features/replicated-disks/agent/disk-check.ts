@@ -1,6 +1,7 @@
 import os from "node:os";
 import { requireEmpty, requireEmptyFolder } from "@/agent/disks/empty-disk";
 import { requireRoomFor } from "@/agent/disks/file-system";
+import { ownNodeName } from "@/agent/pacemaker/crm-node";
 import { runCommand } from "@/agent/run-command";
 import type { Executor } from "@/agent/tasks/task-context";
 import { requireTakeover } from "@/features/replicated-disks/agent/existing-data";
@@ -15,7 +16,7 @@ export const checkDisk: Executor<"drbd.check-disk"> = async ({
 }) => {
   if ((await requireDrbd()) === 9) {
     // Its handler runs without the wrapper that translates the name.
-    const node = (await runCommand("crm_node", ["--name"])).stdout.trim();
+    const node = await ownNodeName();
     if (node !== os.hostname())
       throw problemError({ code: "disk.names-differ", params: { node, hostname: os.hostname() } });
   }

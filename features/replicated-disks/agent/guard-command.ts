@@ -3,6 +3,7 @@ import { dirname } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { startHelperProgram } from "@/agent/helper-program";
 import { log } from "@/agent/log";
+import { ownNodeName } from "@/agent/pacemaker/crm-node";
 import { askCrmMon } from "@/agent/pacemaker/live";
 import { runCommand } from "@/agent/run-command";
 import { writeAtomically } from "@/agent/write-atomically";
@@ -75,7 +76,7 @@ async function askOtherNodes(drbd: string): Promise<OtherNodesUse> {
       const { stdout } = await runCommand("crm_resource", asked);
       if (stdout.trim() !== drbd) continue;
       // This node's name in the cluster can differ from its host name.
-      const own = (await runCommand("crm_node", ["--name"])).stdout.trim();
+      const own = await ownNodeName();
       const used = copies.filter((copy) => copy.name === name && copy.role === "promoted");
       return used.some(({ nodes }) => nodes.some((node) => node !== own)) ? "used" : "not-used";
     }
