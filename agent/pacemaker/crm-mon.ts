@@ -1,4 +1,5 @@
 import { childNamed, childrenNamed, descendants, parseXml, type XmlElement } from "@/agent/pacemaker/xml";
+import { referenced } from "@/compiler/xml-document/characters";
 import { type ClusterView, resourceRoleSchema, type ViewResource } from "@/protocol/cluster-view";
 
 type PacemakerView = NonNullable<ClusterView["pacemaker"]>;
@@ -133,13 +134,17 @@ export function parseCrmMon(xml: string): CrmMonView {
       operation: attributes.task ?? "",
       exitCode: Number(attributes.exitcode) || 0,
       exitText: attributes.exitstatus ?? "",
-      reason: attributes.exitreason ?? "",
+      reason: unescaped(attributes.exitreason ?? ""),
       at: parseInstant(attributes["last-rc-change"]),
     })),
     failCounts: parseFailCounts(childNamed(root, "node_history")),
     fencing: parseFencing([...descendants(root)].find((element) => element.name === "fence_history")),
   };
 }
+
+/** Pacemaker escapes a failure's reason before libxml2 does so again (`failed_action_xml` in lib/pengine/pe_output.c). */
+const unescaped = (text: string): string =>
+  text.replace(/&(#?\w+);/g, (whole, reference: string) => referenced(reference) ?? whole);
 
 /** The resource in an operation's key: `vm` in `vm_migrate_to_0` of the action `migrate_to`. */
 function resourceOf({ op_key: key = "", task = "" }: Record<string, string>): string {

@@ -31,6 +31,14 @@ describe("what real hosts answered", () => {
     expect(failure).toMatchObject({ resource: "vm", operation: "migrate_to" });
   });
 
+  it("crm_mon: the reason of a failure is escaped twice", () => {
+    const xml = recorded("pacemaker/crm-mon-standby.xml").replace(
+      'exitreason=""',
+      'exitreason="Couldn&amp;apos;t find &amp;lt;a&amp;gt; &amp;amp;lt;"',
+    );
+    expect(parseCrmMon(xml).failures[0]?.reason).toBe("Couldn't find <a> &lt;");
+  });
+
   it("crm_mon: a fence device that failed to start", () => {
     const view = parseCrmMon(recorded("pacemaker/crm-mon-failed-fence-device.xml"));
     expect(view.nodes.map(({ name, online, dc }) => [name, online, dc])).toEqual([
