@@ -25,6 +25,7 @@ it.each([
   ["the choice of a site that has returned as active", "active", "online", true],
   ["that choice while the other site's disk is offline", "active", "offline", true],
   ["the choice of a standby while the other site has its disk", "standby", "online", true],
+  ["that choice while the other site is in maintenance", "standby", "unmanaged", true],
 ])("%s needs the approval that the other site requires (L1)", (_, role, farDisk, force) => {
   expect(refusalOf(role, farDisk, force)).toBe("site.needs-approval");
 });

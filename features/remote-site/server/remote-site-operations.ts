@@ -1,9 +1,9 @@
 import { endIn } from "@/features/remote-site/model/link-ends";
 import type { remoteSiteCancellations } from "@/features/remote-site/protocol";
 import { linkSites } from "@/features/remote-site/server/link-sites";
+import { requireApprovalOfBoth } from "@/features/remote-site/server/require-approval";
 import { Site } from "@/features/remote-site/server/site";
 import { rehearse, switchSites } from "@/features/remote-site/server/switch-sites";
-import { problemError } from "@/protocol/phrase";
 import type { FeatureOperationParts } from "@/server/feature-parts";
 import type { LiveState } from "@/server/live/live-state";
 import type { OperationKinds } from "@/server/operations/engine/operation-kind";
@@ -16,13 +16,6 @@ const targets = ({ clusterId, resource }: DiskName, live: LiveState): string[] =
     .filter((link) => link.resource === resource)
     .map((link) => link.peerClusterId),
 ];
-
-/** Only the first cluster's setting makes an operation wait for a second person. It must not bypass that of the other. */
-function requireApprovalOfBoth(live: LiveState, clusterIds: readonly string[]): void {
-  const [own, other] = clusterIds.map((id) => live.current.clusters[id]);
-  if (other?.approval && !own?.approval)
-    throw problemError({ code: "site.needs-approval", params: { site: other.name } });
-}
 
 /** Whether this is a standby whose other site has lost its disk. A takeover then changes nothing there. */
 function isLeftAlone({ clusterId, resource }: DiskName, { current: { clusters } }: LiveState): boolean {
@@ -39,13 +32,15 @@ export const remoteSiteOperations = ({
 > => ({
   "remote-site.link": {
     targets: ({ clusterId, standby }) => [clusterId, standby.clusterId],
-    check: ({ clusterId, standby }) => requireApprovalOfBoth(live, [clusterId, standby.clusterId]),
+    check: ({ clusterId, standby }) =>
+      requireApprovalOfBoth(live.current.clusters[clusterId], live.current.clusters[standby.clusterId]),
     execute: (run, request, parts) => linkSites(run, request, parts, hub),
   },
   "remote-site.switch": {
     targets,
     check(request) {
-      if (!request.force || !isLeftAlone(request, live)) requireApprovalOfBoth(live, targets(request, live));
+      const [own, other] = targets(request, live).map((id) => live.current.clusters[id]);
+      if (!request.force || !isLeftAlone(request, live)) requireApprovalOfBoth(own, other);
     },
     execute: switchSites,
   },

@@ -8,6 +8,7 @@ import {
   remoteSiteJob,
   TERMS_SINCE,
 } from "@/features/remote-site/protocol";
+import { requireApprovalOfBoth } from "@/features/remote-site/server/require-approval";
 import { peersOf } from "@/features/remote-site/server/site-peers";
 import { TRANSFER_S } from "@/features/snapshots/protocol";
 import type { Definition } from "@/protocol/definition";
@@ -76,6 +77,12 @@ export class Site<Parts extends ClusterParts = ExecutorParts> {
     const peer = await this.peer();
     if (!peer) throw problemError({ code: "site.peer-unreachable" });
     return peer;
+  }
+
+  /** Refuses if only the other site requires a second person. */
+  requireApprovalOfPeer(): void {
+    const { parts, place, link } = this;
+    requireApprovalOfBoth(parts.stateOf(place.clusterId), parts.stateOf(link.peerClusterId));
   }
 
   turnServices(this: Site, to: "online" | "offline"): Promise<void> {

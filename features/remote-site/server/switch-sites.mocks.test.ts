@@ -46,6 +46,7 @@ class FakeSite {
   admit = this.acceptCopies;
   deleteCopies = async () => Object.assign(this, { received: null });
   requireAgentsAlike = this.acceptCopies;
+  requireApprovalOfPeer = () => {};
 }
 
 function ask(
@@ -178,4 +179,13 @@ it("a site whose snapshot fails is not demoted, and serves again", async () => {
   other.takeSnapshot = () => Promise.reject(new Error("no room"));
   await expect(ask(switchSites, newest("active"), other)).rejects.toThrow("no room");
   expect(other).toMatchObject({ role: "active", serves: true, files: { term: 1, role: "active" } });
+});
+
+it("a takeover does not stop a site that has its disk after all and requires approval (L1)", async () => {
+  const [site, other] = [newest("standby"), stale("active")];
+  site.requireApprovalOfPeer = () => {
+    throw new Error("needs approval");
+  };
+  await expect(ask(switchSites, site, other, true)).rejects.toThrow("needs approval");
+  expect(other).toMatchObject({ role: "active", serves: true });
 });

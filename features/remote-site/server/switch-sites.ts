@@ -86,6 +86,8 @@ async function takeOver(site: Site): Promise<Source> {
     const isOlder = numberOf(await peer.readTerm()) < numberOf(files);
     if (peer.link.role === "active" && !isOlder)
       throw problemError({ code: "site.peer-works", params: { site: peer.name } });
+    // The request may have passed as a takeover from a lost site.
+    site.requireApprovalOfPeer();
     // No site is active, or the wrong one. A copy that this site has received may be older than its files.
     await demote(peer);
     await activate(site, peer);
