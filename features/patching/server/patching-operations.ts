@@ -4,6 +4,7 @@ import { updateServers } from "@/features/patching/server/update-servers";
 import { whileDrained } from "@/features/patching/server/while-drained";
 import type { FeatureOperationParts } from "@/server/feature-parts";
 import type { LiveState } from "@/server/live/live-state";
+import { requireDataElsewhere } from "@/server/operations/checks/require-data";
 import { participantsOf } from "@/server/operations/engine/commander";
 import type { OperationKinds } from "@/server/operations/engine/operation-kind";
 import { requireNode } from "@/server/operations/executors/node-operations";
@@ -35,8 +36,8 @@ export const patchingOperations = ({
   },
   "node.restart-server": {
     targets: clusterAndServers,
-    async foresee({ clusterId }, parts) {
-      requireHealthy(parts, await parts.definitions.load(clusterId));
+    async foresee({ clusterId, node }, parts) {
+      requireDataElsewhere(requireHealthy(parts, await parts.definitions.load(clusterId)), node);
     },
     async execute(run, { clusterId, node }, parts) {
       const stored = await parts.definitions.load(clusterId);

@@ -4,6 +4,7 @@ import type { ClusterState } from "@/protocol/console-state";
 import { problemError } from "@/protocol/phrase";
 import { ProblemError } from "@/protocol/problem";
 import type { AgentHub } from "@/server/agents/agent-hub";
+import { requireDataElsewhere } from "@/server/operations/checks/require-data";
 import { commander } from "@/server/operations/engine/commander";
 import type { StoredDefinition } from "@/server/operations/engine/definition-book";
 import type { ExecutorParts } from "@/server/operations/engine/operation-kind";
@@ -24,6 +25,7 @@ export async function requireSpare(
   node: string,
 ): Promise<void> {
   const cluster = requireHealthy(parts, stored);
+  requireDataElsewhere(cluster, node);
   const on = await commander(run, parts, stored);
   const { outcome } = await run.task(on, "simulate", { change: { type: "node.drain", node } });
   const stranded = strandedGroup(cluster, outcome, node);

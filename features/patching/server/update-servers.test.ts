@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { exampleState } from "@/components/console/testing/example-state";
 import type { RestartReason } from "@/features/patching/protocol";
 import { updateServers } from "@/features/patching/server/update-servers";
@@ -127,4 +127,28 @@ test("a cancelled update finishes the node it is at, and begins no other", async
   };
   expect(await run()).toBe("cancelled.between-servers");
   expect(done.filter((entry) => entry.endsWith("bravo"))).toEqual(["group.move bravo"]);
+});
+
+test.each([
+  ["is awaited for as long as it runs (L6)", null, null],
+  ["that has failed is not", "No space left on device", "patching.stays-unhealthy"],
+])("a database's copy %s", async (_, error, outcome) => {
+  const { update: run, cluster } = scene({ bravo: { updates: 0 } });
+  Object.assign(cluster, { databases: [{ copies: [{ report: { role: "rejoining", error } }] }] });
+  let now = 0;
+  const clock = vi.spyOn(performance, "now").mockImplementation(() => now);
+  onTestFinished(() => clock.mockRestore());
+  // Once the node is resumed, each look at the cluster takes an hour. The third finds it healthy.
+  let [state, looks] = [cluster.state, 0];
+  Object.defineProperty(cluster, "state", {
+    set: () => {
+      state = "degraded";
+    },
+    get: () => {
+      if (state === "up") return state;
+      now += 3600_000;
+      return ++looks < 3 ? state : "up";
+    },
+  });
+  expect(await run()).toBe(outcome);
 });

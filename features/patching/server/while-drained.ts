@@ -83,12 +83,12 @@ async function joinAgain({ run, parts, stored, node }: Scene): Promise<void> {
 }
 
 /**
- * Waits until everything works. Copying a replicated disk may take hours: the time limit does not include it, and only then a
+ * Waits until everything works. Copying a disk or database may take hours: the time limit does not include it, and only then a
  * cancellation ends the wait, because the node's groups are not back yet.
  */
 async function waitHealthy({ run, parts, stored, node: { name: node } }: Scene): Promise<void> {
   const state = () => parts.stateOf(stored.clusterId);
-  const isCopying = () => state()?.replicatedDisks.some((disk) => disk.state === "copying") ?? false;
+  const isCopying = () => copiesData(state());
   await run.step(phrase("step.wait-healthy", { node }), { node }, () =>
     until(HEALTHY_WITHIN_S, () => state()?.state === "up", {
       isExtended: isCopying,
@@ -106,6 +106,14 @@ async function waitHealthy({ run, parts, stored, node: { name: node } }: Scene):
     }),
   );
 }
+
+/** The standing `copying` would not do: a copy that broke off has it too, and would be awaited for ever. */
+const copiesData = (cluster: ClusterState | null): boolean =>
+  cluster !== null &&
+  (cluster.replicatedDisks.some(({ state }) => state === "copying") ||
+    cluster.databases.some(({ copies }) =>
+      copies.some(({ report }) => report?.role === "rejoining" && !report.error),
+    ));
 
 interface Waiting {
   /** While true, the time limit starts again. */
