@@ -32,6 +32,10 @@ export const dataSetSchema = z.strictObject({
   places: z.enum(["nodes", "sites"]),
   isShared: z.literal(true).optional().describe("the nodes reach one store: their copies are the same data"),
   copies: z.array(dataCopySchema),
+  isServed: z
+    .boolean()
+    .optional()
+    .describe("its application is known to run; missing: its kind does not report this"),
   needsChoice: z.boolean().describe("the cluster cannot decide by itself which copy to use"),
   canErase: z.boolean().describe("deleting the application can also erase this data"),
 });

@@ -216,7 +216,8 @@ const descriptionOf = (definition: Definition, { id, description }: { id: string
 /** Pacemaker's words for true. */
 const isYes = (value: string | undefined) => /^(true|yes|on|y|1)$/i.test(value ?? "");
 
-const isWanted = (metaAttributes: Group["metaAttributes"]) =>
+/** Whether a group or resource is not taken offline. */
+export const isWanted = (metaAttributes: Group["metaAttributes"]): boolean =>
   valuesOf(metaAttributes)["target-role"]?.toLowerCase() !== "stopped";
 
 /** Plain location constraints that draw it to a node, the strongest first. */

@@ -100,15 +100,20 @@ describe("a synchronised folder", { timeout: 480_000 }, () => {
     await isProtected();
   });
 
-  it("has no current standby after its synchronisation and then its group went offline (L3)", async () => {
+  it("keeps its group from the standby after the group ran without the synchronisation (L3)", async () => {
+    const afterFailure = () => sh(active, `crm_simulate --live-check --run --node-down=${active.name}`);
+    const takeover = /(Move|Start) +Web-/;
+    expect(await afterFailure()).toMatch(takeover);
     await operate({ type: "resource.take-offline", resource: "Web-Sync" });
     await sh(active, "echo 1 >unsynchronised");
+    await eventually(active, PLACEMENT).toContain(`behind=${standby.name}`);
+    expect(await afterFailure()).not.toMatch(takeover);
     await operate({ type: "group.take-offline", group: "Web" });
-    await expect.poll(standings, slow).toMatchObject({ [active.name]: "newest", [standby.name]: "unknown" });
+    await operate({ type: "resource.bring-online", resource: "Web-Sync" });
+    await expect.poll(standings, slow).toMatchObject({ [active.name]: "newest", [standby.name]: "behind" });
     await expect(operate({ type: "folder.remove", resource: "Web-Sync" })).rejects.toThrow(/current files/);
     await operate({ type: "group.bring-online", group: "Web" });
-    await operate({ type: "resource.bring-online", resource: "Web-Sync" });
-    await findActive();
+    await eventually(active, LOCATE).toContain(`running on: ${active.name}`);
     for (const host of [active, standby]) await eventually(host, "cat unsynchronised").toBe("1");
     await sh(active, "rm unsynchronised");
     await eventually(standby, "ls").toBe("gone\npage");

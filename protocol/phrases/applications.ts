@@ -25,7 +25,7 @@ export const applications = {
   "safety.stale-start-away":
     "{application} could start without its current files, which are on {node}. Switch {node} on. If it is lost for good, give the files up in Stop Synchronising.",
   "safety.copy-not-reported":
-    "{node} has not reported whether its files of {application} are current. Try again in a minute, or bring {application} online first.",
+    "It is unknown whether the files of {application} on {node} are current. Bring {application} and all its resources online, and wait until it is synchronised.",
   "safety.copies-unknown":
     "It is unknown whether {node} has the only current copy of the data of {application}. Bring {application} online on another node first.",
   "safety.rename-unprotected":

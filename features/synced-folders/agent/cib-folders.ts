@@ -6,7 +6,7 @@ import { runCommand } from "@/agent/run-command";
 import { whileLocked } from "@/agent/while-locked";
 import { readCib } from "@/compiler/cib-model/read";
 import { CIB_FILE } from "@/features/synced-folders/agent/places";
-import { foldersOf } from "@/features/synced-folders/compiler/folders";
+import { foldersOf, isHeldBack } from "@/features/synced-folders/compiler/folders";
 import { placementsIn, placementXml } from "@/features/synced-folders/compiler/placement";
 import { PLACEMENT_PREFIX, type Placement } from "@/features/synced-folders/protocol";
 import { problemError } from "@/protocol/phrase";
@@ -14,7 +14,11 @@ import { problemError } from "@/protocol/phrase";
 function foldersIn(xml: string) {
   const isUsed = xml.includes('type="synced-folder"') || xml.includes(PLACEMENT_PREFIX);
   const { configuration } = isUsed ? readCib(xml) : { configuration: {} };
-  return { folders: foldersOf({ configuration }), placements: placementsIn(configuration) };
+  const folders = foldersOf({ configuration }).map((folder) => ({
+    ...folder,
+    isHeldBack: isHeldBack({ configuration }, folder.resource),
+  }));
+  return { folders, placements: placementsIn(configuration) };
 }
 
 /** From Pacemaker's file, so that an idle node starts no program. */

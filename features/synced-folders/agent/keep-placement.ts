@@ -1,8 +1,7 @@
-import { readdir } from "node:fs/promises";
 import { isDeepStrictEqual } from "node:util";
 import { ownNodeName } from "@/agent/pacemaker/crm-node";
 import { changePlacement, readStoredFolders } from "@/features/synced-folders/agent/cib-folders";
-import { placesOf } from "@/features/synced-folders/agent/places";
+import { lastRecordedAt } from "@/features/synced-folders/agent/last-recorded";
 import {
   firstPlacement,
   mayMerge,
@@ -34,7 +33,7 @@ export class PlacementKeeper {
 
   static async start(id: string, peers: string[]): Promise<PlacementKeeper> {
     const self = await ownNodeName();
-    const hasRecords = (await readdir(placesOf(id).records)).some((name) => /^ar[0-9a-f]{32}$/.test(name));
+    const hasRecords = (await lastRecordedAt(id)) !== null;
     const keeper = new PlacementKeeper(id, self, firstPlacement(self, peers, hasRecords), peers);
     // Not from the file, which may still lack the choice of a copy that has started the group here.
     await keeper.#write();

@@ -1,3 +1,4 @@
+import { isWanted } from "@/compiler/editing/cluster-objects";
 import { withMember } from "@/compiler/editing/edit-groups";
 import { changePrimitive, changeResource } from "@/compiler/editing/find-resource";
 import { valuesOf, withValue } from "@/compiler/editing/name-values";
@@ -48,6 +49,17 @@ export const foldersOf = (definition: Configured): PlacedFolder[] =>
       return folder ? [{ ...folder, resource: member.id, group }] : [];
     }),
   );
+
+/**
+ * Whether its group can run while the folder's resource is kept offline. An offline member also stops those after it. The first one
+ * stops them all, so nothing writes without the folder.
+ */
+export const isHeldBack = (definition: Configured, resource: string): boolean =>
+  groupsIn(definition).some(({ members }) => {
+    const primitives = members.filter((each) => each.element === "primitive");
+    const last = primitives.findIndex(({ id }) => id === resource);
+    return primitives.slice(Math.min(1, last), last + 1).some((each) => !isWanted(each.metaAttributes));
+  });
 
 /** A new folder is the last member of its group, so that no service restarts. */
 export function withFolder(

@@ -8,6 +8,7 @@ import {
   mayMerge,
   withChosen,
   withoutNode,
+  withoutStandbys,
   withUnfetched,
   withVerdicts,
 } from "@/features/synced-folders/model/placement-changes";
@@ -84,4 +85,16 @@ it("a placement is read back from the CIB, and is no part of a definition (L7)",
   expect(placementXml(id, placed).match(/<rule /g)).toHaveLength(1);
   expect(placementsIn(configuration).get(id)).toEqual(placed);
   expect(withoutTemporaryConstraints(configuration).constraints).toEqual([]);
+});
+
+it("a group that runs without rounds stays on its node, and the others' files can still be fetched", () => {
+  const alone = withoutStandbys(away, "a", 50);
+  expect(alone).toEqual({
+    active: "a",
+    current: [],
+    behind: [{ node: "b", since: 50, source: "a" }, ...away.behind],
+  });
+  expect(mayMerge(alone, "a", "b")).toBe(true);
+  expect(withoutStandbys(away, "b", 50)).toEqual({ ...failedOver, unfetched: ["a"] });
+  expect(withoutStandbys(away, "c", 50)).toEqual(away);
 });

@@ -44,6 +44,21 @@ export function withUnfetched(placement: Placement, awaited: readonly string[]):
   return { active, current, behind, ...(unfetched.length > 0 && { unfetched }) };
 }
 
+/** The group runs on `self` without rounds, the last of which was at `since`. A node that is barred itself bars no other. */
+export function withoutStandbys(before: Placement, self: string, since: number): Placement {
+  const { active, current, behind, unfetched = [] } = before;
+  if (![active, ...current].includes(self)) return before;
+  const peers = [active, ...current, ...behind.map(({ node }) => node)].filter((node) => node !== self);
+  return withUnfetched(
+    withVerdicts(
+      before,
+      self,
+      peers.map((node) => ({ node, is: "behind", since })),
+    ),
+    peers.filter((node) => node === active || unfetched.includes(node)),
+  );
+}
+
 /** In place of the active node when the last current copy has left. It bars all nodes until a person chooses a copy. */
 const NOBODY = "(none)";
 

@@ -1,5 +1,6 @@
 import { groupsOf } from "@/compiler/editing/cluster-objects";
 import { possibleOwnersOf } from "@/compiler/editing/possible-owners";
+import { isHeldBack } from "@/features/synced-folders/compiler/folders";
 import { isBehind } from "@/features/synced-folders/model/is-behind";
 import type { Placement, SyncedFolder } from "@/features/synced-folders/protocol";
 import { type DataCopy, type DataSet, dataCopy, isUpToDate } from "@/protocol/application";
@@ -22,10 +23,13 @@ export function folderDataSet(
   const resources = pacemaker?.resources ?? [];
   const [syncing] = resources.find(({ name }) => name === folder.resource)?.nodes ?? [];
   const [serving] = resources.flatMap(({ group, nodes: on }) => (group === folder.group ? on : []));
-  const newest = serving ?? folder.active ?? placement?.active;
   const group = groupsOf(definition).find(({ name }) => name === folder.group);
-  const isHeldBack = placement !== null && isStoppedAlone(group?.resources ?? [], folder.resource);
-  const isStopped = (serving !== undefined || isHeldBack) && syncing === undefined && folder.active === null;
+  const mayHaveServed = placement !== null && isHeldBack(definition, folder.resource);
+  const isStopped =
+    (serving !== undefined || mayHaveServed) && syncing === undefined && folder.active === null;
+  // While it was stopped, the group may have run on any node that is not barred.
+  const servedBefore = isStopped && placement?.current.length ? undefined : placement?.active;
+  const newest = serving ?? folder.active ?? servedBefore;
   const copies = nodes.map((node) => {
     const place = node.definition.name;
     const facts: Facts =
@@ -33,7 +37,6 @@ export function folderDataSet(
         ? { standing: "newest", evidence: phrase("reason.folder-served") }
         : standbyFacts(place, reportOf(id, node), folder, placement, isStopped);
     // The services start before the synchronisation, so it is stopped for a moment in every move.
-    // While it was stopped, the group may have run on any node that is not barred.
     const mayHaveLastFiles =
       serving === undefined
         ? place === newest || (isStopped && facts.standing === "unknown")
@@ -57,15 +60,10 @@ export function folderDataSet(
     resource: folder.resource,
     places: "nodes",
     copies,
+    isServed: serving !== undefined || folder.active !== null,
     needsChoice,
     canErase: false,
   };
-}
-
-/** An offline member also stops those after it. The first one stops them all, so nothing writes without the folder. */
-function isStoppedAlone(members: readonly { name: string; online: boolean }[], resource: string): boolean {
-  const last = members.findIndex(({ name }) => name === resource);
-  return members.slice(Math.min(1, last), last + 1).some(({ online }) => !online);
 }
 
 /**

@@ -80,11 +80,12 @@ function conclude(
     wanted,
     collectEvidence(wanted, reports, 1000, false),
   );
-  const [{ copies = [], needsChoice = undefined } = {}] = dataSets ?? [];
+  const [{ copies = [], needsChoice = undefined, isServed = undefined } = {}] = dataSets ?? [];
   return {
     standings: copies.map(({ standing }) => standing),
     gaps: dataGaps?.map(({ node }) => node),
     needsChoice,
+    isServed,
     copies,
     unfetched: state[0]?.unfetched,
   };
@@ -129,15 +130,15 @@ describe("the copies of a folder on alpha and beta", () => {
     [
       "the group went offline after its synchronisation (L3)",
       { placement: both, offline: ["Web-Sync", "Web"] },
-      ["unknown", "newest"],
-      ["alpha"],
+      ["unknown", "unknown"],
+      ["alpha", "beta"],
       false,
     ],
     [
       "the group went offline after a member that the synchronisation follows (L3)",
       { placement: both, offline: ["Cron", "Web"] },
-      ["unknown", "newest"],
-      ["alpha"],
+      ["unknown", "unknown"],
+      ["alpha", "beta"],
       false,
     ],
     [
@@ -150,7 +151,14 @@ describe("the copies of a folder on alpha and beta", () => {
     [
       "beta failed while the synchronisation was offline (L3)",
       { placement: both, offline: ["Web-Sync"] },
-      ["unknown", "newest"],
+      ["unknown", "unknown"],
+      ["alpha", "beta"],
+      false,
+    ],
+    [
+      "alpha was barred while the synchronisation was offline",
+      { placement: alone, offline: ["Web-Sync", "Web"] },
+      ["behind", "newest"],
       ["alpha"],
       false,
     ],
@@ -267,3 +275,9 @@ it.each([["Web"], ["Web", "Web-Sync"]])(
     expect([evidenceIf(false), evidenceIf(true)]).toEqual(["reason.folder-not-reported", undefined]);
   },
 );
+
+it("is served while its group runs, whether or not the newest copy's agent answers (L3)", () => {
+  const runs = (view: Pacemaker) => Object.assign(view, { resources: [sampleResource("Address", "beta")] });
+  expect(conclude({ placement: alone }, runs).isServed).toBe(true);
+  expect(conclude({ placement: alone }, nothingRuns).isServed).toBe(false);
+});

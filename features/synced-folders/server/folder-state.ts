@@ -18,6 +18,7 @@ export const syncedFoldersPart: StatePart<SyncedFolder[]> = (definition, evidenc
     // Just after a move, the reports of both nodes can claim the folder.
     const [first, second] = reports.filter(({ report }) => report?.copies.length);
     const active = second ? undefined : first;
+    const placement = placementOf(id, evidence);
     const folder: SyncedFolder = {
       ...defined,
       active: active?.node ?? null,
@@ -31,18 +32,20 @@ export const syncedFoldersPart: StatePart<SyncedFolder[]> = (definition, evidenc
               problem: phrase("reason.folder-new-node"),
             },
         ),
-      unfetched: placementOf(id, evidence)?.unfetched ?? [],
+      unfetched: placement?.unfetched ?? [],
       conflicts: reports.flatMap(({ node, report }) =>
         report?.conflicts.count ? [{ node, ...report.conflicts }] : [],
       ),
     };
-    return { folder, dataSet: folderDataSet(id, folder, definition, evidence) };
+    return { folder, placement, dataSet: folderDataSet(id, folder, definition, evidence) };
   });
   const state = folders.map(({ folder }) => folder);
-  const dataGaps = folders.flatMap(({ folder: { group, settings }, dataSet }) =>
+  const dataGaps = folders.flatMap(({ folder: { group, settings }, placement, dataSet }) =>
     dataSet.copies
       // Without any knowledge, a group that is offline could not be moved at all.
-      .filter((copy) => !isUpToDate(copy) && (copy.standing !== "unknown" || newestCopyOf(dataSet)))
+      .filter(
+        (copy) => !isUpToDate(copy) && (copy.standing !== "unknown" || placement || newestCopyOf(dataSet)),
+      )
       .map(({ place: node }) => ({
         group,
         node,

@@ -23,7 +23,7 @@ export const applications: Record<keyof typeof english, string> = {
   "safety.stale-start-away":
     "{application} 的最新文件在 {node} 上，此操作可能使它在缺少这些文件的情况下启动。请启动 {node}。如果该节点已无法恢复，请在“停止同步”中放弃这些文件。",
   "safety.copy-not-reported":
-    "{node} 尚未报告其上 {application} 的文件是否为最新。请一分钟后重试，或先使 {application} 联机。",
+    "无法确定 {node} 上 {application} 的文件是否为最新。请先使 {application} 及其所有资源联机，并等待同步完成。",
   "safety.copies-unknown":
     "无法确定 {application} 唯一的最新数据副本是否在 {node} 上。请先使 {application} 在另一个节点上联机。",
   "safety.rename-unprotected":
