@@ -193,12 +193,17 @@ describe("a part without its application (L1)", () => {
     expect(verdict(offline, removed)).toBeNull();
   });
 
-  it("nor from a group that should be online, but does not run", () => {
-    const state = stateWith(folder, { ...allCurrent, bravo: "behind" });
-    const removing = () => requireDataSafe(folder, withoutResource(folder, "Web-Sync"), state);
-    expect(refusalOf(removing)).toBeNull();
-    Object.assign(state.applications.Web?.dataSets[0]?.copies[0] ?? {}, { isNeeded: true });
-    expect(refusalOf(removing)).toMatchObject({ code: "safety.stale-start", node: "alpha" });
+  it.each([
+    ["newest", "safety.stale-start"],
+    ["newest, off", "safety.stale-start-away"],
+  ] as const)("nor from a group that should be online, but does not run: alpha %s", (alpha, code) => {
+    const removing = (isServed: boolean) => {
+      const state = stateWith(folder, { alpha, bravo: "behind", charlie: "behind" });
+      Object.assign(state.applications.Web?.dataSets[0] ?? {}, { isServed });
+      return refusalOf(() => requireDataSafe(folder, withoutResource(folder, "Web-Sync"), state));
+    };
+    expect(removing(true)).toBeNull();
+    expect(removing(false)).toMatchObject({ code, node: "alpha" });
   });
 
   it("nor while a node that does not answer may have its current files (L3)", () => {
@@ -418,6 +423,16 @@ describe.each([
     expect(verdict(before, barred, alone)).toMatchObject({ code: "safety.last-copy-barred" });
   });
 
+  it("is not barred by a rule", () => {
+    const barred = (operation: string) => {
+      const condition = `<expression id="no.name" attribute="#uname" operation="${operation}" value="bravo"/>`;
+      const xml = `<rsc_location id="no" rsc="${application}"><rule id="no.rule" score="-INFINITY">${condition}</rule></rsc_location>`;
+      return edited(before, { type: "set-element", section: "constraints", id: null, xml });
+    };
+    expect(verdict(before, barred("ne"), alone)).toMatchObject({ code: "safety.last-copy-barred" });
+    expect(verdict(before, barred("eq"), alone)).toBeNull();
+  });
+
   it("is not removed by Put Back, which may restore its parts", () => {
     expect(refusalOf(() => requireSafePutBack(before, empty))).toEqual({
       code: "safety.put-back",
@@ -455,18 +470,21 @@ describe.each([
   });
 });
 
-describe("a disk on several nodes", () => {
+describe.each([
+  ["replicated", "Orders", orders],
+  ["shared", "Store", store],
+])("a %s disk on several nodes", (_, application, disk) => {
   const unfenced = (definition: Definition) =>
     edited(definition, { type: "set-fencing", enabled: false, confirmNoFencing: "Shop" });
-  const refused = { code: "safety.data-without-fencing", application: "Orders" };
+  const refused = { code: "safety.data-without-fencing", application };
 
   it("keeps fencing on, and is not created without it", () => {
-    expect(refusalOf(() => requireSafe(orders, unfenced(orders)))).toEqual(refused);
-    expect(refusalOf(() => requireSafe(unfenced(empty), unfenced(orders)))).toEqual(refused);
+    expect(refusalOf(() => requireSafe(disk, unfenced(disk)))).toEqual(refused);
+    expect(refusalOf(() => requireSafe(unfenced(empty), unfenced(disk)))).toEqual(refused);
   });
 
   it("gets no second node without fencing", () => {
-    const two = withoutNode(unfenced(orders), "charlie");
+    const two = withoutNode(unfenced(disk), "charlie");
     expect(refusalOf(() => requireSafe(withoutNode(two, "bravo"), two))).toEqual(refused);
   });
 });

@@ -2,9 +2,8 @@ import { claimsOf } from "@/compiler/applications/applications";
 import { type Claim, isSameClaim } from "@/compiler/applications/claim";
 import { groupsOf, resourceIds } from "@/compiler/editing/cluster-objects";
 import { PAUSE_PREFIX } from "@/compiler/editing/make-constraints";
-import { isSameNodeName } from "@/compiler/editing/node-names";
 import { applicationNameOf } from "@/compiler/safety/broken-applications";
-import { INFINITY, scoreNumber } from "@/compiler/score";
+import { bans } from "@/compiler/why/bans";
 import { type DataCopy, type DataSet, dataCopy, isUpToDate } from "@/protocol/application";
 import type { Location } from "@/protocol/cib-model/constraints";
 import type { Definition } from "@/protocol/definition";
@@ -49,14 +48,10 @@ function staleStart(
       claim.groups.includes(name) && resources.some((each) => stays.includes(each.name)),
   );
   if (!claim.startsEmpty || !group) return [];
-  const needsChoice = dataSets.some(
-    (each) => each.kind === claim.kind && each.resource === claim.data && each.needsChoice,
-  );
+  const dataSet = dataSets.find((each) => each.kind === claim.kind && each.resource === claim.data);
   const copies = copiesOf(before, claim, dataSets).flat();
-  // The newest copy is needed only while nothing serves it, as when the group waits for another.
-  const isServed =
-    group.online && copies.some(({ standing, isNeeded }) => standing === "newest" && !isNeeded);
-  if (!needsChoice && (isServed || copies.every(isUpToDate))) return [];
+  const isServed = group.online && dataSet?.isServed;
+  if (!dataSet?.needsChoice && (isServed || copies.every(isUpToDate))) return [];
   const current = copies.filter(isUpToDate);
   const here = current.find(({ isPresent }) => isPresent);
   if (here) return [phrase("safety.stale-start", { node: here.place, application })];
@@ -118,22 +113,20 @@ function lastCopyLost(
     : null;
 }
 
-/** Nodes on which the main group and the group with the data may both run, and be promoted. Rules are not evaluated. */
+/** Nodes on which the main group and the group with the data may both run, and be promoted. */
 function ownersOf(definition: Definition, { groups: [main], data }: Claim): string[] {
   const ids = groupsOf(definition)
     .filter(({ name, resources }) => name === main || resources.some((each) => each.name === data))
     .flatMap(({ name, resources }) => [name, ...resources.map((each) => each.name)]);
-  const bans = (definition.configuration.constraints ?? []).filter(
+  const locations = (definition.configuration.constraints ?? []).filter(
     (each): each is Location =>
       each.element === "rsc_location" &&
       ids.includes(each.resource ?? "") &&
-      scoreNumber(each.score) <= -INFINITY &&
-      !/^(Unpromoted|Slave)$/.test(each.role ?? "") &&
       !each.id.startsWith(PAUSE_PREFIX),
   );
   return definition.nodes
     .map(({ name }) => name)
-    .filter((name) => !bans.some(({ node }) => isSameNodeName(node, name)));
+    .filter((name) => !locations.some((each) => bans(each, name, definition)));
 }
 
 function renamedTooEarly(

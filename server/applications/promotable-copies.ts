@@ -1,13 +1,10 @@
 import { claimsOf } from "@/compiler/applications/applications";
 import type { Claim } from "@/compiler/applications/claim";
 import { groupsOf } from "@/compiler/editing/cluster-objects";
-import { isSameNodeName } from "@/compiler/editing/node-names";
 import { possibleOwnersOf } from "@/compiler/editing/possible-owners";
-import { INFINITY, scoreNumber } from "@/compiler/score";
-import { holds } from "@/compiler/why/rule-words";
+import { bans } from "@/compiler/why/bans";
 import { type DataCopy, type DataSet, dataCopy, isUpToDate } from "@/protocol/application";
 import type { Location } from "@/protocol/cib-model/constraints";
-import { isNative } from "@/protocol/cib-model/native-part";
 import { withoutInstance } from "@/protocol/clone-instance";
 import type { DataGap } from "@/protocol/data-gap";
 import type { Definition } from "@/protocol/definition";
@@ -42,13 +39,6 @@ const refusedCopies = ({ copies }: DataSet) =>
 
 const lacksStandby = ({ copies }: DataSet): boolean =>
   copies.filter(isUpToDate).length === 1 && !copies.some(({ standing }) => standing === "unknown");
-
-/** Whether the constraint bans the node, as far as the configuration says. */
-const bans = (location: Location, node: string, { configuration }: Definition): boolean =>
-  (isSameNodeName(location.node, node) && scoreNumber(location.score) <= -INFINITY) ||
-  location.rules.some(
-    (rule) => !isNative(rule) && scoreNumber(rule.score) <= -INFINITY && holds(rule, node, configuration),
-  );
 
 function dataSetOf(definition: Definition, { nodes, chosen }: Evidence, claim: Claim): DataSet {
   const resource = claim.data ?? "";
