@@ -38,6 +38,15 @@ test("a server without the cluster's packages gets them from the wizard, becomes
     await expect(add).toBeDisabled();
   }
   await plug.fill(host.name);
+  await test.step("while a node's agent is away, the wizard refuses before the click", async () => {
+    const bravo = stand.lab.host("bravo");
+    await bravo.run(["systemctl", "stop", "understudy-agent"]);
+    await expect(dialog.getByRole("alert")).toContainText("The agents on bravo are not connected");
+    await expect(add).toBeDisabled();
+    await seen(page, "add-node-refused");
+    await bravo.run(["systemctl", "start", "understudy-agent"]);
+    await expect(add).toBeEnabled({ timeout: 60_000 });
+  });
   await add.click();
   await operationSucceeds(dialog, 120_000);
   await dialog.getByRole("button", { name: "Close" }).last().click();

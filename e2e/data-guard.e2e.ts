@@ -80,10 +80,14 @@ test("no ordinary command takes an application from its only current copy", asyn
     await seen(page, "application-facts");
   });
 
-  await test.step("Drain and Evict show the refusal before the click, and the API changes nothing", async () => {
+  await test.step("Drain, Restart Server and Evict show the refusal before the click, and the API changes nothing", async () => {
     await open(`nodes/${primary}`);
     await chooseCommand(page, "Action", /Drain/);
     await expect(dialog.getByRole("alert")).toContainText(`Only ${primary} has the current data of Ledger`);
+    await dialog.getByRole("button", { name: "Cancel" }).click();
+    await chooseCommand(page, "Action", /Restart Server/);
+    await expect(dialog.getByRole("alert")).toContainText(/current data|not healthy/);
+    await seen(page, "restart-refused");
     await dialog.getByRole("button", { name: "Cancel" }).click();
     await chooseCommand(page, "Action", /Evict/);
     await expect(dialog.getByRole("alert")).toContainText(`${primary} has the only current copy`);
@@ -128,6 +132,10 @@ test("no ordinary command takes an application from its only current copy", asyn
       const node = (await cluster())?.nodes[second];
       return node?.state === "down" && node.agent === "silent";
     });
+    await open(`nodes/${first}`);
+    await chooseCommand(page, "Action", /Evict/);
+    await expect(dialog.getByRole("alert")).toContainText(`The agents on ${second} are not connected`);
+    await seen(page, "evict-nodes-away");
     await open(`nodes/${second}`);
     await chooseCommand(page, "Action", /Evict/);
     await dialog.getByLabel(new RegExp(`Type ${second}`)).fill(second);

@@ -6,6 +6,7 @@ import { callApi } from "@/components/console/api-client";
 import { useCluster, useConsole } from "@/components/console/use-console";
 import { useRequestOperation } from "@/components/console/use-request-operation";
 import { closeDialog } from "@/components/dialogs/dialog-request";
+import { useVerdict } from "@/components/dialogs/use-verdict";
 import { FencingFields } from "@/components/fencing/fencing-fields";
 import { PlugField, plugWillDo } from "@/components/fencing/plug-field";
 import { OperationProgress } from "@/components/operation/operation-progress";
@@ -48,6 +49,25 @@ export function AddNodeWizard({ clusterId }: { clusterId: string }) {
   }
   const missing = networks.filter(({ name, enabled }) => enabled && !interfaces[name]);
   const plugOf = (device: string) => plugs[device] ?? server?.hostname ?? "";
+  const draft = {
+    type: "cluster.add-node",
+    clusterId,
+    serverId: serverIds[0] ?? "",
+    interfaces,
+    plugs: Object.fromEntries(devices.map(({ name }) => [name, plugOf(name)])),
+    fenceDevices: own.devices,
+    secrets: own.ownSecrets,
+  } as const;
+  const findIncomplete = (): string | null => {
+    if (missing.length > 0)
+      return t("blocked.addNetworks", { networks: missing.map(({ name }) => name).join(", ") });
+    if (devices.some(({ name }) => !plugWillDo(plugOf(name)))) return t("blocked.plugs");
+    if (!own.complete) return t("blocked.fencing");
+    return sending || !stored.data ? t("blocked.review") : null;
+  };
+  const incomplete = findIncomplete();
+  const refusal = useVerdict(incomplete || operation ? null : draft);
+  const shownProblem = refusal ?? problem;
 
   const page = (id: PageId, content: React.ReactNode, blocked: string | null): WizardPage => ({
     id,
@@ -128,29 +148,12 @@ export function AddNodeWizard({ clusterId }: { clusterId: string }) {
               onSecrets={own.setSecrets}
             />
           ) : null}
-          {problem ? <ProblemView problem={problem} /> : null}
+          {shownProblem ? <ProblemView problem={shownProblem} /> : null}
         </>
       ),
-      missing.length > 0
-        ? t("blocked.addNetworks", { networks: missing.map(({ name }) => name).join(", ") })
-        : devices.some(({ name }) => !plugWillDo(plugOf(name)))
-          ? t("blocked.plugs")
-          : !own.complete
-            ? t("blocked.fencing")
-            : sending || !stored.data
-              ? t("blocked.review")
-              : null,
+      incomplete ?? (refusal ? t("blocked.refused") : null),
     ),
   ];
-  const add = () =>
-    request({
-      type: "cluster.add-node",
-      clusterId,
-      serverId: serverIds[0] ?? "",
-      interfaces,
-      plugs: Object.fromEntries(devices.map(({ name }) => [name, plugOf(name)])),
-      ...{ fenceDevices: own.devices, secrets: own.ownSecrets },
-    });
   return (
     <WizardFrame
       title={t("addTitle", { name: cluster?.name ?? "" })}
@@ -158,7 +161,7 @@ export function AddNodeWizard({ clusterId }: { clusterId: string }) {
       at={at}
       onGo={go}
       finish={t("add.action")}
-      onFinish={add}
+      onFinish={() => request(draft)}
       closing={
         operation ? (
           <>

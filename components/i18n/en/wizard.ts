@@ -68,6 +68,7 @@ export const wizard = {
     fencingTest: "Test the fence devices first.",
     address: "The address must be free.",
     review: "One moment…",
+    refused: "The node cannot be added now.",
     plugs: "Enter the plug of the new server for every fence device.",
     addNetworks: "The server has no address on these networks: {networks}.",
     hosting: "Fill in the required fields.",

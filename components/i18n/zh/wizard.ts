@@ -46,6 +46,7 @@ export const wizard: typeof en = {
     fencingTest: "请先测试隔离设备。",
     address: "地址必须未被占用。",
     review: "请稍候…",
+    refused: "当前无法添加该节点。",
     plugs: "请为每个隔离设备填写新服务器的插口。",
     addNetworks: "该服务器在以下网络上没有地址：{networks}。",
     hosting: "请填写必填项。",

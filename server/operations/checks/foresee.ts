@@ -1,20 +1,41 @@
 import { kindsWithin } from "@/compiler/applications/applications";
 import { withoutResource } from "@/compiler/editing/deletion";
 import { requireDataSafe } from "@/compiler/safety/check-data";
+import type { ClusterState } from "@/protocol/console-state";
+import type { Definition } from "@/protocol/definition";
 import type { OperationType } from "@/protocol/operation";
+import {
+  definitionWith,
+  definitionWithout,
+  requireNoneAwayToAdd,
+  requireNoneAwayToEvict,
+} from "@/server/operations/checks/membership-checks";
 import { requireDataElsewhere } from "@/server/operations/checks/require-data";
+import { participantsOf } from "@/server/operations/engine/commander";
 import type { OperationKind } from "@/server/operations/engine/operation-kind";
-import { definitionWithout } from "@/server/operations/executors/change-membership";
+import type { Participant } from "@/server/operations/engine/operation-run";
 
 type Foresee<T extends OperationType> = NonNullable<OperationKind<T>["foresee"]>;
 
 export const foreseeDrain: Foresee<"node.drain"> = ({ clusterId, node }, parts) =>
   requireDataElsewhere(parts.stateOf(clusterId), node);
 
+const silentNodes = (definition: Definition, state: ClusterState | null): Participant[] =>
+  participantsOf(definition).filter(({ name }) => state?.nodes[name]?.agent === "silent");
+
+export const foreseeNewNode: Foresee<"cluster.add-node"> = async (request, parts) => {
+  const { definition } = await parts.definitions.load(request.clusterId);
+  requireNoneAwayToAdd(silentNodes(definition, parts.stateOf(request.clusterId)));
+  definitionWith(definition, request, parts.hostnameOf(request.serverId));
+};
+
 export const foreseeEviction: Foresee<"node.evict"> = async (request, parts) => {
-  const { clusterId } = request;
+  const { clusterId, node } = request;
   const { definition } = await parts.definitions.load(clusterId);
-  if (definition.nodes.length > 1) definitionWithout(definition, request, parts.stateOf(clusterId));
+  if (definition.nodes.length < 2) return;
+  const state = parts.stateOf(clusterId);
+  const away = silentNodes(definitionWithout(definition, request, state), state);
+  requireNoneAwayToEvict(away, definition, node, parts.nodeState(clusterId, node));
 };
 
 export const foreseeGroupDeletion: Foresee<"group.delete"> = async ({ clusterId, group }, parts) => {

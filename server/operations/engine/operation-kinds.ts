@@ -4,6 +4,7 @@ import {
   foreseeDrain,
   foreseeEviction,
   foreseeGroupDeletion,
+  foreseeNewNode,
   foreseeReplacement,
 } from "@/server/operations/checks/foresee";
 import {
@@ -103,6 +104,7 @@ export const operationKinds: Omit<OperationKinds, keyof FeatureOperationKinds> =
     targets: ({ clusterId, serverId }) => [clusterId, serverId],
     subject: ({ serverId }, hostnames) => hostnames([serverId]),
     check: checkNewNode,
+    foresee: foreseeNewNode,
   },
   "node.evict": { execute: evictNode, check: checkNodeConfirmed, foresee: foreseeEviction },
   "node.replace-server": { execute: replaceServer, check: checkReplacement, foresee: foreseeReplacement },

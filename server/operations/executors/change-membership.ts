@@ -1,16 +1,8 @@
-import { withNodesFollowed } from "@/compiler/applications/follow-nodes";
 import { compile } from "@/compiler/compile";
 import { engineNameOf } from "@/compiler/corosync-conf/engine-name";
-import { requireAsDecided } from "@/compiler/corosync-conf/require-as-decided";
-import { checkAddedNode } from "@/compiler/editing/check-added-node";
 import { fenceDevicesOf } from "@/compiler/editing/cluster-objects";
-import { type AddedNode, withNode, withoutNode } from "@/compiler/editing/edit-nodes";
 import { withoutWitness } from "@/compiler/editing/edit-witness";
-import { addedNodeId } from "@/compiler/editing/next-node-id";
-import { problemsOf, requireNone } from "@/compiler/field-problems";
-import { requireDataSafe } from "@/compiler/safety/check-data";
-import { dangersOfChange, requireSafe } from "@/compiler/safety/check-safety";
-import { requireValid } from "@/compiler/validate-definition";
+import { dangersOfChange } from "@/compiler/safety/check-safety";
 import type { ClusterState, NodeState } from "@/protocol/console-state";
 import type { Definition } from "@/protocol/definition";
 import type { RequestOf } from "@/protocol/operation";
@@ -19,6 +11,12 @@ import { revisionReason, withUserReason } from "@/protocol/revision-summary";
 import { nameDataLeftBehind } from "@/server/applications/data-left-behind";
 import { prepareForNode } from "@/server/applications/lifecycle-steps";
 import { waitForSuccessors } from "@/server/applications/wait-for-successors";
+import {
+  definitionWith,
+  definitionWithout,
+  requireNoneAwayToAdd,
+  requireNoneAwayToEvict,
+} from "@/server/operations/checks/membership-checks";
 import { requireNoDrift } from "@/server/operations/checks/require-no-drift";
 import { tellDangers } from "@/server/operations/checks/tell-dangers";
 import { type ClusterParts, commander, participantsOf } from "@/server/operations/engine/commander";
@@ -30,7 +28,6 @@ import { clusterExists, installMissing } from "@/server/operations/executors/cre
 import { removeFromServers, requireConfirmed } from "@/server/operations/executors/remove-cluster";
 import { attachAgain, attachWitness } from "@/server/operations/steps/attach-witness";
 import { authkeyOf } from "@/server/operations/steps/authkey-of";
-import { requireAgents } from "@/server/operations/steps/change-links";
 import { checkFenceDevices } from "@/server/operations/steps/check-fence-devices";
 import { detachWitness } from "@/server/operations/steps/detach-witness";
 import { forgetNode } from "@/server/operations/steps/forget-node";
@@ -48,26 +45,9 @@ export async function addNode(
   parts: Parts,
 ): Promise<void> {
   const stored = await parts.definitions.load(request.clusterId);
-  const missing = away(run, participantsOf(stored.definition));
-  // If one returns with the old list of nodes, Corosync forms memberships without end and takes a whole processor.
-  if (missing.length > 0)
-    throw problemError({ code: "add-node.nodes-away", params: { nodes: namesOf(missing) } });
+  requireNoneAwayToAdd(away(run, participantsOf(stored.definition)));
   const added: Participant = { name: parts.hostnameOf(request.serverId), serverId: request.serverId };
-  const entry: AddedNode = {
-    node: {
-      ...{ name: added.name, serverId: added.serverId, description: "", paused: null },
-      nodeId: addedNodeId(stored.definition, request.interfaces),
-    },
-    interfaces: request.interfaces,
-    plugs: request.plugs,
-    fenceDevices: request.fenceDevices,
-  };
-  requireNone(problemsOf((report) => checkAddedNode(stored.definition, entry, report)));
-  const joined = withNode(stored.definition, entry);
-  const definition = withNodesFollowed(stored.definition, joined);
-  requireValid(definition);
-  for (const stage of [withoutWitness(definition), definition]) requireAsDecided(stage, stored.definition);
-  requireSafe(stored.definition, definition);
+  const definition = definitionWith(stored.definition, request, added.name);
   await tellDangers(run, dangersOfChange(stored.definition, definition).standing);
   const on = await commander(run, parts, stored);
   await requireNoDrift(run, stored, on);
@@ -141,10 +121,12 @@ export async function evictNode(
   if (!on) throw problemError({ code: "evict.nobody-else", params: { node: evicted.name } });
   await requireNoDrift(run, stored, on);
   const missing = away(run, rest);
-  if (stored.definition.witness) requireAgents(missing);
-  // Of two nodes that are lost for good, one must be evicted first.
-  if (missing.length > 0 && parts.nodeState(stored.clusterId, evicted.name) !== "down")
-    throw problemError({ code: "evict.nodes-away", params: { nodes: namesOf(missing), node: evicted.name } });
+  requireNoneAwayToEvict(
+    missing,
+    stored.definition,
+    evicted.name,
+    parts.nodeState(stored.clusterId, evicted.name),
+  );
   const change = { clusterId: stored.clusterId, before: stored.definition, after: definition };
   const follow = await prepareForNode(run, parts, "evictNode", { ...change, node: evicted });
   const present = [evicted, ...rest].filter((node) => run.isConnected(node));
@@ -207,23 +189,7 @@ async function requireSuccessors(
     });
 }
 
-/** The definition after an eviction. @throws ProblemError if that is invalid, or harms a service or its data */
-export function definitionWithout(
-  before: Definition,
-  { node, abandonData }: RequestOf<"node.evict">,
-  state: ClusterState | null,
-): Definition {
-  const definition = withNodesFollowed(before, withoutNode(before, node));
-  requireValid(definition);
-  for (const stage of [withoutWitness(definition), definition]) requireAsDecided(stage, before);
-  requireSafe(before, definition);
-  requireDataSafe(before, definition, state, { abandonData });
-  return definition;
-}
-
 const away = (run: OperationRun, nodes: Participant[]) => nodes.filter((node) => !run.isConnected(node));
-
-const namesOf = (nodes: Participant[]) => nodes.map(({ name }) => name).join(", ");
 
 /** A stopped node leaves: the others get the membership without it, forget it, and what refers to it goes. */
 async function dismiss(
