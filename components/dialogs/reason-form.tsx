@@ -9,15 +9,23 @@ interface Props {
   title: string;
   action: string;
   draft: (reason: string) => RequestDraft | null;
+  /** The request whose refusal is shown before the click. */
+  judged?: RequestDraft;
   children: ReactNode;
 }
 
 /** The form of a dangerous operation, which needs a reason. */
-export function ReasonForm({ title, action, draft, children }: Props) {
+export function ReasonForm({ title, action, draft, judged, children }: Props) {
   const t = useTranslations("dialogs");
   const [reason, setReason] = useState("");
   return (
-    <OperationForm title={title} action={action} danger draft={reason.trim() ? draft(reason.trim()) : null}>
+    <OperationForm
+      title={title}
+      action={action}
+      danger
+      judged={judged}
+      draft={reason.trim() ? draft(reason.trim()) : null}
+    >
       {children}
       <TextField
         label={t("operationReason")}

@@ -88,6 +88,13 @@ describe.each([
 it("a snapshot of the former owner is not rolled back to", async () => {
   const { owner, standby } = await openDisk("Mirror");
   const [snapshot = ""] = await snapshotsOn(standby, "lab");
+  await screen.page
+    .getByRole("region", { name: "Snapshots of Mirror-Files" })
+    .getByRole("row", { name: standby.name })
+    .getByRole("button", { name: "Roll Back…" })
+    .click();
+  await screen.shows(/Move the group there/, "roll-back-refused");
+  await screen.dialog.getByRole("button", { name: "Cancel" }).click();
   await expect(
     stand.client.operate({
       type: "snapshot.roll-back",

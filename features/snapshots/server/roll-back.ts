@@ -1,9 +1,17 @@
 import { TRANSFER_S } from "@/features/snapshots/protocol";
 import { phrase, problemError } from "@/protocol/phrase";
-import type { Executor } from "@/server/operations/engine/operation-kind";
+import type { Executor, OperationKind } from "@/server/operations/engine/operation-kind";
 import { requireNode } from "@/server/operations/executors/node-operations";
 import { findDisk } from "@/server/operations/steps/find-disk";
 import { turnResources } from "@/server/operations/steps/turn-resources";
+
+export const foreseeRollBack: OperationKind<"snapshot.roll-back">["foresee"] = (
+  { clusterId, resource, node },
+  parts,
+) => {
+  const owner = parts.stateOf(clusterId)?.resources[resource]?.owner;
+  if (owner && owner !== node) throw problemError({ code: "snapshot.not-on-owner" });
+};
 
 /** Stops only the file system and what follows it, so that the volume below stays available. */
 export const rollBack: Executor<"snapshot.roll-back"> = async (

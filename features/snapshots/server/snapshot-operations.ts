@@ -1,7 +1,7 @@
 import { withDiskSettings } from "@/compiler/editing/disk-settings";
 import { type snapshotCancellations, snapshotJob } from "@/features/snapshots/protocol";
 import { exportOperations } from "@/features/snapshots/server/export-operations";
-import { rollBack } from "@/features/snapshots/server/roll-back";
+import { foreseeRollBack, rollBack } from "@/features/snapshots/server/roll-back";
 import { phrase } from "@/protocol/phrase";
 import { revisionReason } from "@/protocol/revision-summary";
 import type { FeatureOperationParts } from "@/server/feature-parts";
@@ -60,5 +60,5 @@ export const snapshotOperations = ({
       );
     },
   },
-  "snapshot.roll-back": { execute: rollBack },
+  "snapshot.roll-back": { execute: rollBack, foresee: foreseeRollBack },
 });

@@ -40,8 +40,10 @@ export function SnapshotTable({
       action: t(`${action}.action`),
       children: <p>{t(`${action}.text`, values)}</p>,
     };
-    if (action === "rollBack")
-      return <ReasonForm {...form} draft={(reason) => ({ type: "snapshot.roll-back", ...named, reason })} />;
+    if (action === "rollBack") {
+      const request = { type: "snapshot.roll-back", ...named } as const;
+      return <ReasonForm {...form} judged={request} draft={(reason) => ({ ...request, reason })} />;
+    }
     if (action === "delete")
       return <OperationForm {...form} danger draft={{ type: "snapshot.delete", ...named }} />;
     return (
