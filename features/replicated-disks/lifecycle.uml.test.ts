@@ -1,7 +1,6 @@
 // Long test: its hosts boot a kernel of their own.
 import { expect, it } from "vitest";
 import { setDiskScene } from "@/e2e/disk-scene";
-import { chooseCommand } from "@/e2e/menus";
 import type { StorageScreen } from "@/e2e/storage-screen";
 import type { LabHost } from "@/lab/lab";
 import { findOwner, makeReplicatedDisk, makeVolumes, waitProtected } from "@/lab/stand/disk-cluster";
@@ -205,8 +204,8 @@ it(
     await write(owner, "last");
     await waitStandings({ [owner.name]: "newest", [third.name]: "behind" });
     expect(await constraintsOn(owner)).toContain("drbd-fence");
-    await open("/groups/Data");
-    await chooseCommand(screen.page, "Action", /Delete Replicated Disk/);
+    await open("/storage");
+    await screen.press("Delete Replicated Disk…");
     await screen.shows(`${owner.name} keeps all data`, "delete-names-copy");
     await screen.commit("Delete Replicated Disk");
     expect(await constraintsOn(owner)).not.toContain("Data");

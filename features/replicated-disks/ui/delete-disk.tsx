@@ -10,12 +10,14 @@ export function DeleteDisk({ clusterId, group }: { clusterId: string; group: str
   const t = useTranslations("replicatedDisks.delete");
   const application = applicationWith(useCluster(clusterId)?.applications ?? {}, group);
   const copies = application?.dataSets.find(({ kind }) => kind === "replicated-disk")?.copies ?? [];
+  const draft = { type: "replicated-disk.delete", clusterId, name: group } as const;
   return (
     <OperationForm
       title={t("title", { disk: application?.name ?? group })}
       action={t("action")}
       danger
-      draft={{ type: "replicated-disk.delete", clusterId, name: group }}
+      judged={draft}
+      draft={draft}
     >
       <p>{t("text", { disk: application?.name ?? group })}</p>
       <p>{t("data")}</p>

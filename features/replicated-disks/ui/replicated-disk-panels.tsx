@@ -43,6 +43,10 @@ export function ReplicatedDiskPanels({ cluster }: { cluster: ClusterState }) {
           {verbs.map((id) => (
             <VerbButton key={id} id={id} on={{ kind: "resource", clusterId: cluster.id, name: disk.name }} />
           ))}
+          <VerbButton
+            id="delete-replicated-disk"
+            on={{ kind: "group", clusterId: cluster.id, name: cluster.resources[disk.name]?.group ?? "" }}
+          />
         </div>
       ) : null}
     </Panel>
