@@ -100,7 +100,7 @@ export const fencing = {
   confirmOff: {
     title: "Confirm that {node} is off",
     action: "Confirm That It Is Off",
-    text: "The cluster is waiting because nothing has confirmed that {node} is off. Confirm it only if you are certain, for example because its power cable is unplugged or the machine is gone. The other nodes then take over its groups at once.",
+    text: "The cluster is waiting because nothing has confirmed that {node} is off. Confirm it only if you are certain, for example because its power cable is unplugged or the machine is gone. The other nodes then take over its groups at once, unless they lack the current data.",
     risk: "If {node} is still running, it and the node that takes over write to the same data and destroy it. Check the machine itself: a server that does not answer may still be running.",
     reason: "How you know (kept with the operation)",
   },
