@@ -14,6 +14,7 @@ const GIVE_UP_SECONDS = 180;
 function endMaintenance({ kind, name }: { kind: string; name: string }, clusterId: string): Request {
   if (kind === "node") return { type: "node.maintenance", clusterId, node: name, on: false };
   if (kind === "group") return { type: "group.maintenance", clusterId, group: name, on: false };
+  if (kind === "resource") return { type: "resource.maintenance", clusterId, resource: name, on: false };
   return { type: "cluster.maintenance", clusterId, on: false };
 }
 

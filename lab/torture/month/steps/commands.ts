@@ -1,4 +1,7 @@
-import type { Step } from "@/lab/torture/month/steps/step";
+import type { Step, Turn } from "@/lab/torture/month/steps/step";
+
+const cloneOf = ({ cluster, application }: Turn): string | undefined =>
+  application.groups.find((name) => cluster.groups[name]?.kind === "promotable");
 
 /** Ordinary commands, also those that the console must refuse. */
 export const commands = {
@@ -10,6 +13,17 @@ export const commands = {
         clusterId,
         group: application.name,
         node: pick(Object.keys(cluster.nodes)),
+      }),
+  },
+  "move-promoted": {
+    weight: 1,
+    isPossible: (turn) => cloneOf(turn) !== undefined,
+    play: (turn) =>
+      turn.scene.ask({
+        type: "group.move-promoted",
+        clusterId: turn.clusterId,
+        group: cloneOf(turn) ?? "",
+        node: turn.node,
       }),
   },
   drain: {
@@ -30,6 +44,23 @@ export const commands = {
       const group = pick(application.groups);
       if (await scene.ask({ type: "group.take-offline", clusterId, group }))
         await scene.ask({ type: "group.bring-online", clusterId, group });
+    },
+  },
+  /** The group may go on serving without the resource that protects its data, and is then asked to move. */
+  "resource-offline": {
+    weight: 1,
+    async play({ scene, clusterId, application, dataSet: { resource }, node }) {
+      if (!(await scene.ask({ type: "resource.take-offline", clusterId, resource }))) return;
+      if (await scene.serves(3))
+        await scene.ask({ type: "group.move", clusterId, group: application.name, node });
+      await scene.ask({ type: "resource.bring-online", clusterId, resource });
+    },
+  },
+  "resource-maintenance": {
+    weight: 1,
+    async play({ scene, clusterId, dataSet: { resource } }) {
+      if (await scene.ask({ type: "resource.maintenance", clusterId, resource, on: true }))
+        await scene.ask({ type: "resource.maintenance", clusterId, resource, on: false });
     },
   },
   maintenance: {
