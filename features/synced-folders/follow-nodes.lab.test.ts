@@ -105,8 +105,7 @@ describe("a synchronised folder", { timeout: 480_000 }, () => {
     const takeover = /(Move|Start) +Web-/;
     expect(await afterFailure()).toMatch(takeover);
     await operate({ type: "resource.take-offline", resource: "Web-Sync" });
-    await sh(active, "echo 1 >unsynchronised");
-    await eventually(active, PLACEMENT).toContain(`behind=${standby.name}`);
+    await eventually(active, `echo 1 >unsynchronised; ${PLACEMENT}`).toContain(`behind=${standby.name}`);
     expect(await afterFailure()).not.toMatch(takeover);
     await operate({ type: "group.take-offline", group: "Web" });
     await operate({ type: "resource.bring-online", resource: "Web-Sync" });
@@ -117,6 +116,23 @@ describe("a synchronised folder", { timeout: 480_000 }, () => {
     for (const host of [active, standby]) await eventually(host, "cat unsynchronised").toBe("1");
     await sh(active, "rm unsynchronised");
     await eventually(standby, "ls").toBe("gone\npage");
+    await isProtected();
+  });
+
+  it("starts on a chosen copy while its synchronisation is offline", async () => {
+    await operate({ type: "resource.take-offline", resource: "Web-Sync" });
+    await eventually(active, `touch .; ${PLACEMENT}`).toContain(`behind=${standby.name}`);
+    await operate({ type: "node.stop-service", node: active.name });
+    await expect
+      .poll(async () => (await cluster())?.applications.Web?.dataSets[0]?.needsChoice, slow)
+      .toBe(true);
+    await operate({ type: "folder.choose-copy", resource: "Web-Sync", node: standby.name, reason: "Test" });
+    expect(await sh(standby, "crm_resource --resource Web --locate")).toContain(
+      `running on: ${standby.name}`,
+    );
+    await operate({ type: "node.start-service", node: active.name });
+    await operate({ type: "resource.bring-online", resource: "Web-Sync" });
+    await findActive();
     await isProtected();
   });
 

@@ -2,13 +2,10 @@ import { existsSync } from "node:fs";
 import { readFile, rm, stat } from "node:fs/promises";
 import { ifMissing } from "@/agent/if-missing";
 import { log } from "@/agent/log";
-import { ownNodeName } from "@/agent/pacemaker/crm-node";
-import { readCrmMon } from "@/agent/pacemaker/live";
+import { barStandbys } from "@/features/synced-folders/agent/bar-standbys";
 import { changePlacement, readStoredFolders } from "@/features/synced-folders/agent/cib-folders";
 import { forget, knownFolders } from "@/features/synced-folders/agent/folder-keys";
-import { lastRecordedAt } from "@/features/synced-folders/agent/last-recorded";
 import { CIB_FILE, placesOf } from "@/features/synced-folders/agent/places";
-import { withoutStandbys } from "@/features/synced-folders/model/placement-changes";
 
 const SWEEP_EVERY_MS = 10_000;
 /** A set-up makes the keys before the resource, and never takes this long. */
@@ -41,17 +38,4 @@ async function repairPlacements(): Promise<void> {
   const { folders, placements } = await readStoredFolders();
   for (const [id, { group }] of placements)
     if (folders.find((each) => each.id === id)?.group !== group) await changePlacement(id, (same) => same);
-}
-
-/** While a group runs here with its folder's resource offline, no round records that the other copies fall behind. */
-async function barStandbys(): Promise<void> {
-  const { folders, placements } = await readStoredFolders();
-  for (const { id, group, isHeldBack } of folders) {
-    if (!isHeldBack || !placements.get(id)?.placement.current.length || existsSync(placesOf(id).runtime))
-      continue;
-    const [self, { resources }] = await Promise.all([ownNodeName(), readCrmMon()]);
-    if (!resources.some((each) => each.group === group && each.nodes.includes(self))) continue;
-    const since = (await lastRecordedAt(id)) ?? Date.now();
-    await changePlacement(id, (before) => before && withoutStandbys(before, self, since));
-  }
 }

@@ -111,8 +111,7 @@ export const folderOperations = ({
       await run.step(phrase("step.choose-folder-copy", params), { node: on.name }, () =>
         run.task(on, "folder.place", { id, change: { do: "choose", node } }),
       );
-      if (groupsOf(definition).some(({ name, online }) => name === group && online))
-        await waitOnline(run, on, [resource]);
+      await waitOnline(run, on, startingMembers(definition, group));
     },
   },
   "folder.watch": {
@@ -144,6 +143,13 @@ function requireFolder(definition: Definition, resource: string) {
   const folder = foldersOf(definition).find((each) => each.resource === resource);
   if (!folder) throw problemError({ code: "folder.unknown", params: { path: resource } });
   return folder;
+}
+
+/** An offline member also stops those after it. */
+function startingMembers(definition: Definition, group: string): string[] {
+  const members = groupsOf(definition).find(({ name, online }) => name === group && online)?.resources ?? [];
+  const end = members.findIndex(({ online }) => !online);
+  return members.slice(0, end < 0 ? undefined : end).map(({ name }) => name);
 }
 
 const resourcesOf = (definition: Definition) => groupsOf(definition).flatMap(({ resources }) => resources);
