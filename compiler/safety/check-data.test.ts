@@ -235,6 +235,16 @@ describe("a part without its application (L1)", () => {
       ).toMatchObject({ code: "safety.copy-not-reported", node: "bravo" });
   });
 
+  it("a node that may have a folder's only current files stays a possible owner (L3)", () => {
+    const state = stateWith(folder, { alpha: "unknown", bravo: "unknown", charlie: "unknown" });
+    const barred = edited(folder, { type: "set-possible-owners", id: "Web", owners: ["bravo", "charlie"] });
+    const barring = () => refusalOf(() => requireDataSafe(folder, barred, state));
+    expect(barring()).toBeNull();
+    for (const copy of state.applications.Web?.dataSets[0]?.copies ?? [])
+      copy.evidence = phrase("reason.folder-stopped");
+    expect(barring()).toMatchObject({ code: "safety.copies-unknown", node: "alpha" });
+  });
+
   it("a shared disk can be taken apart from its service downwards", () => {
     ["Store-Service", "Store-Files", "Store-Volumes"].reduce((before, part) => {
       const after = withoutResource(before, part);
@@ -416,21 +426,21 @@ describe.each([
     expect(abandoning("newest")).toMatchObject({ code: "safety.last-copy-leaves" });
   });
 
-  it("is not barred from promotion by XML", () => {
+  it.each(["Promoted", "Unpromoted"])("is not barred from the role %s by XML", (role) => {
     const clone = applicationsOf(before).at(-1)?.groups[1];
-    const xml = `<rsc_location id="no" rsc="${clone}" role="Promoted" node="alpha" score="-1000000"/>`;
+    const xml = `<rsc_location id="no" rsc="${clone}" role="${role}" node="alpha" score="-1000000"/>`;
     const barred = edited(before, { type: "set-element", section: "constraints", id: null, xml });
     expect(verdict(before, barred, alone)).toMatchObject({ code: "safety.last-copy-barred" });
   });
 
   it("is not barred by a rule", () => {
     const barred = (operation: string) => {
-      const condition = `<expression id="no.name" attribute="#uname" operation="${operation}" value="bravo"/>`;
+      const condition = `<expression id="no.name" attribute="#uname" operation="${operation}" value="ALPHA"/>`;
       const xml = `<rsc_location id="no" rsc="${application}"><rule id="no.rule" score="-INFINITY">${condition}</rule></rsc_location>`;
       return edited(before, { type: "set-element", section: "constraints", id: null, xml });
     };
-    expect(verdict(before, barred("ne"), alone)).toMatchObject({ code: "safety.last-copy-barred" });
-    expect(verdict(before, barred("eq"), alone)).toBeNull();
+    expect(verdict(before, barred("eq"), alone)).toMatchObject({ code: "safety.last-copy-barred" });
+    expect(verdict(before, barred("ne"), alone)).toBeNull();
   });
 
   it("is not removed by Put Back, which may restore its parts", () => {

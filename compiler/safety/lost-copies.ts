@@ -104,7 +104,10 @@ function lastCopyLost(
     const code = leaves(last.place) ? "safety.last-copy-leaves" : "safety.last-copy-barred";
     return phrase(last.isPresent ? code : "safety.last-copy-away", { node: last.place, application });
   }
-  const unknown = copies.find(({ place, standing }) => standing === "unknown" && leaves(place));
+  // Where nothing else keeps the group from old files, a ban is as harmful as an eviction.
+  const isAtRisk = (copy: DataCopy) =>
+    claim.startsEmpty && copy.evidence ? isLost(copy) : leaves(copy.place);
+  const unknown = copies.find((copy) => copy.standing === "unknown" && isAtRisk(copy));
   return unknown
     ? phrase(unknown.isPresent ? "safety.copies-unknown" : "safety.copies-away", {
         node: unknown.place,

@@ -29,8 +29,10 @@ export function holds(rule: Rule, node: string, configuration: CibConfiguration)
     if (each.element !== "expression" || each.valueSource !== undefined) return null;
     const fixed = attributes[each.attribute];
     if (fixed === undefined) return null;
-    if (each.operation === "eq") return fixed === each.value;
-    if (each.operation === "ne") return fixed !== each.value;
+    // Pacemaker compares strings without regard to case.
+    const isEqual = fixed.toLowerCase() === each.value?.toLowerCase();
+    if (each.operation === "eq") return isEqual;
+    if (each.operation === "ne") return !isEqual;
     if (each.operation === "defined" || each.operation === "not_defined") return each.operation === "defined";
     return null;
   });
