@@ -30,12 +30,16 @@ export function folderDataSet(
   // While it was stopped, the group may have run on any node that is not barred.
   const servedBefore = isStopped && placement?.current.length ? undefined : placement?.active;
   const newest = serving ?? folder.active ?? servedBefore;
+  // After a choice of copy, Pacemaker's status arrives before the reports with the new placement.
+  const isOutdated = serving !== undefined && isBarred(serving, placement);
   const copies = nodes.map((node) => {
     const place = node.definition.name;
     const facts: Facts =
       place === newest
         ? { standing: "newest", evidence: phrase("reason.folder-served") }
-        : standbyFacts(place, reportOf(id, node), folder, placement, isStopped);
+        : isOutdated
+          ? { standing: "unknown", evidence: phrase("reason.folder-not-reported") }
+          : standbyFacts(place, reportOf(id, node), folder, placement, isStopped);
     // The services start before the synchronisation, so it is stopped for a moment in every move.
     const mayHaveLastFiles =
       serving === undefined
@@ -112,8 +116,7 @@ function standbyFacts(
 ): Facts {
   const copy = copies.find((each) => each.node === node);
   const late = placement?.behind.find((each) => each.node === node);
-  const isBarred = placement !== null && placement.active !== node && !placement.current.includes(node);
-  if (isBarred) {
+  if (isBarred(node, placement)) {
     const isNew = !late || (late.since === null && late.source !== null);
     if (isNew && copy && !copy.problem) return { standing: "copying" };
     if (report?.hasFiles === false) return { standing: "absent", evidence: copy?.problem ?? null };
@@ -132,6 +135,9 @@ function standbyFacts(
   if (typeof copy?.behindSeconds === "number") return { standing: "current" };
   return { standing: "unknown", evidence: report ? null : phrase("reason.folder-not-reported") };
 }
+
+const isBarred = (node: string, placement: Placement | null): boolean =>
+  placement !== null && placement.active !== node && !placement.current.includes(node);
 
 const reportOf = (id: string, { host }: NodeEvidence) => host?.syncedFolders?.find((each) => each.id === id);
 

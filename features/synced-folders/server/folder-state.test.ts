@@ -162,6 +162,13 @@ describe("the copies of a folder on alpha and beta", () => {
       ["alpha"],
       false,
     ],
+    [
+      "beta's copy was chosen, and the reported placement still bars it (L3)",
+      { placement: { active: "alpha", current: [], behind: [] }, round: {} },
+      ["unknown", "newest"],
+      ["alpha"],
+      false,
+    ],
     ["an older agent keeps them equal", { round: {} }, ["current", "newest"], [], false],
     [
       "an older agent cannot reach alpha",
