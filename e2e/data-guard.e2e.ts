@@ -86,7 +86,7 @@ test("no ordinary command takes an application from its only current copy", asyn
     await expect(dialog.getByRole("alert")).toContainText(`Only ${primary} has the current data of Ledger`);
     await dialog.getByRole("button", { name: "Cancel" }).click();
     await chooseCommand(page, "Action", /Restart Server/);
-    await expect(dialog.getByRole("alert")).toContainText(/current data|not healthy/);
+    await expect(dialog.getByRole("alert")).toContainText(`Only ${primary} has the current data of Ledger`);
     await seen(page, "restart-refused");
     await dialog.getByRole("button", { name: "Cancel" }).click();
     await chooseCommand(page, "Action", /Evict/);
