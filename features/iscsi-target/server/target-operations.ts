@@ -35,7 +35,7 @@ export const targetOperations = ({
         definition,
         disk: { group, mountPoint },
         owner,
-      } = await findMountedDisk(parts, request);
+      } = await findMountedDisk(run, parts, request);
       requireFreeNames(definition, namesIn(group));
       if (targetsOf(definition).some(({ parameters }) => parameters.target === target))
         throw problemError({ code: "target.name-used", params: { target } });

@@ -24,7 +24,7 @@ export async function linkSites(
   const { id, everyMinutes, port } = request;
   if (request.standby.clusterId === request.clusterId) throw problemError({ code: "site.same-cluster" });
   const find = async ({ clusterId, resource }: DiskName) => {
-    const found = await findMountedDisk(parts, { clusterId, resource });
+    const found = await findMountedDisk(run, parts, { clusterId, resource });
     if (settingsOf(found.disk, remoteSiteJob))
       throw problemError({ code: "site.linked", params: { disk: resource } });
     return { clusterId, ...found, nodes: requireAllNodes(hub, found.definition) };

@@ -261,7 +261,7 @@ export class Site<Parts extends ClusterParts = ExecutorParts> {
       clusterId,
       disk: { resource },
     } = this.place;
-    return (await findMountedDisk(this.parts, { clusterId, resource })).owner;
+    return (await findMountedDisk(this.run, this.parts, { clusterId, resource })).owner;
   }
 
   get #connected(): Participant[] {

@@ -45,7 +45,7 @@ export const exportOperations = (
   "snapshot.export": {
     isParallel: true,
     async execute(run, { clusterId, resource }, parts) {
-      const { disk, owner } = await findMountedDisk(parts, { clusterId, resource });
+      const { disk, owner } = await findMountedDisk(run, parts, { clusterId, resource });
       const settings = settingsOf(disk, exportJob);
       if (!settings) throw problemError({ code: "snapshot.no-export", params: { disk: resource } });
       await run.step(phrase("step.send-snapshot", { disk: resource }), { node: owner.name }, () =>

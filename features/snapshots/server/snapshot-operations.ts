@@ -19,7 +19,7 @@ export const snapshotOperations = ({
   ...exportOperations(hub),
   "snapshot.take": {
     async execute(run, { clusterId, resource }, parts) {
-      const { owner } = await findMountedDisk(parts, { clusterId, resource });
+      const { owner } = await findMountedDisk(run, parts, { clusterId, resource });
       await run.step(phrase("step.take-snapshot"), { node: owner.name }, () =>
         run.task(owner, "snapshot.take", { resource }, TASK_S),
       );
