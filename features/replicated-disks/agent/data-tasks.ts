@@ -1,6 +1,7 @@
 import { runCommand } from "@/agent/run-command";
 import { type Executor, waitUntil } from "@/agent/tasks/task-context";
 import { barExecutors } from "@/features/replicated-disks/agent/bar-tasks";
+import { demote } from "@/features/replicated-disks/agent/demote";
 import { readCopy } from "@/features/replicated-disks/agent/read-copy";
 import { snapshotCopy } from "@/features/replicated-disks/agent/snapshot-copy";
 import { isApart, isConnected, volumesOf } from "@/features/replicated-disks/agent/volumes";
@@ -12,9 +13,7 @@ const keepData: Executor<"drbd.keep-data"> = async ({ drbd }) => {
   if (!isInUse && volumes.some(({ disk }) => disk !== "UpToDate")) {
     // Only a copy in use can be declared valid. Pacemaker then uses it where the cluster's rules want it.
     await runCommand("drbdadm", ["primary", "--force", drbd], { timeoutMs: 120_000 });
-    // udev opens the device after every change.
-    await runCommand("udevadm", ["settle", "--timeout=5"], { accept: "any" });
-    await runCommand("drbdadm", ["secondary", drbd], { timeoutMs: 30_000 });
+    await demote(drbd);
   }
   if (volumes.some(isApart)) await runCommand("drbdadm", ["connect", drbd]);
   return {};

@@ -4,6 +4,7 @@ import { eraseSignatures, makeFileSystem, signaturesOn } from "@/agent/disks/fil
 import { forgetUnfinished, recordUnfinished } from "@/agent/disks/unfinished-disks";
 import { runCommand } from "@/agent/run-command";
 import { type Executor, waitUntil } from "@/agent/tasks/task-context";
+import { demote } from "@/features/replicated-disks/agent/demote";
 import { checkDisk, requireDrbd } from "@/features/replicated-disks/agent/disk-check";
 import {
   forgetDisk,
@@ -58,12 +59,6 @@ const format: Executor<"drbd.format"> = async ({ drbd, seconds, fileSystem, hasD
   }
   return {};
 };
-
-async function demote(drbd: string): Promise<void> {
-  // udev opens the device after every change.
-  await runCommand("udevadm", ["settle", "--timeout=30"], { ...SLOW, accept: "any" });
-  await runCommand("drbdadm", ["secondary", drbd], SLOW);
-}
 
 const handOver: Executor<"drbd.hand-over"> = async ({ drbd, mountPoint }) => {
   await runCommand("drbdadm", ["down", drbd], SLOW);

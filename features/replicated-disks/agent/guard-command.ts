@@ -75,7 +75,6 @@ async function askOtherNodes(drbd: string): Promise<OtherNodesUse> {
       const asked = ["--resource", name, "--get-parameter", "drbd_resource"];
       const { stdout } = await runCommand("crm_resource", asked);
       if (stdout.trim() !== drbd) continue;
-      // This node's name in the cluster can differ from its host name.
       const own = await ownNodeName();
       const used = copies.filter((copy) => copy.name === name && copy.role === "promoted");
       return used.some(({ nodes }) => nodes.some((node) => node !== own)) ? "used" : "not-used";
