@@ -14,6 +14,7 @@ import type { AgentEvent } from "@/protocol/event";
 import { ProblemError } from "@/protocol/problem";
 import type { AgentHub, AgentReport } from "@/server/agents/agent-hub";
 import { AgentPresence } from "@/server/agents/agent-presence";
+import { awaitLateAgents } from "@/server/agents/late-agents";
 import { LogRateLimit } from "@/server/agents/log-rate-limit";
 import { notConnected, notUnderstood } from "@/server/agents/not-connected";
 import { RunningTasks, type SendTask } from "@/server/agents/running-tasks";
@@ -218,6 +219,7 @@ export function createAgentSocket(server: TlsServer, servers: ServerRegistry, lo
     onEvents: (listener) => void eventListeners.push(listener),
     async runTask(serverId, type, input, options = {}) {
       const hostname = servers.get(serverId)?.hostname ?? serverId;
+      if (!hub.isReachable(serverId)) await awaitLateAgents(hub, [serverId]);
       if (!hub.isReachable(serverId)) throw notConnected(hostname);
       const refusal = hub.refusalOf(serverId);
       if (refusal && !(tasksOfEveryVersion as readonly string[]).includes(type))

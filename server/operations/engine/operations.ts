@@ -3,6 +3,7 @@ import { OPERATIONS_AT_HAND } from "@/protocol/console-state";
 import type { Operation, OperationRequest, OperationType, WaitingOperation } from "@/protocol/operation";
 import { type Problem, ProblemError, toProblem } from "@/protocol/problem";
 import type { AgentHub } from "@/server/agents/agent-hub";
+import { awaitLateAgents } from "@/server/agents/late-agents";
 import type { Database } from "@/server/database/database";
 import { rewriteTable } from "@/server/database/rewrite-table";
 import type { LiveState } from "@/server/live/live-state";
@@ -148,6 +149,14 @@ export async function createOperations(parts: {
       },
     };
     try {
+      // Parallel operations, such as fencing, are urgent and expect a silent node.
+      if (!kindOf(request.type).isParallel) {
+        const nodes = Object.values(live.current.clusters[accepted.clusterId ?? ""]?.nodes ?? {});
+        await awaitLateAgents(
+          hub,
+          nodes.map(({ serverId }) => serverId),
+        );
+      }
       const result = await kindOf(request.type).execute(operationRun, request, parts);
       operation = {
         ...common(operation),

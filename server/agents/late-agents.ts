@@ -1,0 +1,19 @@
+import { setTimeout as pause } from "node:timers/promises";
+import type { AgentHub } from "@/server/agents/agent-hub";
+
+/** An agent that has been silent for longer is not just busy. */
+const LATE_AT_MOST_MS = 8000;
+const LOOK_EVERY_MS = 50;
+
+/** The agent of a busy server can miss a few pulses while its connection stands. An operation must not take it for absent. */
+export async function awaitLateAgents(
+  hub: Pick<AgentHub, "isReachable" | "greetingOf" | "heardAt">,
+  serverIds: readonly string[],
+): Promise<void> {
+  const isLate = (id: string) =>
+    !hub.isReachable(id) &&
+    hub.greetingOf(id) !== null &&
+    Date.now() - (hub.heardAt(id) ?? 0) < LATE_AT_MOST_MS;
+  const deadline = performance.now() + LATE_AT_MOST_MS;
+  while (serverIds.some(isLate) && performance.now() < deadline) await pause(LOOK_EVERY_MS);
+}
