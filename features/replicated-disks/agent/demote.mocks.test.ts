@@ -6,7 +6,8 @@ import { ProblemError } from "@/protocol/problem";
 vi.mock("@/agent/run-command");
 
 /** Recorded from drbdadm 9.22 with DRBD 8.4. */
-const HELD_OPEN = "";
+const HELD_OPEN = `0: State change failed: (-12) Device is held open by someone
+Command 'drbdsetup-84 secondary 0' terminated with exit code 11`;
 
 /** drbdadm fails with each of these texts in turn, and then succeeds. */
 function drbdRefuses(...refusals: string[]) {
@@ -14,7 +15,7 @@ function drbdRefuses(...refusals: string[]) {
   vi.mocked(runCommand).mockImplementation(async (program) => {
     if (program === "drbdadm") {
       const stderr = refusals.shift();
-      if (stderr)
+      if (stderr !== undefined)
         throw new ProblemError({
           code: "command.failed",
           message: stderr,
