@@ -1,4 +1,5 @@
 // Long test: its hosts boot a kernel of their own.
+// Runs alone: three hosts with their own kernel time out beside another such lab.
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { makeWebCluster, openStand, type Stand, type WebCluster } from "@/lab/stand/stand";
 import { fetchPage, servedBy } from "@/lab/stand/web-page";

@@ -1,4 +1,5 @@
 // Long test: it makes a cluster for each kind of data set.
+// Runs alone: three hosts with their own kernel time out beside another such lab.
 import { expect, it } from "vitest";
 import { type MonthOptions, playMonth, subjects } from "@/lab/torture/month/play-month";
 
