@@ -13,7 +13,7 @@ export const commandEnvironment = {
 } as const;
 
 export interface CommandOptions {
-  /** Milliseconds until it is killed; default 10 s. */
+  /** Milliseconds until it is killed; default 10 s, 0: never. */
   timeoutMs?: number;
   /** For its stdin; the only way, with `environment`, for secrets to reach it. */
   input?: string;

@@ -15,9 +15,9 @@ const SET_UP_MAX_MS = 3600_000;
 export async function sweepFolders(): Promise<void> {
   const sweep = async () => {
     await forgetDeleted().catch((err) => log.warn({ err }, "cannot delete a folder's keys"));
-    // These fail while Pacemaker is stopped here.
+    // This fails while Pacemaker is stopped here.
     await repairPlacements().catch((err) => log.debug({ err }, "cannot repair a folder's placement"));
-    await barStandbys().catch((err) => log.debug({ err }, "cannot bar a folder's standbys"));
+    await barStandbys().catch((err) => log.warn({ err }, "cannot read the folders"));
   };
   setInterval(sweep, SWEEP_EVERY_MS).unref();
 }
