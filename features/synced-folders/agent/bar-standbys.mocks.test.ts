@@ -19,8 +19,8 @@ const directory = mkdtempSync(`${tmpdir()}/folder-`);
 const changedAt = Date.now();
 let placement: Placement | null;
 
-const runsOn = (node: string) =>
-  vi.mocked(readCrmMon).mockResolvedValue({ resources: [{ group: "Web", nodes: [node] }] } as never);
+const runsOn = (...nodes: string[]) =>
+  vi.mocked(readCrmMon).mockResolvedValue({ resources: [{ group: "Web", nodes }] } as never);
 const lastRoundWasAt = (at: number) => vi.mocked(lastRecordedAt).mockResolvedValue(at);
 const duringSearch = (act: () => unknown) =>
   vi.mocked(runCommand).mockImplementationOnce(async () => {
@@ -54,6 +54,12 @@ it("lets an unchanged folder fail over", async () => {
   lastRoundWasAt(changedAt);
   await barStandbys();
   expect(placement?.current).toEqual(["bravo"]);
+});
+
+it("bars the standby although the group has stopped during the search", async () => {
+  duringSearch(() => runsOn());
+  await barStandbys();
+  expect(placement?.current).toEqual([]);
 });
 
 it("does not bar the node that has taken the group over during the search", async () => {

@@ -26,25 +26,24 @@ export async function barStandbys(): Promise<void> {
 }
 
 async function barIfChanged(id: string, group: string, directory: string): Promise<void> {
-  const since = await unsynchronisedSince(id, group);
+  // These fail while Pacemaker is stopped here.
+  const [self, owners] = await Promise.all([ownNodeName(), ownersOf(group)]).catch(() => []);
+  if (!self || !owners?.includes(self)) return;
+  const since = await unsynchronisedSince(id);
   // A group that has only stopped its services, as at a standby site, must still fail over.
   if (since === null || !(await hasChangedAfter(directory, since + GRACE_SECONDS * 1000))) return;
   // The group may have moved during the search, or its rounds may have begun again.
-  if ((await unsynchronisedSince(id, group)) !== since) return;
-  const self = await ownNodeName();
+  const hasMoved = (await ownersOf(group)).some((node) => node !== self);
+  if (hasMoved || (await unsynchronisedSince(id)) !== since) return;
   await changePlacement(id, (before) => before && withoutStandbys(before, self, since));
 }
 
-/** The time of the last round; null unless the group runs here without rounds. */
-async function unsynchronisedSince(id: string, group: string): Promise<number | null> {
-  if (existsSync(placesOf(id).runtime)) return null;
-  // This fails while Pacemaker is stopped here.
-  const status = await readCrmMon().catch(() => null);
-  if (!status) return null;
-  const self = await ownNodeName();
-  const runsHere = status.resources.some((each) => each.group === group && each.nodes.includes(self));
-  return runsHere ? lastRecordedAt(id) : null;
-}
+/** The time of the last round; null while rounds run here, and before the first. */
+const unsynchronisedSince = async (id: string): Promise<number | null> =>
+  existsSync(placesOf(id).runtime) ? null : lastRecordedAt(id);
+
+const ownersOf = async (group: string): Promise<string[]> =>
+  (await readCrmMon()).resources.flatMap((each) => (each.group === group ? each.nodes : []));
 
 /** A deletion changes its directory. find's exit status is ignored, because files can vanish while it reads. */
 async function hasChangedAfter(directory: string, at: number): Promise<boolean> {

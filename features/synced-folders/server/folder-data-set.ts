@@ -38,7 +38,7 @@ export function folderDataSet(
       place === newest
         ? { standing: "newest", evidence: phrase("reason.folder-served") }
         : isOutdated
-          ? { standing: "unknown", evidence: phrase("reason.folder-not-reported") }
+          ? { standing: "unknown" }
           : standbyFacts(place, reportOf(id, node), folder, placement, isStopped);
     // The services start before the synchronisation, so it is stopped for a moment in every move.
     const mayHaveLastFiles =
