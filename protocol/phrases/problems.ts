@@ -258,7 +258,7 @@ export const problems = {
   "cluster.no-quorum":
     "The reachable nodes of the cluster {cluster} have no quorum, so the cluster would not carry out this action. Nothing was changed. Bring the missing nodes back online first.",
   "cluster.not-known":
-    "No node of the cluster {cluster} reports its state in time, so it is unknown whether the cluster has quorum. Nothing was changed. Check why Pacemaker does not answer on the nodes, and try again.",
+    "No node of the cluster {cluster} reports its state in time, so it is unknown whether the cluster has quorum. Check why Pacemaker does not answer on the nodes, and try again.",
   "cluster.not-reported":
     "The cluster was started, but no agent reported {node} as Up within {seconds} s, so the console cannot show its state. See the agents' logs.",
   "cluster.exists":

@@ -14,7 +14,6 @@ import { TRANSFER_S } from "@/features/snapshots/protocol";
 import type { Definition } from "@/protocol/definition";
 import { phrase, problemError } from "@/protocol/phrase";
 import { revisionReason } from "@/protocol/revision-summary";
-import { commandNode } from "@/server/operations/engine/command-node";
 import { type ClusterParts, participantsOf } from "@/server/operations/engine/commander";
 import type { ExecutorParts } from "@/server/operations/engine/operation-kind";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
@@ -63,12 +62,11 @@ export class Site<Parts extends ClusterParts = ExecutorParts> {
   }
 
   /** The other end; null: its cluster does not answer, or no longer has the link. */
-  async peer(): Promise<Site<Parts> | null> {
+  async peer({ waits = true } = {}): Promise<Site<Parts> | null> {
     const { peerClusterId: clusterId, id } = this.link;
-    const state = () => this.parts.stateOf(clusterId);
-    // This waits for an overdue view: a takeover from a site that only seems lost leaves two active sites (L3).
-    await commandNode(state).catch(() => null);
-    if (!state()?.seenBy) return null;
+    // A takeover from a site whose view is only overdue would leave two active sites (L3).
+    if (waits) await this.parts.commandNode(clusterId, this.run).catch(() => null);
+    if (!this.parts.stateOf(clusterId)?.seenBy) return null;
     const { definition } = await this.parts.definitions.load(clusterId);
     const disk = clusterDisksOf(definition).find((each) => {
       const link = settingsOf(each, remoteSiteJob);

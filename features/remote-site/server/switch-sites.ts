@@ -17,7 +17,7 @@ export const switchSites: Executor<"remote-site.switch"> = async (run, request, 
   // They are older than the disk from now on.
   await site.turnServices("online").finally(() => keepsCopies || site.deleteCopies());
   // The way back. The switch is done, and a warning appears if no copy arrives.
-  const peer = await site.peer();
+  const peer = await site.peer({ waits: !request.force });
   if (peer?.link.role === "standby") await peer.admit(site).catch(() => null);
 };
 

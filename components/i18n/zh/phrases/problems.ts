@@ -213,7 +213,7 @@ export const problems: Record<keyof typeof english, string> = {
   "cluster.no-quorum":
     "群集 {cluster} 中可连通的节点没有仲裁，群集不会执行此操作。未做任何更改。请先使缺失的节点恢复联机。",
   "cluster.not-known":
-    "群集 {cluster} 没有节点及时报告状态，因此无法确定群集是否有仲裁。未做任何更改。请检查节点上的 Pacemaker 为何没有应答，然后重试。",
+    "群集 {cluster} 没有节点及时报告状态，因此无法确定群集是否有仲裁。请检查节点上的 Pacemaker 为何没有应答，然后重试。",
   "cluster.not-reported":
     "群集已启动，但 {seconds} 秒内没有代理报告 {node} 为正常，因此控制台无法显示其状态。请查看代理的日志。",
   "cluster.exists":
