@@ -64,6 +64,8 @@ export interface OperationKind<T extends OperationType> {
    * resource or a node that cannot be fenced.
    */
   isParallel?: true;
+  /** Expects a silent node, so it does not wait for late agents. */
+  isUrgent?: true;
   /** Ids of the changed clusters and servers. By default the cluster of the request. */
   targets?(request: RequestOf<T>, live: LiveState): string[];
   /** The name of the object in lists. By default the device, resource, group, node or cluster of the request. */

@@ -141,10 +141,10 @@ export const operationKinds: Omit<OperationKinds, keyof FeatureOperationKinds> =
   "node.maintenance": { execute: setNodeMaintenance },
   "group.maintenance": { execute: setMaintenance },
   "resource.maintenance": { execute: setMaintenance },
-  "node.fence": { execute: fenceNode, isParallel: true, check: checkFence },
+  "node.fence": { execute: fenceNode, isParallel: true, isUrgent: true, check: checkFence },
   "cluster.start-service": { execute: setClusterService },
   "cluster.stop-service": { execute: setClusterService, check: checkClusterConfirmed },
   "fencing.check": { execute: checkFencing, onlyLooks: true, subject: servers },
   "fencing.test": { execute: testFenceDevice, onlyLooks: true, check: checkFenceTest },
-  "node.confirm-off": { execute: confirmOff, isParallel: true, check: checkNodeConfirmed },
+  "node.confirm-off": { execute: confirmOff, isParallel: true, isUrgent: true, check: checkNodeConfirmed },
 };

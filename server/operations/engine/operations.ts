@@ -90,6 +90,8 @@ export async function createOperations(parts: {
     if (targets) return targets(request, live);
     return "clusterId" in request && request.clusterId ? [request.clusterId] : [];
   };
+  const serversOf = (clusterId: string): string[] =>
+    Object.values(live.current.clusters[clusterId]?.nodes ?? {}).map(({ serverId }) => serverId);
   /** What is being changed (a cluster's or server's id) → the operation that does it. */
   const busy = new Map<string, Operation>();
   /** By operation id. */
@@ -149,14 +151,8 @@ export async function createOperations(parts: {
       },
     };
     try {
-      // Parallel operations, such as fencing, are urgent and expect a silent node.
-      if (!kindOf(request.type).isParallel) {
-        const nodes = Object.values(live.current.clusters[accepted.clusterId ?? ""]?.nodes ?? {});
-        await awaitLateAgents(
-          hub,
-          nodes.map(({ serverId }) => serverId),
-        );
-      }
+      if (!kindOf(request.type).isUrgent)
+        await awaitLateAgents(hub, [accepted.clusterId ?? "", ...targetsOf(request)].flatMap(serversOf));
       const result = await kindOf(request.type).execute(operationRun, request, parts);
       operation = {
         ...common(operation),
