@@ -38,7 +38,7 @@ export const removals = {
   },
   "stop-synchronising": {
     weight: 1,
-    isPossible: ({ dataSet }) => dataSet.kind === "folder",
+    isPossible: (turn) => turn.dataSet.kind === "folder" && nodeCount(turn) > 1,
     play: ({ scene, clusterId, dataSet: { resource } }) =>
       removeAndSetUpAgain(scene, () => scene.ask({ type: "resource.delete", clusterId, resource })),
   },
