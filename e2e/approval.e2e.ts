@@ -1,4 +1,5 @@
 import { randomUUID } from "node:crypto";
+import { loadPage } from "@/e2e/load-page";
 import { chooseCommand } from "@/e2e/menus";
 import { operationSucceeds } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
@@ -61,7 +62,7 @@ test("what waits is empty, then is approved by a second person, and only then do
     await test.step("a second person sees it above the page, and approves it", async () => {
       const context = await browser.newContext({ viewport: { width: 1280, height: 800 }, locale: "en-GB" });
       const second = await context.newPage();
-      await second.goto(url);
+      await loadPage(second, url);
       await second.getByLabel("User name").fill(name);
       await second.getByLabel("Password").fill(PASSWORD);
       await second.getByRole("button", { name: "Sign in", exact: true }).click();

@@ -2,6 +2,7 @@
 import { chmod, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { loadPage } from "@/e2e/load-page";
 import { seen } from "@/e2e/seen";
 import { expect, test } from "@/e2e/stand";
 import { command } from "@/lab/run-command";
@@ -14,7 +15,7 @@ test("a console whose disk is full says so on every page, until there is space a
   let server: ConsoleProcess | undefined;
   try {
     server = await ConsoleProcess.start({ dataDir: join(disk, "data"), address: "127.0.0.1" });
-    await page.goto(server.url);
+    await loadPage(page, server.url);
     await page.getByLabel("User name").fill("admin");
     await page.getByLabel("Password").fill(server.password);
     await page.getByRole("button", { name: "Sign in", exact: true }).click();

@@ -1,6 +1,7 @@
 import { test as base, expect, type Locator, type Page } from "@playwright/test";
 import { browserTroubles } from "@/e2e/browser-troubles";
 import { clusterEvidence } from "@/e2e/cluster-evidence";
+import { loadPage } from "@/e2e/load-page";
 import { SecretsOfStand } from "@/e2e/secrets-of-stand";
 import { LabIdentityProvider } from "@/lab/stand/identity-provider";
 import { makeWebCluster, openStand, type Stand, type WebCluster } from "@/lab/stand/stand";
@@ -92,7 +93,7 @@ export { expect };
 
 /** Signs in through the form, as a person does. */
 export async function signIn(page: Page, stand: Stand): Promise<void> {
-  await page.goto(`${stand.console.url}/`);
+  await loadPage(page, `${stand.console.url}/`);
   await page.getByLabel("User name").fill("admin");
   await page.getByLabel("Password").fill(stand.console.password);
   await page.getByRole("button", { name: "Sign in", exact: true }).click();
