@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { copySetupSchema, volumeDetailsSchema } from "@/features/replicated-disks/protocol-upkeep";
 import { cibIdSchema, idSchema, nodeNameSchema, textSchema } from "@/protocol/names";
+import { newestFilesSchema } from "@/protocol/newest-files";
 
 /** Its resource agent in the cluster. */
 export const DRBD_AGENT = "ocf:linbit:drbd";
@@ -166,10 +167,7 @@ export const drbdNameSchema = z.string().regex(/^\w[\w.+-]{0,199}$/);
 /** What is on one copy. null: it cannot be read. */
 const copyContentSchema = z.strictObject({
   mountedAt: z.number().nullable(),
-  /** The newest first. */
-  lastChanged: z.array(z.strictObject({ path: z.string(), at: z.number() })).nullable(),
-  /** The search ended before it had seen all files. */
-  isPartial: z.boolean(),
+  ...newestFilesSchema.shape,
   canSnapshot: z.boolean(),
 });
 export type CopyContent = z.infer<typeof copyContentSchema>;

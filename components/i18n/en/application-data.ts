@@ -13,6 +13,9 @@ export const applicationData = {
     notServedLast: "Did not serve last",
     written: "Last written {at}",
     writtenUnknown: "Time of last write unknown",
+    files: "Files changed last:",
+    someFiles: "Files changed last (only a part of the disk was searched):",
+    filesUnknown: "The files of this copy cannot be read.",
     lacks: "Lacks {size}",
   },
   facts: {

@@ -15,6 +15,9 @@ export const applicationData: typeof en = {
     notServedLast: "非最后提供服务的一方",
     written: "最后写入于 {at}",
     writtenUnknown: "最后写入时间未知",
+    files: "最近更改的文件：",
+    someFiles: "最近更改的文件（仅搜索了部分磁盘）：",
+    filesUnknown: "无法读取此副本中的文件。",
     lacks: "缺少 {size}",
   },
   facts: {

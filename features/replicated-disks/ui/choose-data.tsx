@@ -12,6 +12,7 @@ import { Spinner } from "@/components/ui/spinner";
 import { copiesToChoose } from "@/features/replicated-disks/model/copies-to-choose";
 import { CopyFacts } from "@/features/replicated-disks/ui/copy-facts";
 import type { DiskProps } from "@/features/replicated-disks/ui/use-disk";
+import { lastWriteOf } from "@/protocol/newest-files";
 
 /** Chooses the copy to keep of a disk that was changed on two nodes, or whose newest data cannot be reached. */
 export function ChooseData({ clusterId, resource }: DiskProps) {
@@ -38,7 +39,7 @@ export function ChooseData({ clusterId, resource }: DiskProps) {
   const isSplit = disks.some(({ name, state }) => name === resource && state === "both-changed");
   const copies = found.dataSet.copies.map((copy) => ({
     ...copy,
-    writtenAt: contentOn(copy.place)?.lastChanged?.[0]?.at ?? null,
+    writtenAt: lastWriteOf(contentOn(copy.place)),
   }));
   return (
     <ChooseCopy

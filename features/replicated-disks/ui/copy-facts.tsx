@@ -1,5 +1,6 @@
 "use client";
 import { useTranslations } from "use-intl";
+import { NewestFileList } from "@/components/applications/newest-file-list";
 import { useInstant } from "@/components/i18n/use-instant";
 import type { CopyContent } from "@/features/replicated-disks/protocol";
 
@@ -16,16 +17,7 @@ export function CopyFacts({
   return (
     <div className="my-1 text-ink-soft text-xs">
       {content?.mountedAt ? <p>{t("mountedAt", { at: instant(content.mountedAt) })}</p> : null}
-      {content?.lastChanged?.length === 0 ? null : (
-        <p>{t(!content?.lastChanged ? "filesUnknown" : content.isPartial ? "someFiles" : "files")}</p>
-      )}
-      <ul className="break-all pl-3">
-        {content?.lastChanged?.map(({ path, at }) => (
-          <li key={path}>
-            {instant(at)} · {path}
-          </li>
-        ))}
-      </ul>
+      <NewestFileList files={content} />
       {content?.lastChanged && !isMounted ? <p>{t("notReplayed")}</p> : null}
     </div>
   );
