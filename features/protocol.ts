@@ -148,6 +148,7 @@ import {
   priorityRemedies,
 } from "@/features/priorities/protocol";
 import {
+  remoteSiteApi,
   remoteSiteAttention,
   remoteSiteCancellations,
   remoteSiteOperations,
@@ -262,6 +263,7 @@ export const featureApi = <
     ...notificationsApi,
     ...patchingApi,
     ...replicatedDiskApi,
+    ...remoteSiteApi,
     ...folderApi,
     ...failoverCostApi,
     ...priorityApi,

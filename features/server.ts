@@ -75,6 +75,7 @@ import { siteLifecycle } from "@/features/remote-site/server/lifecycle";
 import { remoteSiteOperations } from "@/features/remote-site/server/remote-site-operations";
 import { remoteLinksPart } from "@/features/remote-site/server/remote-site-state";
 import { watchRemoteSites } from "@/features/remote-site/server/remote-site-troubles";
+import { siteHandlers } from "@/features/remote-site/server/site-handlers";
 import { groupsOnDisk } from "@/features/replicated-disks/model/drbd-resources";
 import { copyHandlers } from "@/features/replicated-disks/server/copy-handlers";
 import { replicatedDiskOperations } from "@/features/replicated-disks/server/data-operations";
@@ -143,6 +144,7 @@ export const featureHandlers = (parts: FeatureParts) =>
     ...patchingHandlers(parts),
     ...updateWindowHandlers(parts),
     ...copyHandlers(parts),
+    ...siteHandlers(parts),
     ...folderHandlers(parts),
     ...priorityHandlers(parts),
     ...standbyHandlers(parts, groupsWithoutRoom),

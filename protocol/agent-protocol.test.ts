@@ -33,6 +33,7 @@ const formsOfVersion: Record<number, string> = {
   9: "49e8b41cafad7bca",
   10: "622a2cf253ffada8",
   11: "f40d0178a4e20feb",
+  12: "20b13dad8655b43d",
 };
 
 /** Fields and tasks in a fixed order: their order does not matter on the wire. */

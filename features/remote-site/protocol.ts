@@ -6,6 +6,7 @@ import {
   publicKeySchema,
 } from "@/features/snapshots/protocol";
 import { cibIdSchema, idSchema, textSchema, typedNameSchema } from "@/protocol/names";
+import { newestFilesSchema } from "@/protocol/newest-files";
 
 /** One end of a link between disks of two clusters. */
 const linkSchema = z.strictObject({
@@ -108,6 +109,18 @@ export const remoteSiteCancellations = {
   "remote-site.unlink": "short",
 } as const;
 
+export const remoteSiteApi = {
+  /** The files that were changed last on this site's disk, without the copies that it has received. Changes nothing. */
+  readNewestSiteFiles: {
+    method: "get",
+    path: "/api/v1/clusters/{id}/resources/{name}/site-files",
+    params: z.strictObject({ id: idSchema, name: resource }),
+    query: z.strictObject({}),
+    body: z.strictObject({}),
+    answer: newestFilesSchema,
+  },
+} as const;
+
 const nothing = z.strictObject({});
 const ofLink = z.strictObject({ id: idSchema, resource });
 
@@ -125,6 +138,12 @@ export const remoteSiteTasks = {
   /** Deletes the link's keys on this node, and its term if the disk is mounted here. */
   "remote-site.forget": { input: ofLink, result: nothing },
   "remote-site.read-term": { input: ofLink, result: z.strictObject({ files: filesTermSchema.nullable() }) },
+  /** Since protocol 12. */
+  "remote-site.read-files": {
+    isParallel: true,
+    input: z.strictObject({ resource }),
+    result: newestFilesSchema,
+  },
   "remote-site.write-term": { input: ofLink.extend({ files: filesTermSchema.nullable() }), result: nothing },
   /** Replaces the disk's files with the newest complete copy. Refused if they were active later than `term`, the sender's. */
   "remote-site.apply-copy": {

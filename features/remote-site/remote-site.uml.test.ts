@@ -54,7 +54,6 @@ const act = async (action: string) => {
   await screen.commit(action);
 };
 const choose = async (site: string, screenshot: string) => {
-  await screen.press("Choose Active Site…");
   await screen.dialog.getByRole("radio", { name: site }).check();
   await screen.dialog.getByLabel(/^I accept the loss/).check();
   await screen.shows(/^I accept the loss/, screenshot);
@@ -131,6 +130,7 @@ it("a lost site is taken over from the last copy, and becomes the standby when i
   await far.writeFile(file, "5, never sent");
   await far.run(["sync"]);
   await far.crash();
+  await screen.press("Choose Active Site…");
   await choose("disks", "site-lost");
   expect(await serves(await near())).toBe(true);
 
@@ -146,6 +146,19 @@ it("a lost site is taken over from the last copy, and becomes the standby when i
     stand.client.operate({ type: "remote-site.switch", clusterId: farId, resource, reason: "Planned" }),
   ).rejects.toThrow(/became active after far/);
   expect(await serves(await near())).toBe(true);
+  const { lastChanged } = await stand.client.call("readNewestSiteFiles", {
+    params: { id: farId, name: resource },
+  });
+  expect(lastChanged?.[0]).toEqual({
+    path: "orders",
+    at: 1000 * Number(await far.run(["stat", "--format=%Y", file])),
+  });
+  await screen.press("Choose Active Site…");
+  for (const site of ["disks", "far"]) {
+    const facts = () => screen.dialog.locator(`[data-copy=${site}]`).textContent();
+    await expect.poll(facts, { timeout: 60_000 }).toMatch(/Last written.*· orders/);
+    expect(await facts()).not.toContain(".snapshots");
+  }
   await choose("disks", "choose-site");
   expect(await serves(far)).toBe(false);
   expect(await far.run(["lvs", "Data"])).toContain("data-manual");

@@ -154,8 +154,9 @@ export const endpointRules: Readonly<Record<EndpointName, Rule>> = {
   // One file with everything about the cluster, meant to be sent to others.
   downloadSupportBundle: administrator,
 
-  // The answer has names of users' files.
+  // The answers have names of users' files.
   readCopies: administrator,
+  readNewestSiteFiles: administrator,
   compareFolder: operator,
   listFarms: viewer,
   checkFarm: administrator,

@@ -1,7 +1,8 @@
-import { mkdir } from "node:fs/promises";
+import { mkdir, realpath } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { requireClusterDisk } from "@/agent/disks/cluster-disks";
 import { isMounted, requireMounted } from "@/agent/disks/mounts";
+import { newestFilesIn } from "@/agent/disks/newest-files";
 import { makePrivateFolder } from "@/agent/disks/private-folder";
 import { runCommand } from "@/agent/run-command";
 import { readHostKey } from "@/agent/ssh/keys";
@@ -10,7 +11,7 @@ import { readFilesTerm, writeFilesTerm } from "@/features/remote-site/agent/file
 import { acceptFrom, forgetLinks } from "@/features/remote-site/agent/link-keys";
 import { copiesFolder, newestCopy } from "@/features/remote-site/agent/received-copies";
 import type { remoteSiteTasks } from "@/features/remote-site/protocol";
-import { RSYNC_COPY, RSYNC_EXACT_TIMES } from "@/features/snapshots/protocol";
+import { RSYNC_COPY, RSYNC_EXACT_TIMES, SNAPSHOT_FOLDER } from "@/features/snapshots/protocol";
 import { problemError } from "@/protocol/phrase";
 
 async function mountedDisk(resource: string) {
@@ -53,6 +54,10 @@ export const remoteSiteExecutors: { [Type in keyof typeof remoteSiteTasks]: Exec
   },
   async "remote-site.read-term"({ id, resource }) {
     return { files: await readFilesTerm(await mountedDisk(resource), id) };
+  },
+  async "remote-site.read-files"({ resource }) {
+    const folder = await realpath((await mountedDisk(resource)).mountPoint);
+    return newestFilesIn(folder, join(folder, SNAPSHOT_FOLDER));
   },
   async "remote-site.write-term"({ id, resource, files }) {
     await writeFilesTerm(await mountedDisk(resource), id, files);
