@@ -25,3 +25,7 @@ it("tells the last write only after a complete search (L3)", async () => {
   const files = await newestFilesIn(folder);
   expect([lastWriteOf(files), lastWriteOf({ ...files, isPartial: true })]).toEqual([300_000, null]);
 });
+
+it("does not take a folder that it cannot read for an empty one (L3)", async () => {
+  expect((await newestFilesIn(join(folder, "gone"))).isPartial).toBe(true);
+});
