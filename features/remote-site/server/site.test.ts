@@ -6,7 +6,7 @@ import { remoteSiteJob } from "@/features/remote-site/protocol";
 import { Site } from "@/features/remote-site/server/site";
 import { resourceDefinitionSchema } from "@/protocol/definition";
 import { sampleDefinition } from "@/server/clusters/sample-reports";
-import { commandNode } from "@/server/operations/engine/command-node";
+import { OperationRun } from "@/server/operations/engine/operation-run";
 
 const [NEAR, FAR, LINK] = [crypto.randomUUID(), crypto.randomUUID(), crypto.randomUUID()];
 const mount = mountResource("Web", { device: "/dev/Web/data", mountPoint: "/srv/web", fileSystem: "ext4" });
@@ -26,8 +26,9 @@ const load = async (clusterId: string) => ({
 /** Each look at the other cluster gets the next state. The last one stays. */
 async function findPeer(...states: object[]) {
   const stateOf = () => (states.length > 1 ? states.shift() : states[0]) as never;
-  const parts = { definitions: { load }, stateOf, commandNode: () => commandNode(stateOf) };
-  return (await Site.find({} as never, parts as never, { clusterId: NEAR, resource: "Web-Files" })).peer();
+  const parts = { definitions: { load }, stateOf };
+  const run = new OperationRun(LINK, "root", {} as never, () => {});
+  return (await Site.find(run, parts as never, { clusterId: NEAR, resource: "Web-Files" })).peer();
 }
 
 it("does not take a site for lost while its view is overdue for a moment (L3)", async () => {

@@ -14,6 +14,7 @@ import { TRANSFER_S } from "@/features/snapshots/protocol";
 import type { Definition } from "@/protocol/definition";
 import { phrase, problemError } from "@/protocol/phrase";
 import { revisionReason } from "@/protocol/revision-summary";
+import { commandNode } from "@/server/operations/engine/command-node";
 import { type ClusterParts, participantsOf } from "@/server/operations/engine/commander";
 import type { ExecutorParts } from "@/server/operations/engine/operation-kind";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
@@ -64,8 +65,7 @@ export class Site<Parts extends ClusterParts = ExecutorParts> {
   /** The other end; null: its cluster does not answer, or no longer has the link. */
   async peer({ waits = true } = {}): Promise<Site<Parts> | null> {
     const { peerClusterId: clusterId, id } = this.link;
-    // A takeover from a site whose view is only overdue would leave two active sites (L3).
-    if (waits) await this.parts.commandNode(clusterId, this.run).catch(() => null);
+    if (waits) await this.#awaitViewOfPeer();
     if (!this.parts.stateOf(clusterId)?.seenBy) return null;
     const { definition } = await this.parts.definitions.load(clusterId);
     const disk = clusterDisksOf(definition).find((each) => {
@@ -73,6 +73,16 @@ export class Site<Parts extends ClusterParts = ExecutorParts> {
       return link?.id === id && link.peerClusterId === this.place.clusterId;
     });
     return disk ? Site.find(this.run, this.parts, { clusterId, resource: disk.resource }) : null;
+  }
+
+  /** A takeover from a site whose view is only overdue would leave two active sites (L3). */
+  async #awaitViewOfPeer(): Promise<void> {
+    const state = () => this.parts.stateOf(this.link.peerClusterId);
+    if (state()?.seenBy) return;
+    await this.run.check(phrase("step.wait-known"), {}, async () => {
+      await commandNode(state).catch(() => null);
+      return { state: state()?.seenBy ? "succeeded" : "warning", finding: null };
+    });
   }
 
   async requirePeer(): Promise<Site<Parts>> {
