@@ -54,3 +54,15 @@ it.each<[string, SiteEnd, SiteEnd, string[], boolean]>([
     needsChoice,
   }),
 );
+
+it("does not date a standby by a copy that a takeover would ignore", () => {
+  expect(siteCopies(lost, end("standby", newer, 5)).copies[1]).toMatchObject({
+    standing: "behind",
+    writtenAt: null,
+  });
+});
+
+it("dates a standby by its copy if the other standby is lost, because a takeover applies it", () => {
+  const { copies } = siteCopies({ ...end("standby"), isPresent: false }, end("standby", older, 5));
+  expect(copies[1]).toMatchObject({ standing: "unknown", writtenAt: 5, behindSince: 5 });
+});

@@ -43,7 +43,10 @@ export function siteCopies(one: SiteEnd, other: SiteEnd): { copies: DataCopy[]; 
   const copies = [one, other].map((end): DataCopy => {
     const { name: place, link, isPresent } = end;
     if (end === newest) return dataCopy({ place, isPresent, standing: "newest", servedLast: true });
+    // A takeover applies no copy over files that were active.
+    const at = link?.files?.role === "active" ? null : (link?.receivedAt ?? null);
     if (!newest) {
+      const startsFromCopy = link?.role === "standby" && !(end === one ? other : one).isPresent;
       const evidence = phrase(link?.role === "active" ? "reason.site-diverged" : "reason.site-unknown");
       return dataCopy({
         place,
@@ -51,9 +54,9 @@ export function siteCopies(one: SiteEnd, other: SiteEnd): { copies: DataCopy[]; 
         standing: "unknown",
         servedLast: later && end === later,
         evidence,
+        ...(startsFromCopy && { writtenAt: at, behindSince: at }),
       });
     }
-    const at = link?.receivedAt ?? null;
     const ignoresCopies = newest.isPresent && (link?.role === "active" || newest.link?.role === "standby");
     // Choosing it keeps its own files, not a copy that it has received.
     if (ignoresCopies || (at === null && wasActive(link?.files)))

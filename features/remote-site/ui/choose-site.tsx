@@ -32,7 +32,7 @@ export function ChooseSite({ clusterId, resource }: { clusterId: string; resourc
   const { copies, needsChoice } = siteCopies(here, there);
   const dated = copies.map((copy) => ({
     ...copy,
-    writtenAt: copy.writtenAt ?? lastWriteOf(ownFilesOf(copy)?.data),
+    writtenAt: copy.writtenAt ?? lastWriteOf(ownFilesOf(copy)?.files),
   }));
   return (
     <ChooseCopy
@@ -41,8 +41,8 @@ export function ChooseSite({ clusterId, resource }: { clusterId: string; resourc
       dataSet={{ ...found.dataSet, copies: dated, needsChoice }}
       intro={t(here.isPresent && there.isPresent ? "choose.both" : "choose.lost")}
       details={(copy) => {
-        const files = ownFilesOf(copy);
-        return files && (files.isPending ? <Spinner /> : <NewestFileList files={files.data} />);
+        const own = ownFilesOf(copy);
+        return own && (own.isPending ? <Spinner /> : <NewestFileList files={own.files} />);
       }}
       draft={(place, reason) => {
         const [id, chosen, other] =
