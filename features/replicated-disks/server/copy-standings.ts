@@ -1,5 +1,5 @@
 import type { DrbdVolume } from "@/features/replicated-disks/protocol";
-import type { Place } from "@/features/replicated-disks/server/disk-places";
+import { type Place, usersAmong } from "@/features/replicated-disks/server/disk-places";
 import { type DataCopy, dataCopy, isUpToDate, type Standing } from "@/protocol/application";
 import { phrase } from "@/protocol/phrase";
 import type { Phrase } from "@/protocol/problem";
@@ -31,7 +31,7 @@ export function standingsOf(
   );
   const isSplit = wereChangedApart(places);
   const newest = isSplit ? null : newestOf(places, earlier);
-  const user = places.find(({ isInUse }) => isInUse);
+  const [user] = usersAmong(places);
   return places.map((place) => {
     const was = earlier(place);
     const [standing, evidence]: Verdict = place.lacks
@@ -65,7 +65,7 @@ function newestOf(all: readonly Place[], earlier: Earlier): { place: Place; evid
   const nobodyWroteAlone = !places.some(({ volume }) => wroteAlone(volume));
   const candidates: [Place | undefined, Phrase | null][] = [
     [
-      first(places.filter((each) => each.isInUse && (!each.volume || isUsable(each)))),
+      first(usersAmong(places).filter((each) => !each.volume || isUsable(each))),
       phrase("evidence.disk-in-use"),
     ],
     [first(places.filter((each) => isUsable(each) && isConnected(each))), null],

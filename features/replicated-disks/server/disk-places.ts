@@ -19,11 +19,17 @@ export interface Place {
   cannotStart: boolean;
   /** By DRBD's word, or by Pacemaker's if the agent is silent. */
   isInUse: boolean;
+  /** By Pacemaker's word. */
+  isPromoted: boolean;
   /** The handler's constraint names it. */
   isNamed: boolean;
   /** The handler's constraint forbids its use. null: no agent reports it, or a disk of other tools may have no handler. */
   isBarred: boolean | null;
 }
+
+/** In a split brain, two copies can be in use. The one that the cluster uses comes first. */
+export const usersAmong = (places: readonly Place[]): Place[] =>
+  places.filter(({ isInUse }) => isInUse).toSorted((a, b) => Number(b.isPromoted) - Number(a.isPromoted));
 
 /** The disk below does not answer. */
 export const failedStates = ["Diskless", "Failed", "Detaching"];
@@ -56,6 +62,7 @@ export function placesOf(
     const setup = volume?.setup ?? copy?.setup;
     const hasFailed = volume ? failedStates.includes(volume.disk) : setup?.deviceBytes === null;
     const hasNone = !volume && (banned.includes(node) || (isMadeHere && copy !== undefined && !setup));
+    const isPromoted = Boolean(isPromotedOn(node));
     const is = (other: string | undefined) => other?.toLowerCase() === allowedOn?.toLowerCase();
     return {
       node,
@@ -66,7 +73,8 @@ export function placesOf(
       cannotStart: (pacemaker?.failures ?? []).some(
         (each) => isInstanceOf(each.resource, name) && each.node === node && each.operation === "start",
       ),
-      isInUse: volume ? volume.role === "Primary" : host === null && Boolean(isPromotedOn(node)),
+      isInUse: volume ? volume.role === "Primary" : host === null && isPromoted,
+      isPromoted,
       // Without the console's wrapper, the handler writes the host name.
       isNamed: Boolean(allowedOn) && (is(node) || is(host?.hostname)),
       isBarred: allowedOn ? !is(node) : allowedOn === null && isMadeHere ? false : null,

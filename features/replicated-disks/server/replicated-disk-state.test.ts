@@ -94,6 +94,17 @@ describe("a replicated disk", () => {
     expect(changed("bef8", "bef8")).toMatchObject([{ state: "apart" }]);
   });
 
+  it.each(["alpha", "beta"])("that is primary on both nodes is served by %s if Pacemaker says so", (node) => {
+    const reports = sampleReports(NOW);
+    for (const [i, { host }] of Object.values(reports).entries())
+      if (host) host.drbd = told("both-changed-alpha", { current: `${i}ef8`, before: "96c9" });
+    const evidence = collectEvidence(definition, reports, NOW, false);
+    evidence.chosen?.pacemaker.resources.push({ name: "Data", role: "promoted", nodes: [node] } as never);
+    const { state, dataSets } = replicatedDisksPart(definition, evidence);
+    expect(state).toMatchObject([{ state: "both-changed", node }]);
+    expect(dataSets?.[0]?.copies.filter(({ servedLast }) => servedLast)).toMatchObject([{ place: node }]);
+  });
+
   it("of which only an old copy can be reached is not used, and has no newest copy", () => {
     const old = told("both-changed-bravo", { current: "a5fc", before: "96c9" }).map((volume) => ({
       ...volume,

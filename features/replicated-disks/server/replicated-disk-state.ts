@@ -7,7 +7,12 @@ import {
   wereChangedApart,
 } from "@/features/replicated-disks/server/copy-standings";
 import { dataGapsOf } from "@/features/replicated-disks/server/data-gaps";
-import { failedStates, type Place, placesOf } from "@/features/replicated-disks/server/disk-places";
+import {
+  failedStates,
+  type Place,
+  placesOf,
+  usersAmong,
+} from "@/features/replicated-disks/server/disk-places";
 import { type DataCopy, type DataSet, isUpToDate } from "@/protocol/application";
 import type { ClusterState } from "@/protocol/console-state";
 import { phrase } from "@/protocol/phrase";
@@ -76,7 +81,7 @@ function protectionOf(
   const isUsable = (place: Place) =>
     place.volume?.disk === "UpToDate" &&
     (place.isInUse || isConnected(place) || (!place.isBarred && standingOf(place) !== "behind"));
-  const leading = running.find(({ isInUse }) => isInUse) ?? running.find(isUsable);
+  const leading = usersAmong(running)[0] ?? running.find(isUsable);
   const silentUser = places.find(({ isInUse, volume }) => isInUse && !volume);
   const details = leading?.volume?.details;
   const behind = (leading?.volume?.peers ?? []).flatMap(({ behindKib }) => behindKib ?? []);
