@@ -32,7 +32,7 @@ async function findPeer(...states: object[]) {
 }
 
 it("does not take a site for lost while its view is overdue for a moment (L3)", async () => {
-  const peer = await findPeer({ seenBy: null }, { seenBy: null }, { seenBy: "alpha" });
+  const peer = await findPeer(...Array(6).fill({ seenBy: null }), { seenBy: "alpha" });
   expect(peer?.link.role).toBe("active");
 });
 
