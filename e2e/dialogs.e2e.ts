@@ -14,7 +14,7 @@ test("every dialog is reached, walked and left by keyboard alone, and each of it
   stand,
   webCluster,
 }) => {
-  test.setTimeout(30_000 * Object.keys(triedDialogs).length);
+  test.setTimeout(300_000);
   const alpha = stand.lab.host("alpha");
   const home = `/clusters/${webCluster.id}/`;
   const decided = async () => ({
