@@ -52,6 +52,8 @@ beforeAll(async () => {
   }
   await run("alpha", "drbdadm", "wait-connect", "r0");
   await run("alpha", "drbdadm", "--", "--clear-bitmap", "new-current-uuid", "r0/0");
+  // Not the first node, which the console could name by chance.
+  await run("bravo", "drbdadm", "primary", "r0");
   await run("alpha", "cibadmin", "--create", "--scope", "resources", "--xml-text", clone);
   await stand.client.operate({ type: "cluster.take-over-changes", clusterId: cluster.id });
 }, 500_000);
@@ -118,6 +120,7 @@ it("a disk that others replicate is shown as protected, and as not protected wit
 
 it("after both nodes wrote and the owner crashes, the old data is not used, also while the agents are off", async () => {
   const { owner, standby } = await changeBoth();
+  expect(owner).toBe("bravo");
   const troubles = ["attention.disk-both-changed"];
   expect(await isShown("both-changed")).toEqual({ node: owner, survives: 0, troubles });
   await until("the old copy is marked", 30, async () => (await diskOn(standby)).startsWith("Outdated"));
