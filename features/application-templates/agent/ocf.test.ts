@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { chmod, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { type AddressInfo, createServer, type Server } from "node:net";
 import { tmpdir } from "node:os";
@@ -11,6 +12,9 @@ const agents = fileURLToPath(new URL("ocf", import.meta.url));
 let folder = "";
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), "understudy-ocf-"));
+});
+afterEach(async () => {
+  for (const file of await readdir(folder)) await rm(join(folder, file));
 });
 afterAll(() => rm(folder, { recursive: true, force: true }));
 
@@ -71,8 +75,6 @@ describe("the check of an answer", () => {
   afterEach(async () => {
     await new Promise((resolve) => (server ? server.close(resolve) : resolve(null)));
     server = null;
-    await act("answer", "stop");
-    for (const file of await readdir(folder)) await rm(join(folder, file));
   });
   /** A server on loopback that says `greeting` and answers each line with `answer`. */
   async function serve(greeting: string, answer = "") {
@@ -135,6 +137,7 @@ describe("the check of an answer", () => {
 
 describe("a program with its own commands", () => {
   const script = () => join(folder, "shop control");
+  const running = () => join(folder, "it runs; $HOME");
   /** Start, stop and status of a program that is a file. */
   async function commands() {
     await writeFile(
@@ -142,7 +145,7 @@ describe("a program with its own commands", () => {
       '#!/bin/sh\ncase "$1" in start) : >"$2" ;; stop) rm "$2" ;; status) test -e "$2" ;; esac\n',
     );
     await chmod(script(), 0o755);
-    const command = (action: string) => `"${script()}" ${action} '${join(folder, "it runs; $HOME")}'`;
+    const command = (action: string) => `"${script()}" ${action} '${running()}'`;
     return { start: command("start"), stop: command("stop"), status: command("status") };
   }
 
@@ -154,6 +157,45 @@ describe("a program with its own commands", () => {
     for (const action of ["start", "start", "monitor"]) expect(await exitOf(action)).toBe(SUCCESS);
     for (const action of ["stop", "stop"]) expect(await exitOf(action)).toBe(SUCCESS);
     expect(await exitOf("monitor")).toBe(NOT_RUNNING);
+  });
+
+  it.each([
+    ["fails", "/bin/false"],
+    ["is missing", "/srv/shop/none"],
+  ])("is failed, and is really stopped, if its status command %s while it runs (L3)", async (_, status) => {
+    const shop = await commands();
+    await act("program", "start", shop);
+    expect((await act("program", "monitor", { ...shop, status })).exitCode).toBe(FAILED);
+    expect(existsSync(running())).toBe(true);
+    expect((await act("program", "stop", { ...shop, status })).exitCode).toBe(SUCCESS);
+    expect(existsSync(running())).toBe(false);
+  });
+
+  it("does not report a stop if its script disappeared while it ran (L3)", async () => {
+    const shop = await commands();
+    await writeFile(running(), "");
+    expect((await act("program", "monitor", shop)).exitCode).toBe(SUCCESS);
+    await rm(script());
+    expect(await act("program", "stop", shop)).toMatchObject({
+      exitCode: FAILED,
+      stderr: expect.stringContaining("the stop command is missing"),
+    });
+  });
+
+  it("stops without an error after it crashed, although its stop command fails then", async () => {
+    const shop = await commands();
+    await act("program", "start", shop);
+    await rm(running());
+    expect((await act("program", "stop", shop)).exitCode).toBe(SUCCESS);
+  });
+
+  it("is stopped on a node that never had its script, also after a start was tried", async () => {
+    const shop = await commands();
+    await rm(script());
+    const exitOf = async (action: string) => (await act("program", action, shop)).exitCode;
+    expect(await exitOf("monitor")).toBe(NOT_RUNNING);
+    expect(await exitOf("start")).toBe(NOT_INSTALLED);
+    expect(await exitOf("stop")).toBe(SUCCESS);
   });
 
   it("fails with a reason when a command fails", async () => {
@@ -192,6 +234,16 @@ sleep 60;`;
     return { httpd, configfile };
   }
   const commandLine = (pid: number) => readFile(`/proc/${pid}/cmdline`, "utf8").catch(() => "");
+
+  it("is still found, and stopped, after its PID file was deleted (L3)", async () => {
+    const web = await parameters();
+    await act("nginx", "start", web);
+    const processes = (await readFile(pidFile(), "utf8")).split(" ").map(Number);
+    await rm(pidFile());
+    expect((await act("nginx", "monitor", web)).exitCode).toBe(SUCCESS);
+    expect((await act("nginx", "stop", web)).exitCode).toBe(SUCCESS);
+    expect(await Promise.all(processes.map(commandLine))).toEqual(["", ""]);
+  });
 
   it("is found by an included pid directive, and its stop ends the workers of a killed master", async () => {
     const web = await parameters();
