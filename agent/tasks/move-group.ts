@@ -6,6 +6,7 @@ import {
   withoutCliConstraints,
 } from "@/agent/pacemaker/cib-changes";
 import { ClusterIdle } from "@/agent/pacemaker/cluster-idle";
+import { isOnline } from "@/agent/pacemaker/is-online";
 import { readCrmMon, readParsedCib } from "@/agent/pacemaker/live";
 import { simulate, simulateToEnd } from "@/agent/pacemaker/simulation";
 import type { XmlElement } from "@/agent/pacemaker/xml";
@@ -100,8 +101,8 @@ async function waitUntilThere(input: Input, context: TaskContext): Promise<void>
       const isThere = resources.every((name) => {
         const resource = view.resources.find((one) => one.name === name);
         return (
-          resource?.active &&
-          resource.role === "started" &&
+          resource?.role === "started" &&
+          isOnline(resource) &&
           resource.nodes.length === 1 &&
           resource.nodes[0] === node
         );

@@ -1,4 +1,5 @@
 import { unknownNode, withChange, withoutCliConstraints } from "@/agent/pacemaker/cib-changes";
+import { isOnline } from "@/agent/pacemaker/is-online";
 import { readCrmMon, readParsedCib } from "@/agent/pacemaker/live";
 import { simulate } from "@/agent/pacemaker/simulation";
 import { runCommand } from "@/agent/run-command";
@@ -64,7 +65,9 @@ async function waitUntilPromoted(input: Input, context: TaskContext): Promise<vo
     context,
     seconds,
     async () => {
-      const promoted = (await readCrmMon()).resources.filter(({ role }) => role === "promoted");
+      const promoted = (await readCrmMon()).resources.filter(
+        (each) => each.role === "promoted" && isOnline(each),
+      );
       return endsOn(Object.fromEntries(promoted.map(({ name, nodes }) => [name, nodes])), input);
     },
     () => problemError({ code: "promoted.timeout", params: { group, node, seconds } }),

@@ -1,4 +1,5 @@
 import { ClusterIdle } from "@/agent/pacemaker/cluster-idle";
+import { isOnline } from "@/agent/pacemaker/is-online";
 import { readCrmMon } from "@/agent/pacemaker/live";
 import { failureOf, heldBack } from "@/agent/tasks/given-up";
 import { type Executor, waitUntil } from "@/agent/tasks/task-context";
@@ -21,10 +22,7 @@ export const waitForResources: Executor<"resources.wait"> = async (
       const settled = (name: string, wanted: boolean) => {
         const all = view.resources.filter((resource) => resource.name === name);
         return wanted
-          ? all.some(
-              ({ active: runs, role, pending }) =>
-                runs && !pending && (role === "started" || role === "promoted" || role === "unpromoted"),
-            )
+          ? all.some((each) => isOnline(each) && !each.pending)
           : all.every(({ active: runs, pending }) => !runs && !pending);
       };
       left = [

@@ -1,0 +1,33 @@
+import { readFileSync } from "node:fs";
+import { expect, test, vi } from "vitest";
+import { parseCrmMon } from "@/agent/pacemaker/crm-mon";
+import { readCrmMon } from "@/agent/pacemaker/live";
+import { waitForResources } from "@/agent/tasks/wait-for-resources";
+
+vi.mock("@/agent/pacemaker/live", () => ({ readCrmMon: vi.fn() }));
+vi.mock("@/agent/pacemaker/crm-resource", () => ({
+  waitUntilSettled: () => Promise.reject(new Error("busy")),
+}));
+
+const running = readFileSync(new URL("../pacemaker/recorded/crm-mon-running.xml", import.meta.url), "utf8");
+const failed = running.replaceAll('failed="false"', 'failed="true"');
+
+function waitWith(status: string) {
+  vi.mocked(readCrmMon).mockResolvedValue(parseCrmMon(status));
+  const context = {
+    step() {},
+    signal: new AbortController().signal,
+    cancelTask: () => false,
+    remainingMs: () => 0,
+  };
+  return waitForResources({ active: ["Web-Server"], inactive: [], seconds: 0 }, context);
+}
+
+test("a resource whose start has just failed is not online", async () => {
+  await expect(waitWith(failed)).rejects.toMatchObject({ problem: { code: "resources.not-settled" } });
+});
+
+test("a resource is online if it runs, also with a failure that the cluster ignores", async () => {
+  for (const status of [running, failed.replaceAll('failure_ignored="false"', 'failure_ignored="true"')])
+    await expect(waitWith(status)).resolves.toHaveProperty("waitedMs");
+});
