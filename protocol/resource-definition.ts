@@ -17,8 +17,15 @@ export const resourceDefinitionSchema = z.strictObject({
   /** false: taken offline by an administrator (Pacemaker's target-role=Stopped). */
   online: z.boolean().default(true),
   monitorSeconds: z.number().int().min(1).max(86400).default(10),
-  /** Timeout of start and stop, seconds ("pending timeout"). null: what the agent's metadata advises. */
+  /** Timeout of start and stop, seconds ("pending timeout"). null: a minute. */
   pendingTimeoutSeconds: z.number().int().min(1).max(86400).nullable().default(null),
+  monitorTimeoutSeconds: z
+    .number()
+    .int()
+    .min(1)
+    .max(86400)
+    .optional()
+    .describe("missing: the timeout of start and stop"),
   /** It keeps running while it moves, if its agent can do that (Pacemaker's allow-migrate). */
   liveMigration: z.boolean().optional(),
 });

@@ -21,12 +21,12 @@ export const makeGroup = (group: GroupDefinition): Group =>
 /** A member of a group as Pacemaker has it. */
 export function makePrimitive(resource: ResourceDefinition): Primitive {
   const [standard = "", ...rest] = resource.type.split(":");
-  const timeout = `${resource.pendingTimeoutSeconds ?? DEFAULT_TIMEOUT_SECONDS}s`;
-  const operation = (name: string, interval: string) => ({
+  const pendingSeconds = resource.pendingTimeoutSeconds ?? DEFAULT_TIMEOUT_SECONDS;
+  const operation = (name: string, interval: string, timeoutSeconds = pendingSeconds) => ({
     id: `${resource.name}.${name}`,
     name,
     interval,
-    timeout,
+    timeout: `${timeoutSeconds}s`,
   });
   return primitiveSchema.parse({
     element: "primitive",
@@ -42,7 +42,7 @@ export function makePrimitive(resource: ResourceDefinition): Primitive {
     }),
     operations: {
       operations: [
-        operation("monitor", `${resource.monitorSeconds}s`),
+        operation("monitor", `${resource.monitorSeconds}s`, resource.monitorTimeoutSeconds),
         operation("start", "0s"),
         operation("stop", "0s"),
         ...(resource.liveMigration ? [operation("migrate_to", "0s"), operation("migrate_from", "0s")] : []),

@@ -115,6 +115,11 @@ describe("PostgreSQL's directories", () => {
   const { parameters } = completeDraft("postgresql");
   const follow = (next: Record<string, string>) => templateOf("postgresql").follow?.(next);
 
+  it("win over postgresql.conf, also beside the administrator's own start options", () => {
+    const draft = completeDraft("postgresql", { parameters: { ...parameters, start_opt: "-N 50" } });
+    expect(resourcesOf(draft)[1]?.parameters.start_opt).toMatch(/^-N 50 -c data_directory=\$PGDATA /);
+  });
+
   it("follow the release of the nodes", () => {
     expect(parameters).toMatchObject({
       pgctl: "/usr/lib/postgresql/15/bin/pg_ctl",

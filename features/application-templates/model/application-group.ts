@@ -7,7 +7,7 @@ import {
   runsEverywhere,
 } from "@/features/application-templates/model/application-draft";
 import { templateOf } from "@/features/application-templates/templates/all";
-import type { Check, Part } from "@/features/application-templates/templates/template";
+import type { Check, Parameters, Part } from "@/features/application-templates/templates/template";
 import { FAST_ADDRESS_AGENT } from "@/protocol/resource-claims";
 import { isIPv6Form } from "@/protocol/subnet";
 
@@ -17,6 +17,7 @@ export interface Member {
   parameters: Record<string, string>;
   monitorSeconds?: number;
   pendingTimeoutSeconds?: number;
+  monitorTimeoutSeconds?: number;
   liveMigration?: boolean;
 }
 
@@ -27,6 +28,8 @@ const QUICK_CHECK_SECONDS = 3;
  * process that ended is restarted where it was.
  */
 const PATIENCE_SECONDS = 25;
+/** A start may take long, but a check that hangs must still be noticed soon. */
+const recoveryTimeouts = { pendingTimeoutSeconds: 600, monitorTimeoutSeconds: 60 };
 
 /** The timeout of a slow application's resources. */
 export function timeoutOf({ template }: ApplicationDraft): Pick<Member, "pendingTimeoutSeconds"> {
@@ -38,17 +41,24 @@ export function timeoutOf({ template }: ApplicationDraft): Pick<Member, "pending
 export function partsOf(draft: ApplicationDraft, site: ApplicationSite): Member[] {
   const { parts, partsBefore } = templateOf(draft.template);
   return [...(partsBefore?.(mountPointOf(draft, site)) ?? []), ...parts].map((part: Part) => {
-    const { suffix, type, parameters, liveMigration } = part;
+    const { suffix, type, parameters, liveMigration, recoversAtStart, appended } = part;
     const given = typeof parameters === "function" ? parameters(undefined) : parameters;
     return {
       name: `${draft.name}-${suffix}`,
       type: type ?? draft.service,
-      parameters: { ...(part === parts[0] ? draft.parameters : given) },
-      ...timeoutOf(draft),
+      parameters: withAppended(part === parts[0] ? draft.parameters : given, appended),
+      ...(recoversAtStart ? recoveryTimeouts : timeoutOf(draft)),
       ...(liveMigration && { liveMigration }),
     };
   });
 }
+
+const withAppended = (entered: Parameters = {}, appended: Parameters = {}): Member["parameters"] => ({
+  ...entered,
+  ...Object.fromEntries(
+    Object.entries(appended).map(([name, words]) => [name, `${entered[name] ?? ""} ${words}`.trim()]),
+  ),
+});
 
 /** Where nothing else has to start, the address is most of a takeover, so it gets the faster agent. */
 function addressOf(draft: ApplicationDraft, site: ApplicationSite): Member {

@@ -17,6 +17,7 @@ export const mariadb: Template = {
       suffix: "Database",
       // The resource agent `mariadb` is only for replication.
       type: "ocf:heartbeat:mysql",
+      recoversAtStart: true,
       parameters: {
         ...mysqlFiles,
         ...{ binary: "/usr/bin/mariadbd-safe", client_binary: "/usr/bin/mariadb" },

@@ -14,7 +14,7 @@ export const mysql: Template = {
     zh: "Debian 不提供 MySQL 软件包，此模板未经测试。请安装 Oracle 提供的 MySQL，或改用 MariaDB。",
   },
   words: "database sql 数据库",
-  parts: [{ suffix: "Database", type: "ocf:heartbeat:mysql", parameters: mysqlFiles }],
+  parts: [{ suffix: "Database", type: "ocf:heartbeat:mysql", parameters: mysqlFiles, recoversAtStart: true }],
   started: { mysql: "mysql-server" },
   sameFiles: ["config"],
   data: { parameter: "datadir", mountPoint: "/var/lib/mysql" },

@@ -25,6 +25,12 @@ function usual(release: Release | undefined) {
   };
 }
 
+/**
+ * Without these, the directory and port in postgresql.conf would win. pg_ctl's shell expands the variables, so the options follow
+ * later changes of the resource's parameters.
+ */
+const START_OPTIONS = `-c data_directory=$PGDATA -p \${OCF_RESKEY_pgport:-5432}`;
+
 export const postgresql: Template = {
   name: { en: "PostgreSQL", zh: "PostgreSQL" },
   about: {
@@ -36,7 +42,15 @@ export const postgresql: Template = {
     zh: "Debian 的 PostgreSQL 默认只接受本机连接。请在每个节点上设置 listen_addresses = '*'，并在 pg_hba.conf 中允许客户端连接。",
   },
   words: "database sql postgres pgsql 数据库",
-  parts: [{ suffix: "Database", type: "ocf:heartbeat:pgsql", parameters: usual }],
+  parts: [
+    {
+      suffix: "Database",
+      type: "ocf:heartbeat:pgsql",
+      parameters: usual,
+      recoversAtStart: true,
+      appended: { start_opt: START_OPTIONS },
+    },
+  ],
   started: { postgresql: "postgresql" },
   sameFiles: ["config"],
   data: { parameter: "pgdata", mountPoint: "/var/lib/postgresql", canReplicate: true },

@@ -16,6 +16,10 @@ export interface Part {
   parameters?: Parameters | ((release: Release | undefined) => Parameters);
   /** It keeps running while it moves. */
   liveMigration?: true;
+  /** Its start may replay a long log after a crash. */
+  recoversAtStart?: true;
+  /** Parameter → words that it needs, after those that were entered. */
+  appended?: Parameters;
 }
 
 /** How a client asks the application. See the parameters of the resource agent in agent/ocf/answer. */

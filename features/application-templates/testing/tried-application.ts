@@ -16,6 +16,8 @@ export interface TriedApplication {
   lab?: LabOptions;
   /** The folder with the data: it is moved to the shared disk, which is mounted there. */
   data?: string;
+  /** Mounts the disk here instead. */
+  mountPoint?: string;
   /** Configures the service on a node, before the cluster has it. */
   prepare?(host: LabHost, address?: string): Promise<unknown>;
   /** A client stores an order once, which it must find after every failover. */

@@ -26,7 +26,7 @@ export async function createApplication(
   name: string,
   address: string,
 ): Promise<void> {
-  const { template, data } = tried;
+  const { template, data, mountPoint } = tried;
   await install(scene, [...tried.packages, ...(data ? ["psmisc", "kmod"] : [])], diskNodes, tried.lab?.suite);
   await install(scene, tried.clients, ["charlie"], tried.lab?.suite);
   await onNodes(scene, async (host) => {
@@ -38,6 +38,7 @@ export async function createApplication(
     ...tried.settings,
     ...(templateOf(template).data && { "Where is its data": data ? "disk" : "nowhere" }),
     ...(data && { Device: DISK }),
+    ...(mountPoint && { "Mounted at": mountPoint }),
   };
   await fillWizard(scene, { template, name, addresses: { Address: address }, settings });
   await followAdvice(scene);
