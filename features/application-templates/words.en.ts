@@ -33,6 +33,8 @@ export const application = {
   port: "Port",
   portHint:
     "The cluster connects to it to check that the application answers. If it does not answer for a while, the group moves to another node. Leave it empty to check only the process.",
+  hostName: "Host name of the site",
+  hostNameHint: "The cluster requests this site's start page. Leave it empty to check the default site.",
   data: "Where is its data?",
   dataPlace: {
     choose: "(choose a place)",
@@ -72,6 +74,7 @@ export const application = {
     notFree: "The address is already in use on its network.",
     service: "Choose a service.",
     port: "Enter a port from 1 to 65535.",
+    hostName: "Enter one host name, such as www.example.org.",
     data: "Choose where the data is.",
     device: "Enter the device.",
     directory: "Enter the full path of the directory.",

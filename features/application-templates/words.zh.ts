@@ -30,6 +30,8 @@ export const application: typeof en = {
   port: "端口",
   portHint:
     "群集连接此端口以检查应用程序是否响应。如果持续无响应，该组会移动到另一个节点。留空则只检查进程。",
+  hostName: "网站域名",
+  hostNameHint: "群集会请求该网站的首页。留空则检查默认网站。",
   data: "数据存放在哪里？",
   dataPlace: {
     choose: "（选择位置）",
@@ -67,6 +69,7 @@ export const application: typeof en = {
     notFree: "该地址在其网络上已被占用。",
     service: "请选择一项服务。",
     port: "请输入 1 到 65535 之间的端口。",
+    hostName: "请输入一个域名，例如 `www.example.org`。",
     data: "请选择数据的存放位置。",
     device: "请输入设备。",
     directory: "请输入目录的完整路径。",

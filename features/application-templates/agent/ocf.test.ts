@@ -108,6 +108,15 @@ describe("the check of an answer", () => {
     });
   });
 
+  it.each([
+    ["", "true", SUCCESS],
+    ["", "false", FAILED],
+    ["HTTP/1.1 503 Busy", "true", FAILED],
+  ])("ends for the answer %j and may_close=%s with %i", async (answer, may_close, exitCode) => {
+    const asked = { ...(await serve("", answer)), send: "GET", expect: "^HTTP/1.1 2", may_close };
+    expect((await act("answer", "start", asked)).exitCode).toBe(exitCode);
+  });
+
   it("is patient with a short silence, and fails at once after a long one", async () => {
     const at = await serve("");
     expect((await act("answer", "start", at)).exitCode).toBe(SUCCESS);

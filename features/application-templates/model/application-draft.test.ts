@@ -54,6 +54,16 @@ describe("an application", () => {
     expect(checked("postgresql", { parameters: { ...parameters, pgport: "5433" } })).toBe("5433");
   });
 
+  it.each([
+    [" Library.example.org ", "library.example.org"],
+    ["https://library.example.org/start", "library.example.org"],
+    ["例子.example", "xn--fsqu00a.example"],
+  ])("is asked for the site %j, and must then send a page", (hostName, sent) => {
+    const parameters = resourcesOf(completeDraft("nginx", { hostName })).at(-1)?.parameters;
+    expect(parameters?.send).toBe(String.raw`GET / HTTP/1.0\r\nHost: ${sent}\r\n\r\n`);
+    expect(parameters).not.toHaveProperty("may_close");
+  });
+
   it.each<[TemplateId, Partial<ApplicationDraft>, string[]]>([
     ["nginx", { name: "" }, ["name"]],
     ["nginx", { name: "1 bad" }, ["name"]],
@@ -64,6 +74,8 @@ describe("an application", () => {
     ["nginx", { address: "192.0.2.255" }, ["address"]],
     ["nginx", { address: "203.0.113.5" }, ["address"]],
     ["nginx", { address: "192.0.2.11" }, ["address"]],
+    ["nginx", { hostName: "a.example.org b.example.org" }, ["hostName"]],
+    ["nginx", { hostName: "*.example.org" }, ["hostName"]],
     ["nginx", { port: "http" }, ["port"]],
     ["nginx", { port: "70000" }, ["port"]],
     ["service", { service: "systemd:till" }, ["service"]],

@@ -29,6 +29,8 @@ export interface ApplicationDraft {
   parameters: Parameters;
   /** Where the application is asked whether it answers; empty: it is not. */
   port: string;
+  /** Of the web site that is asked, as entered; empty: the server's default site. */
+  hostName: string;
   data: DataPlace | "";
   /** The group whose disk has the data. */
   diskGroup: string;
@@ -52,6 +54,7 @@ const noAnswers = {
   secondAddress: "",
   database: "",
   share: "",
+  hostName: "",
   parameters: null,
   port: null,
   data: null,

@@ -6,6 +6,7 @@ import {
   mountPointOf,
 } from "@/features/application-templates/model/application-draft";
 import { applicationPlan, plannedGroups } from "@/features/application-templates/model/application-plan";
+import { hostNameOf } from "@/features/application-templates/model/host-name";
 import { templateOf } from "@/features/application-templates/templates/all";
 import { ipAddressSchema, objectNameSchema, textSchema } from "@/protocol/names";
 import { claimKey, claimsOf, type ResourceClaim } from "@/protocol/resource-claims";
@@ -23,6 +24,7 @@ export interface ApplicationFault {
     | "inUse"
     | "service"
     | "port"
+    | "hostName"
     | "data"
     | "device"
     | "directory"
@@ -54,6 +56,7 @@ export function applicationFaults(draft: ApplicationDraft, site: ApplicationSite
   Object.assign(faults, addressFaults(draft, site));
   if (part?.type === null && !/^systemd:\S+$/.test(draft.service)) faults.service = { what: "service" };
   if (askedCheck(template) && draft.port !== "" && !isPort(draft.port)) faults.port = { what: "port" };
+  if (draft.hostName.trim() !== "" && !hostNameOf(draft.hostName)) faults.hostName = { what: "hostName" };
   if (draft.data === "" || (draft.data === "group" && !chosenDisk(draft, site)))
     faults.data = { what: "data" };
   else if (template.data?.isFixed && mountPointOf(draft, site) !== template.data.mountPoint)

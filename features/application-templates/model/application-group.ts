@@ -6,6 +6,7 @@ import {
   portOf,
   runsEverywhere,
 } from "@/features/application-templates/model/application-draft";
+import { hostNameOf } from "@/features/application-templates/model/host-name";
 import { templateOf } from "@/features/application-templates/templates/all";
 import type { Check, Parameters, Part } from "@/features/application-templates/templates/template";
 import { FAST_ADDRESS_AGENT } from "@/protocol/resource-claims";
@@ -113,13 +114,16 @@ function checkParameters(draft: ApplicationDraft, check: Check): Record<string, 
   if ("command" in check) return { command: check.command(draft.address), ...patience };
   const port = portOf(draft, check);
   if (port === null) return null;
-  const { protocol, send, expect, everywhere } = check;
+  const { protocol, expect, everywhere, mayClose } = check;
+  const hostName = hostNameOf(draft.hostName);
+  const send = (hostName && check.sendForSite?.(hostName)) || check.send;
   return {
     ...(draft.address !== "" && { address: draft.address }),
     port: String(port),
     ...(protocol && { protocol }),
     ...(send && { send }),
     ...(expect && { expect }),
+    ...(mayClose && !hostName && { may_close: "true" }),
     ...(everywhere ? {} : patience),
   };
 }

@@ -1,4 +1,9 @@
-import { listenAt, type Template, webCheck } from "@/features/application-templates/templates/template";
+import {
+  HELPER_FOLDER,
+  listenAt,
+  type Template,
+  webCheck,
+} from "@/features/application-templates/templates/template";
 
 export const apache: Template = {
   name: { en: "Apache", zh: "Apache" },
@@ -10,12 +15,14 @@ export const apache: Template = {
   parts: [
     {
       ...{ suffix: "Server", type: "ocf:heartbeat:apache" },
-      parameters: { configfile: "/etc/apache2/apache2.conf" },
+      parameters: {
+        configfile: "/etc/apache2/apache2.conf",
+        envfiles: `/etc/apache2/envvars ${HELPER_FOLDER}/apache-check`,
+      },
     },
   ],
   canRunEverywhere: true,
   started: { apache2: "apache2" },
-  // Without it the agent asks the server with curl, over an interface on which the group's address does not answer.
   programs: { "/usr/bin/wget": "wget" },
   sameFiles: ["configfile"],
   data: { mountPoint: "/var/www", isOptional: true },

@@ -14,7 +14,8 @@ export const nginx: Template = {
   started: { nginx: "nginx" },
   sameFiles: ["configfile"],
   data: { mountPoint: "/var/www", isOptional: true },
-  checks: [webCheck],
+  // Many servers refuse unknown host names with "return 444".
+  checks: [{ ...webCheck, mayClose: true }],
   beside: (name) => ({ configfile: `/etc/nginx/${name}.conf` }),
   example: ({ name, address }) => `user www-data;
 pid /run/nginx-${name}.pid;

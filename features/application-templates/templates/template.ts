@@ -34,6 +34,10 @@ export interface NetworkCheck {
   /** Without both, a connection is enough. */
   send?: string;
   expect?: string;
+  /** What to send instead for one site of the server. The wizard then asks for the site's host name. */
+  sendForSite?(hostName: string): string;
+  /** Without a host name, closing the connection counts as an answer. */
+  mayClose?: true;
 }
 
 /** A client's command that asks the application. */
@@ -119,6 +123,7 @@ export interface Template {
 export const webCheck: NetworkCheck = {
   port: 80,
   send: String.raw`GET / HTTP/1.0\r\n\r\n`,
+  sendForSite: (hostName) => String.raw`GET / HTTP/1.0\r\nHost: ${hostName}\r\n\r\n`,
   expect: String.raw`^HTTP/1\.[01] [1-4]`,
 };
 

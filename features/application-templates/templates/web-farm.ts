@@ -19,5 +19,5 @@ export const webFarm: Template = {
   data: undefined,
   example: undefined,
   // Reads no page: a failover of the database or the file server is no reason to move the address.
-  checks: [{ ...webCheck, send: String.raw`OPTIONS * HTTP/1.0\r\n\r\n` }],
+  checks: [{ ...webCheck, sendForSite: undefined, send: String.raw`OPTIONS * HTTP/1.0\r\n\r\n` }],
 };

@@ -104,7 +104,7 @@ function Wizard({ cluster }: { cluster: ClusterState }) {
     page(
       "parts",
       <SettingsPage {...{ cluster, draft, site, part, nodeCheck }} faults={told} onChange={change} />,
-      blockedBy("service", "port", "data", "device", "directory") ??
+      blockedBy("service", "port", "hostName", "data", "device", "directory") ??
         part.blocked ??
         (nodeCheck.state === "ready" ? null : t(`fault.${nodeCheck.state}`)),
     ),

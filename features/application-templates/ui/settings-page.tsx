@@ -78,6 +78,11 @@ export function SettingsPage({ cluster, draft, site, faults, part, nodeCheck, on
           />
         </Field>
       ) : null}
+      {askedCheck(template)?.sendForSite ? (
+        <Field label={t("hostName")} hint={t("hostNameHint")} error={faultText(faults.hostName)}>
+          <Input value={draft.hostName} onChange={(event) => onChange({ hostName: event.target.value })} />
+        </Field>
+      ) : null}
       {template.data ? <DataFields {...{ draft, site, faults, onChange }} /> : null}
       {template.data && draft.data === "" ? (
         <p className="flex flex-wrap items-center gap-2 text-ink-soft text-xs">
