@@ -27,6 +27,7 @@ export const application = {
   example: "Create it on every node, for example with:",
   check: {
     good: "Every node accepts these settings.",
+    unknown: "It is unknown whether the application can run on {nodes}.",
     refused: "{node} cannot run it:",
     unchecked: "{node} was not checked: {reason}",
   },

@@ -24,6 +24,7 @@ export const application: typeof en = {
   example: "请在每个节点上创建该文件，例如：",
   check: {
     good: "每个节点都接受这些设置。",
+    unknown: "无法确定应用程序能否在 {nodes} 上运行。",
     refused: "{node} 无法运行它：",
     unchecked: "未检查 {node}：{reason}",
   },

@@ -5,6 +5,8 @@ import { callApi } from "@/components/console/api-client";
 import { useSettled } from "@/components/history/use-settled";
 import { usePhrase } from "@/components/i18n/use-phrase";
 import { Spinner } from "@/components/ui/spinner";
+import { uncheckedNodes } from "@/features/application-templates/model/unchecked-nodes";
+import type { useNodeCheck } from "@/features/application-templates/ui/use-node-check";
 import { refusalOf } from "@/protocol/agent-refusal";
 import type { ClusterState } from "@/protocol/console-state";
 import { usualTypeOf } from "@/protocol/resource-claims";
@@ -15,8 +17,8 @@ interface Checked {
   parameters: Record<string, string>;
 }
 
-/** What the resource agent on every node says of these parameters; asked again while one refuses them. */
-export function useAgentCheck(clusterId: string, checked: Checked | null) {
+/** What the resource agent on every node says of these parameters; asked again until all accept them. */
+export function useAgentCheck({ id: clusterId, nodes }: ClusterState, checked: Checked | null) {
   const asked = useSettled(JSON.stringify(checked), 400);
   return useQuery({
     queryKey: ["resource-validation", clusterId, asked],
@@ -24,7 +26,9 @@ export function useAgentCheck(clusterId: string, checked: Checked | null) {
       callApi("validateResource", { params: { id: clusterId }, body: JSON.parse(asked) as Checked, signal }),
     enabled: asked !== "null",
     refetchInterval: ({ state }) =>
-      state.data?.nodes.some(({ valid, running }) => !valid || running) ? 5000 : false,
+      state.data?.nodes.filter(({ valid, running }) => valid && !running).length === Object.keys(nodes).length
+        ? false
+        : 5000,
     retry: false,
     staleTime: 3000,
   });
@@ -36,6 +40,7 @@ export function AgentCheck({
   resource,
   type,
   check,
+  nodeCheck,
   mountPoints = [],
 }: {
   cluster: ClusterState;
@@ -43,6 +48,7 @@ export function AgentCheck({
   resource: string;
   type: string;
   check: ReturnType<typeof useAgentCheck>;
+  nodeCheck: ReturnType<typeof useNodeCheck>;
   /** Of its group's disks. Files below them may be missing while the disk is not mounted. */
   mountPoints?: readonly string[];
 }) {
@@ -69,7 +75,16 @@ export function AgentCheck({
   const refused = check.data.nodes.filter(
     ({ valid, output }) => !valid && !isUnmountedData(output, mountPoints),
   );
-  if (refused.length === 0) return <p className="text-good">{t("check.good")}</p>;
+  if (refused.length === 0) {
+    const nodes = uncheckedNodes(Object.keys(cluster.nodes), [check.data.nodes, nodeCheck.data?.nodes]).join(
+      ", ",
+    );
+    return nodes ? (
+      <p className="text-warn">{t("check.unknown", { nodes })}</p>
+    ) : (
+      <p className="text-good">{t("check.good")}</p>
+    );
+  }
   return (
     <div role="status">
       <ul data-refused={refused.length} className="flex flex-col gap-1 text-warn">

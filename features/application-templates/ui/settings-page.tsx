@@ -48,7 +48,7 @@ export function SettingsPage({ cluster, draft, site, faults, part, nodeCheck, on
   const template = templateOf(draft.template);
   const [first] = template.parts;
   const isComplete = type !== "" && metadata.data && Object.keys(errors).length === 0;
-  const check = useAgentCheck(cluster.id, isComplete ? { type, parameters } : null);
+  const check = useAgentCheck(cluster, isComplete ? { type, parameters } : null);
   const mountPoint = mountPointOf(draft, site);
   return (
     <>
@@ -116,7 +116,7 @@ export function SettingsPage({ cluster, draft, site, faults, part, nodeCheck, on
       <NodeCheck check={nodeCheck} />
       {isComplete && nodeCheck.state === "ready" ? (
         <AgentCheck
-          {...{ cluster, check, type }}
+          {...{ cluster, check, nodeCheck, type }}
           resource={`${draft.name}-${first?.suffix}`}
           mountPoints={mountPoint ? [mountPoint] : []}
         />

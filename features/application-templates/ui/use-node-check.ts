@@ -19,7 +19,11 @@ export function useNodeCheck(clusterId: string, needs: NodeNeeds | null) {
       }),
     enabled: asked !== "null",
     refetchInterval: ({ state }) =>
-      state.data?.nodes.some(({ faults, warnings }) => faults.length + warnings.length > 0) ? 3000 : false,
+      state.data?.nodes.some(
+        ({ faults, warnings, unchecked }) => unchecked || faults.length + warnings.length > 0,
+      )
+        ? 3000
+        : false,
     retry: false,
     staleTime: 3000,
   });
