@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { failoverLimitSchema } from "@/protocol/failover-limit";
 import {
   cibIdSchema,
   filePathSchema,
@@ -151,6 +152,10 @@ export const applicationOperations = [
         z.strictObject({
           name: objectNameSchema,
           preferredOwners: z.array(nodeNameSchema).max(16).default([]),
+          failoverLimit: failoverLimitSchema
+            .nullable()
+            .optional()
+            .describe("missing: it fails over as often as it happens"),
           resources: resourcesSchema,
         }),
       )

@@ -84,14 +84,17 @@ const group = (name: string, owner: string) => ({
   failoverLimit: { threshold: 10, periodHours: 6 },
   resources: [resource(`${name}-One`, [`${name}-Two`]), resource(`${name}-Two`)],
 });
+const limitFields: Bad = {
+  "failoverLimit.threshold": [...notWholeNumbers(0, 1000), MISSING, null],
+  "failoverLimit.periodHours": [...notWholeNumbers(0, 1193), MISSING, null],
+};
 const groupFields: Bad = {
   name: [...notNames, MISSING, "understudy-alert"],
   description: texts,
   preferredOwners: notLists,
   "preferredOwners.*": notNodes,
   online: flags,
-  "failoverLimit.threshold": [...notWholeNumbers(0, 1000), MISSING, null],
-  "failoverLimit.periodHours": [...notWholeNumbers(0, 1193), MISSING, null],
+  ...limitFields,
   resources: [...notLists, [resource("Round", ["Trip"]), resource("Trip", ["Round"])]],
   ...under("resources.*", resourceFields),
 };
@@ -463,6 +466,7 @@ export function badRequests(known: Known): Record<string, TriedRequest> {
           {
             name: "Tills",
             preferredOwners: ["alpha"],
+            failoverLimit: { threshold: 10, periodHours: 6 },
             resources: [resource("Till", ["Ask"]), resource("Ask")],
           },
         ],
@@ -475,7 +479,7 @@ export function badRequests(known: Known): Record<string, TriedRequest> {
       bad: {
         ...{ ...on, groups: [...notLists, MISSING, []], "joins.group": [...notIds, MISSING, unknown] },
         ...{
-          ...under("groups.*", newResources),
+          ...under("groups.*", { ...newResources, ...limitFields }),
           ...under("joins", newResources),
           ...under("servers", newResources),
         },

@@ -9,6 +9,7 @@ import {
 import { hostNameOf } from "@/features/application-templates/model/host-name";
 import { templateOf } from "@/features/application-templates/templates/all";
 import type { Check, Parameters, Part } from "@/features/application-templates/templates/template";
+import { DEFAULT_FAILOVER_LIMIT, type FailoverLimit } from "@/protocol/failover-limit";
 import { FAST_ADDRESS_AGENT } from "@/protocol/resource-claims";
 import { isIPv6Form } from "@/protocol/subnet";
 
@@ -135,6 +136,7 @@ export function applicationGroup(
 ): {
   name: string;
   preferredOwners: string[];
+  failoverLimit: FailoverLimit;
   resources: (Member & { dependsOn: string[] })[];
 } {
   const members = membersOf(draft, site);
@@ -144,6 +146,7 @@ export function applicationGroup(
   return {
     name: disk?.group ?? draft.name,
     preferredOwners: draft.preferredOwners,
+    failoverLimit: DEFAULT_FAILOVER_LIMIT,
     resources: members.map((member, i) => ({
       ...member,
       dependsOn: i < offset ? [] : before.slice(i - offset, i - offset + 1),

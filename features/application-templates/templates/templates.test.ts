@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { compile } from "@/compiler/compile";
+import { failoverLimitOf } from "@/compiler/editing/failover-limit";
 import { firstQuestions } from "@/components/forms/first-questions";
 import {
   applicationFaults,
@@ -69,6 +70,13 @@ describe.each(templateIds)("the template %s", (id) => {
         ["IPaddr2", "answer"].includes(type ?? "") ? name : `${name} ${type}`,
       ),
     ).toEqual(made[id]);
+  });
+
+  it("gives its groups the usual failover limit", () => {
+    const plan = applicationPlan(draft, emptySite);
+    const definition = withPlan(sampleDefinition, plan);
+    for (const { name } of plan.groups)
+      expect(failoverLimitOf(definition, name)).toEqual({ threshold: 10, periodHours: 6 });
   });
 
   it("needs nothing but the answers it asks for", () => {
