@@ -3,6 +3,7 @@ import type { ClusterFollower } from "@/agent/tasks/cluster-follower";
 import { checkNode } from "@/features/application-templates/agent/check-node";
 import { checkSsh } from "@/features/application-templates/agent/check-ssh";
 import { readBindings } from "@/features/application-templates/agent/read-bindings";
+import { readConfiguration } from "@/features/application-templates/agent/read-configuration";
 import { cloudExecutors } from "@/features/cloud/agent/cloud-tasks";
 import { keepOwnTime } from "@/features/cluster-time/agent/chrony-settings-file";
 import { readTime, timeUnits } from "@/features/cluster-time/agent/read-time";
@@ -73,6 +74,7 @@ export const featureExecutors = {
   ...sharedDiskExecutors,
   ...{ "application.check-node": checkNode, "application.read-bindings": readBindings },
   "application.check-ssh": checkSsh,
+  "application.read-configuration": readConfiguration,
   ...patchingExecutors,
   ...{ "disks.rescan": rescanDisks },
   ...{ "logs.read": readLogs, "service.check-configuration": checkConfiguration },

@@ -11,8 +11,9 @@ import {
 import { phraseSchema } from "@/protocol/problem";
 import { resourceDefinitionSchema } from "@/protocol/resource-definition";
 
-/** The first agent protocol with all tasks and resource agents of this feature. */
+/** The first agent protocol with all resource agents of this feature. */
 export const TEMPLATES_SINCE_PROTOCOL = 9;
+export const READS_CONFIGURATION_SINCE_PROTOCOL = 13;
 
 /** A systemd unit. It is an argument of systemctl, so it must not look like an option. */
 const unitNameSchema = z.string().regex(/^[A-Za-z0-9_][A-Za-z0-9_.@:-]{0,200}$/, { error: "unit.invalid" });
@@ -34,6 +35,14 @@ const unitSchema = z.strictObject({
 const webServerSchema = z.enum(["apache", "tomcat"]);
 export type WebServer = z.infer<typeof webServerSchema>;
 
+const diskSchema = z.strictObject({
+  mountPoint: filePathSchema,
+  setting: z
+    .enum(["dir"])
+    .optional()
+    .describe("the setting in the configuration files that must name a directory on it"),
+});
+
 /** What an application needs on every node before the cluster can run it. */
 export const nodeNeedsSchema = z.strictObject({
   started: z.array(unitSchema).max(20).describe("only the cluster may start them"),
@@ -52,6 +61,7 @@ export const nodeNeedsSchema = z.strictObject({
     .max(2)
     .optional()
     .describe("web servers that must use port 80 only at this address"),
+  disk: diskSchema.optional().describe("the cluster disk with its data"),
   rootSsh: z.boolean().optional().describe("root must be able to sign in to the other nodes with SSH"),
 });
 export type NodeNeeds = z.infer<typeof nodeNeedsSchema>;
@@ -76,6 +86,16 @@ const foundSchema = z.strictObject({
 });
 export type Found = z.infer<typeof foundSchema>;
 
+const configurationSchema = z.strictObject({
+  /** File → SHA-256 of its contents. Without the files on the cluster disk. */
+  digests: z.record(z.string(), z.string()),
+  /** false: files were left out, because they are too many or too large. */
+  isComplete: z.boolean(),
+  /** The configured data directory, unless it is on the disk. */
+  dataOutsideDisk: z.string().nullable(),
+});
+export type Configuration = z.infer<typeof configurationSchema>;
+
 const bindingSchema = listenerSchema.pick({ address: true, port: true }).extend({ server: webServerSchema });
 export type Binding = z.infer<typeof bindingSchema>;
 
@@ -90,6 +110,13 @@ export const applicationTasks = {
       files: z.array(absolutePathSchema).max(20),
     }),
     result: foundSchema,
+  },
+  /** Reads configuration files, and all that they include. Changes nothing. */
+  "application.read-configuration": {
+    isParallel: true,
+    isResultKept: false,
+    input: z.strictObject({ files: z.array(absolutePathSchema).max(20), disk: diskSchema.optional() }),
+    result: configurationSchema,
   },
   /** Where the installed web servers are configured to listen. Changes nothing. */
   "application.read-bindings": {

@@ -105,6 +105,8 @@ export const application = {
   reviewGroup: "Group {name}",
   reviewServers: "{name}, on every node",
   copyData: "The disk must contain the data already. The wizard does not copy it from {directory}.",
+  dataElsewhere:
+    "By default it keeps its data in {directory}, which is not on this disk. Configure it to use {mountPoint} on every node. The wizard cannot check that.",
   replicateHint: "Use this instead of the wizard to keep a copy of the database on each node.",
 };
 
@@ -129,6 +131,13 @@ export const applicationPhrases = {
     "Nothing answers on port {port} of {node}, so the address cannot move there. Start the service on every node.",
   "application.file-differs":
     "{file} on {node} is not the same as on {other}. After a failover the application would behave differently.",
+  "application.file-missing":
+    "{other} uses {file}, but {node} does not. After a failover the application would behave differently.",
+  "application.files-differ": "{count} configuration files differ between {node} and {other}.",
+  "application.includes-unread":
+    "The included configuration files on {node} were not compared. Its agent is too old, or the files are too many or too large.",
+  "application.data-outside-disk":
+    "On {node} the application keeps its data in {directory}, so a failover would lose it. Set {setting} in its configuration to a directory below {mountPoint}, or mount the disk where the data is.",
   "application.agent-too-old": "The agent on {node} is too old for this application. Update it first.",
   "application.ssh-refused":
     "Live migration needs SSH from {node} to {other} as root, without a password or a question. The connection failed ({reason}). Set up the keys, then test on {node}: ssh {other} true",

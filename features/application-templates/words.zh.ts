@@ -99,6 +99,8 @@ export const application: typeof en = {
   reviewGroup: "组 {name}",
   reviewServers: "{name}，在每个节点上运行",
   copyData: "磁盘上必须已有数据。向导不会从 {directory} 复制数据。",
+  dataElsewhere:
+    "它默认将数据存放在 {directory}，该目录不在此磁盘上。请在每个节点上将其配置为使用 {mountPoint}。向导无法检查这一点。",
   replicateHint: "如需在每个节点上保留一份数据库副本，请改用此功能。",
 };
 
@@ -123,6 +125,11 @@ export const applicationPhrases: Record<keyof typeof enPhrases, string> = {
     "{node} 的端口 {port} 上没有服务响应，因此地址无法移动到该节点。请在每个节点上启动该服务。",
   "application.file-differs":
     "{node} 上的 {file} 与 {other} 上的不同。故障转移后，应用程序的行为会发生变化。",
+  "application.file-missing": "{other} 使用了 {file}，而 {node} 没有。故障转移后，应用程序的行为会发生变化。",
+  "application.files-differ": "{node} 与 {other} 之间共有 {count} 个配置文件不一致。",
+  "application.includes-unread": "未比较 {node} 上被引用的配置文件：该节点的代理版本过旧，或文件过多、过大。",
+  "application.data-outside-disk":
+    "在 {node} 上，应用程序将数据存放在 {directory}，故障转移后这些数据会丢失。请将配置中的 {setting} 设为 {mountPoint} 之下的目录，或将磁盘挂载到数据所在的位置。",
   "application.agent-too-old": "{node} 上的代理版本过旧，不支持此应用程序。请先更新代理。",
   "application.ssh-refused":
     "实时迁移要求 {node} 能以 `root` 身份通过 SSH 免密登录 {other}，但连接失败（{reason}）。请配置密钥，然后在 {node} 上测试：`ssh {other} true`",

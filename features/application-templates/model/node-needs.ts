@@ -66,6 +66,7 @@ function groupNeeds(draft: ApplicationDraft, site: ApplicationSite): NodeNeeds {
     servedPorts: ports(true),
     paths: [...named(template.paths), ...(draft.data === "disk" && device.startsWith("/") ? [device] : [])],
     sameFiles: named(template.sameFiles),
+    ...(mountPoint && { disk: { mountPoint, setting: template.data?.setting } }),
     ...(template.parts[0]?.liveMigration && migratesAsRoot(draft.parameters) && { rootSsh: true }),
   };
 }

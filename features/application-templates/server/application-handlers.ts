@@ -1,12 +1,14 @@
 import {
+  type Configuration,
   type Found,
   type NodeNeeds,
+  READS_CONFIGURATION_SINCE_PROTOCOL,
   TEMPLATES_SINCE_PROTOCOL,
 } from "@/features/application-templates/protocol";
+import { dataFaults, fileWarnings } from "@/features/application-templates/server/configuration-faults";
 import {
   bindingFaults,
   faultsOf,
-  fileWarnings,
   withTakenPortsRefused,
 } from "@/features/application-templates/server/node-faults";
 import { phrase } from "@/protocol/phrase";
@@ -19,6 +21,7 @@ interface Asked {
   node: string;
   /** null: the node did not tell, for the reason below. */
   found: Found | null;
+  configuration: Configuration | null;
   /** Besides those in `found`. */
   faults: Phrase[];
   unchecked: Phrase | null;
@@ -29,14 +32,15 @@ export const applicationHandlers = (parts: Parts): Pick<Handlers, "checkApplicat
     const { nodes } = parts.clusters.require(params.id).definition;
     const all = await Promise.all(nodes.map((node) => askNode(parts, node, nodes, needs)));
     const first = all.find(({ found }) => found !== null);
-    const checked = all.map(({ node, found, faults, unchecked }) => {
+    const checked = all.map(({ node, found, configuration, faults, unchecked }) => {
       if (!found) return { node, unchecked, faults, warnings: [] };
       const lacking = faultsOf(needs, found, node);
-      const differing = first?.found ? fileWarnings({ node, found }, { ...first, found: first.found }) : [];
+      const own = { node, found, configuration };
+      const differing = first?.found ? fileWarnings(own, { ...first, found: first.found }) : [];
       return {
         node,
         unchecked,
-        faults: [...lacking.faults, ...faults],
+        faults: [...lacking.faults, ...dataFaults(needs, own), ...faults],
         warnings: [...lacking.warnings, ...differing],
       };
     });
@@ -50,9 +54,10 @@ async function askNode(
   nodes: readonly { name: string }[],
   needs: NodeNeeds,
 ): Promise<Asked> {
+  const nothing = { node, found: null, configuration: null, faults: [], unchecked: null };
   const greeting = hub.greetingOf(serverId);
   if (greeting && greeting.protocol < TEMPLATES_SINCE_PROTOCOL)
-    return { node, found: null, faults: [phrase("application.agent-too-old", { node })], unchecked: null };
+    return { ...nothing, faults: [phrase("application.agent-too-old", { node })] };
   const input = {
     units: [...needs.started, ...needs.running].map(({ unit }) => unit),
     ports: [...needs.freePorts, ...needs.servedPorts],
@@ -61,6 +66,11 @@ async function askNode(
   };
   try {
     const found = await hub.runTask(serverId, "application.check-node", input, { deadlineSeconds: 20 });
+    const wanted = { files: needs.sameFiles, disk: needs.disk };
+    const configuration =
+      greeting && greeting.protocol >= READS_CONFIGURATION_SINCE_PROTOCOL
+        ? await hub.runTask(serverId, "application.read-configuration", wanted, { deadlineSeconds: 20 })
+        : null;
     const { bindings } = needs.bindings
       ? await hub.runTask(serverId, "application.read-bindings", {}, { deadlineSeconds: 20 })
       : { bindings: [] };
@@ -73,9 +83,15 @@ async function askNode(
     const refused = refusals.map(({ node: other, reason }) =>
       phrase("application.ssh-refused", { node, other, reason }),
     );
-    return { node, found, faults: [...bindingFaults(needs, bindings, node), ...refused], unchecked: null };
+    return {
+      node,
+      found,
+      configuration,
+      faults: [...bindingFaults(needs, bindings, node), ...refused],
+      unchecked: null,
+    };
   } catch (thrown) {
     const { code, params, message } = toProblem(thrown);
-    return { node, found: null, faults: [], unchecked: { code, params, fallback: message } };
+    return { ...nothing, unchecked: { code, params, fallback: message } };
   }
 }

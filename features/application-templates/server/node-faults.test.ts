@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { Found, NodeNeeds } from "@/features/application-templates/protocol";
-import { faultsOf, fileWarnings } from "@/features/application-templates/server/node-faults";
+import { faultsOf } from "@/features/application-templates/server/node-faults";
 
 const needs: NodeNeeds = {
   ...{ started: [{ unit: "nginx", package: "nginx" }], running: [{ unit: "docker", package: "docker.io" }] },
@@ -62,13 +62,5 @@ describe("a node", () => {
     const served = { ...needs, freePorts: [], servedPorts: needs.freePorts };
     expect(codesOf({}, served)).toEqual(["port-not-served"]);
     expect(codesOf({ listeners: [listener("*")] }, served)).toEqual([]);
-  });
-
-  it("is compared with another one, file by file", () => {
-    const other = { node: "bravo", found: { ...ready, digests: { "/etc/shop.conf": "b" } } };
-    expect(fileWarnings({ node: "alpha", found: ready }, other)).toMatchObject([
-      { params: { file: "/etc/shop.conf", node: "alpha", other: "bravo" } },
-    ]);
-    expect(fileWarnings({ node: "alpha", found: ready }, { node: "bravo", found: ready })).toEqual([]);
   });
 });

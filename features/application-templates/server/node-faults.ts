@@ -61,17 +61,6 @@ function listenersAt({ address }: NodeNeeds, { listeners }: Found, port: number,
   );
 }
 
-/** Pure: files that differ from those of another node. */
-export const fileWarnings = (
-  { node, found }: { node: string; found: Found },
-  other: { node: string; found: Found },
-): Phrase[] =>
-  Object.entries(found.digests).flatMap(([file, digest]) =>
-    digest === (other.found.digests[file] ?? null)
-      ? []
-      : [phrase("application.file-differs", { file, node, other: other.node })],
-  );
-
 /** Pure: web servers that would not have port 80 at their address, or would take it from the other one. */
 export const bindingFaults = (
   { bindings = [] }: NodeNeeds,

@@ -14,7 +14,7 @@ export const redis: Template = {
   parts: [{ suffix: "Server", type: "systemd:redis-server" }],
   started: { "redis-server": "redis-server" },
   sameFiles: ["/etc/redis/redis.conf"],
-  data: { mountPoint: "/var/lib/redis" },
+  data: { setting: "dir", mountPoint: "/var/lib/redis" },
   // A server that only asks for a password answers; one in protected mode refuses all clients.
   checks: [{ port: 6379, send: String.raw`PING\r\n`, expect: String.raw`^(\+PONG|-NOAUTH)` }],
 };

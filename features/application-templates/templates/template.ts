@@ -91,6 +91,8 @@ export interface Template {
   data?: {
     /** The first part's parameter with the place. */
     parameter?: string;
+    /** The setting in `sameFiles` with the place. */
+    setting?: "dir";
     /** Where Debian's package keeps it: the usual mount point of its disk. */
     mountPoint?: string;
     /** It works only with a disk at `mountPoint`. */

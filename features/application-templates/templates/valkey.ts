@@ -14,7 +14,7 @@ export const valkey: Template = {
   parts: [{ suffix: "Server", type: "systemd:valkey-server" }],
   started: { "valkey-server": "valkey-server" },
   sameFiles: ["/etc/valkey/valkey.conf"],
-  data: { mountPoint: "/var/lib/valkey" },
+  data: { setting: "dir", mountPoint: "/var/lib/valkey" },
   // A server that only asks for a password answers; one in protected mode refuses all clients.
   checks: [{ port: 6379, send: String.raw`PING\r\n`, expect: String.raw`^(\+PONG|-NOAUTH)` }],
 };

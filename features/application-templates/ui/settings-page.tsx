@@ -16,6 +16,7 @@ import type { ApplicationFaults } from "@/features/application-templates/model/a
 import { templateOf } from "@/features/application-templates/templates/all";
 import { AgentCheck, useAgentCheck } from "@/features/application-templates/ui/agent-check";
 import { DataFields } from "@/features/application-templates/ui/data-fields";
+import { DiskAdvice } from "@/features/application-templates/ui/disk-advice";
 import { FarmFields } from "@/features/application-templates/ui/farm-fields";
 import { NodeCheck } from "@/features/application-templates/ui/node-check";
 import { OwnConfiguration } from "@/features/application-templates/ui/own-configuration";
@@ -104,9 +105,7 @@ export function SettingsPage({ cluster, draft, site, faults, part, nodeCheck, on
         </div>
       ) : null}
       {template.farm ? <FarmFields {...{ cluster, draft, site, faults, onChange }} /> : null}
-      {mountPoint && template.data?.mountPoint && !template.data.isFixed ? (
-        <p className="text-ink-soft text-xs">{t("copyData", { directory: template.data.mountPoint })}</p>
-      ) : null}
+      {mountPoint && template.data ? <DiskAdvice data={template.data} mountPoint={mountPoint} /> : null}
       {template.data?.canReplicate && !mountPoint ? (
         <p className="flex flex-wrap items-center gap-2 text-ink-soft text-xs">
           <VerbButton id="new-database" on={{ kind: "cluster", clusterId: cluster.id }} />

@@ -15,7 +15,7 @@ export function useNodeCheck(clusterId: string, needs: NodeNeeds | null) {
         params: { id: clusterId },
         body: JSON.parse(asked) as NodeNeeds,
         signal,
-        seconds: 70,
+        seconds: 90,
       }),
     enabled: asked !== "null",
     refetchInterval: ({ state }) =>

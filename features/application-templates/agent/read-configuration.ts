@@ -1,0 +1,57 @@
+import { createHash } from "node:crypto";
+import { readFile, stat } from "node:fs/promises";
+import { dirname, resolve } from "node:path";
+import { ifMissing } from "@/agent/if-missing";
+import { runCommand } from "@/agent/run-command";
+import { includedFiles } from "@/features/application-templates/agent/included-files";
+import type { TaskInput, TaskResult } from "@/protocol/agent-task";
+import { isInDirectory } from "@/protocol/unmounted-data";
+
+type Task = "application.read-configuration";
+
+/** Their digests must fit into one message. */
+const FILES_MAX = 3000;
+const FILE_BYTES_MAX = 16 * 2 ** 20;
+
+export async function readConfiguration({ files, disk }: TaskInput<Task>): Promise<TaskResult<Task>> {
+  const digests = new Map<string, string>();
+  let isComplete = true;
+  let dataDirectory = "";
+
+  async function read(file: string, outerRoot: string): Promise<void> {
+    if (digests.has(file) || (disk && isInDirectory(file, disk.mountPoint))) return;
+    const stats = await stat(file).catch(ifMissing(null));
+    if (!stats?.isFile()) return;
+    if (digests.size >= FILES_MAX || stats.size > FILE_BYTES_MAX) {
+      isComplete = false;
+      return;
+    }
+    const contents = await readFile(file);
+    digests.set(file, createHash("sha256").update(contents).digest("hex"));
+    let root = outerRoot;
+    for (const line of contents.toString().split(/\r?\n/)) {
+      const [, name = "", , value = ""] = /^(\w+)\s+(["']?)(.+)\2$/.exec(line.trim()) ?? [];
+      if (name.toLowerCase() === "serverroot") root = value;
+      if (name.toLowerCase() === disk?.setting) dataDirectory = value;
+      for (const included of await includedFiles(line, file, root)) await read(included, root);
+    }
+  }
+
+  for (const file of files) await read(file, dirname(file));
+  return {
+    digests: Object.fromEntries(digests),
+    isComplete,
+    // systemd starts a service in the root directory.
+    dataOutsideDisk:
+      disk?.setting && digests.size > 0
+        ? await ifOutside(resolve("/", dataDirectory), disk.mountPoint)
+        : null,
+  };
+}
+
+/** A link to the disk dangles on the nodes that have not mounted it. */
+async function ifOutside(directory: string, mountPoint: string): Promise<string | null> {
+  const { stdout } = await runCommand("realpath", ["--canonicalize-missing", "--", directory, mountPoint]);
+  const [realDirectory = "", realMountPoint = ""] = stdout.split("\n");
+  return isInDirectory(realDirectory, realMountPoint) ? null : directory;
+}
