@@ -3,6 +3,7 @@ import type { ClusterFollower } from "@/agent/tasks/cluster-follower";
 import { checkNode } from "@/features/application-templates/agent/check-node";
 import { checkSsh } from "@/features/application-templates/agent/check-ssh";
 import { readBindings } from "@/features/application-templates/agent/read-bindings";
+import { readBootServices } from "@/features/application-templates/agent/read-boot-services";
 import { readConfiguration } from "@/features/application-templates/agent/read-configuration";
 import { cloudExecutors } from "@/features/cloud/agent/cloud-tasks";
 import { keepOwnTime } from "@/features/cluster-time/agent/chrony-settings-file";
@@ -108,6 +109,7 @@ export const featureReaders = {
   databases: { units: [], read: readDatabases },
   databaseRecords: { units: [], read: () => readDatabaseRecords() },
   farms: { units: [], read: readFarms },
+  bootServices: { units: [], read: readBootServices },
 } as const;
 
 /** How each feature keeps its files, keys and accounts on this node in line with the cluster; or why it keeps none. */

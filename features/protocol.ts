@@ -1,8 +1,10 @@
 import { z } from "zod";
 import {
   applicationApi,
+  applicationAttention,
   applicationCancellations,
   applicationOperations,
+  applicationReport,
   applicationTasks,
 } from "@/features/application-templates/protocol";
 import { availabilityPage } from "@/features/availability/page";
@@ -427,6 +429,7 @@ export const featureReports = {
   ...remoteSiteReport,
   ...folderReport,
   ...databaseReport,
+  ...applicationReport,
   ...farmReport,
 } as const;
 
@@ -472,6 +475,7 @@ export const featureAttention = {
   ...standbyAttention,
   ...scheduledMoveAttention,
   ...databaseAttention,
+  ...applicationAttention,
   ...farmAttention,
   ...cloudAttention,
 } as const;

@@ -2,6 +2,7 @@ import { addingOperations } from "@/features/application-templates/server/add-ap
 import { applicationHandlers } from "@/features/application-templates/server/application-handlers";
 import { creatingOperations } from "@/features/application-templates/server/create-application";
 import { templateLifecycle } from "@/features/application-templates/server/lifecycle";
+import { startsAtBoot } from "@/features/application-templates/server/starts-at-boot";
 import {
   availabilityHandlers,
   deleteAvailability,
@@ -227,6 +228,7 @@ export const featureConclusions: FeatureConclusions = {
     databaseNotProtected,
     databaseLogLarge,
     farmTroubles,
+    startsAtBoot,
   ],
 };
 

@@ -134,6 +134,11 @@ export const applicationTasks = {
   },
 } as const;
 
+export const applicationReport = {
+  bootServices: z.array(z.string()).optional().describe("enabled systemd services, without `.service`"),
+};
+export const applicationAttention = { "starts-at-boot": "fence-device-failed" } as const;
+
 export const applicationApi = {
   /** What is missing on the nodes for an application that is to be made. Changes nothing. */
   checkApplication: {

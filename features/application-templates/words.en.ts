@@ -121,6 +121,8 @@ export const applicationPhrases = {
   "application.path-missing": "{path} does not exist on {node}.",
   "application.starts-at-boot":
     "{unit} starts at boot on {node}, so it could run on two nodes at once. Run there: systemctl disable --now {unit}",
+  "attention.starts-at-boot":
+    "{unit} of {group} starts at boot on {node}, but only the cluster may start it. Run there: `systemctl disable {unit}`",
   "application.already-runs":
     "{unit} already runs on {node}, outside the cluster. Run there: systemctl stop {unit}",
   "application.not-running":

@@ -115,6 +115,8 @@ export const applicationPhrases: Record<keyof typeof enPhrases, string> = {
   "application.path-missing": "{node} 上不存在 {path}。",
   "application.starts-at-boot":
     "{node} 上的 {unit} 会开机自启，可能同时在两个节点上运行。请在该节点上执行：`systemctl disable --now {unit}`",
+  "attention.starts-at-boot":
+    "{group} 的服务 {unit} 在 {node} 上会开机自启，但它只能由群集启动。请在该节点上执行：`systemctl disable {unit}`",
   "application.already-runs":
     "{unit} 已在 {node} 上运行，但不受群集控制。请在该节点上执行：`systemctl stop {unit}`",
   "application.not-running":
