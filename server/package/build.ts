@@ -15,6 +15,7 @@ import {
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
+import { build } from "esbuild";
 import { POSTGRES_MAJOR } from "@/server/database/postgres-programs";
 import { installRuntime } from "@/server/package/runtime";
 import { copyTracedPackages } from "@/server/package/traced-packages";
@@ -44,6 +45,12 @@ async function buildPackage(): Promise<string> {
     // Where the console looks for Postgres (server/database/postgres-programs.ts).
     await symlink("../runtime", join(console, `dist/postgres-${POSTGRES_MAJOR}`));
     await copyFiles(tree);
+    await build({
+      entryPoints: [join(programFolder, "server/package/export-settings.ts")],
+      outfile: join(console, "dist/export-settings.cjs"),
+      bundle: true,
+      platform: "node",
+    });
     const kilobytes = (await run("du", ["--summarize", "--block-size=1K", tree])).stdout.split("\t")[0];
     const control = [
       "Package: understudy",

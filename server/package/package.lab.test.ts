@@ -77,6 +77,30 @@ describe.runIf(await hasProgram("micromamba"))("the console's Debian package", {
     expect((await console.run(["stat", "--format=%U %a", BACKUP])).trim()).toBe("understudy 600");
   });
 
+  it("gives its command line the same settings as systemd gives the service", async () => {
+    const settings = "/etc/understudy/console.env";
+    const before = await console.run(["cat", settings]);
+    onTestFinished(() => console.writeFile(settings, before, 0o600));
+    const bySystemd = [
+      "systemd-run",
+      "--quiet",
+      "--wait",
+      `--property=EnvironmentFile=${settings}`,
+      "--property=StandardOutput=truncate:/run/value",
+    ];
+    for (const value of ["a?b=1&c=2", '"pa$word"', "one, two", "it's #1", String.raw`'a\b' "c\"" d\ e`]) {
+      await console.writeFile(
+        settings,
+        `${before}UNDERSTUDY_PORT=${value}\n`.replaceAll("\n", "\r\n"),
+        0o600,
+      );
+      await console.run([...bySystemd, "printenv", "UNDERSTUDY_PORT"]);
+      const given = (await console.run(["cat", "/run/value"])).trim();
+      const { stderr } = await console.exec(["understudy", "backup", `${BACKUP}-2`], { timeoutMs: 60_000 });
+      expect(stderr).toContain(`UNDERSTUDY_PORT=${given} is not valid`);
+    }
+  });
+
   it("runs without rights on the machine", async () => {
     const pid = (
       await console.run(["systemctl", "show", "--property=MainPID", "--value", "understudy"])

@@ -3,6 +3,7 @@ import { runCommand } from "@/agent/run-command";
 import type { Executor } from "@/agent/tasks/task-context";
 import { writeAtomically } from "@/agent/write-atomically";
 import type { TaskResult } from "@/protocol/agent-task";
+import { parseEnvironmentFile } from "@/protocol/environment-file";
 import { problemError } from "@/protocol/phrase";
 
 const SETTINGS = "/etc/understudy/console.env";
@@ -25,8 +26,7 @@ export const prepareNode: Executor<"console.prepare"> = async ({ version, addres
  * @throws ProblemError if a setting contradicts
  */
 export function settingsAt(address: string, text: string): TaskResult<"console.prepare"> & { text: string } {
-  const lines = [...text.matchAll(/^[ \t]*(\w+)=(["']?)(.*?)\2[ \t]*$/gm)];
-  const values = new Map(lines.map(([, name, , value]) => [name, value]));
+  const values = parseEnvironmentFile(text);
   const setting = OTHER_PLACES.find((name) => values.get(name));
   if (setting) throw problemError({ code: "console-pair.other-place", params: { setting, file: SETTINGS } });
   const addresses = values.get("UNDERSTUDY_ADDRESS");
