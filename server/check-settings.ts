@@ -1,5 +1,5 @@
 import type { Config } from "@/server/config";
-import { readIdentity } from "@/server/http/browser-tls";
+import { readIdentity } from "@/server/http/tls-files";
 import { readClientSecret } from "@/server/identity/provider/client-secret";
 import { openSecretsKey } from "@/server/identity/secrets-key";
 import { checkPorts, type ListenOn } from "@/server/ports";

@@ -1,19 +1,11 @@
-import { createPrivateKey, X509Certificate } from "node:crypto";
-import { readFile, stat } from "node:fs/promises";
+import { stat } from "node:fs/promises";
 import type { Server } from "node:https";
-import { createSecureContext } from "node:tls";
 import type { BrowserTls } from "@/server/config";
+import { readIdentity, type TlsIdentity } from "@/server/http/tls-files";
 import type { CertificateAuthority } from "@/server/identity/certificate-authority";
 import type { Log } from "@/server/log";
-import { StartFault } from "@/server/start-fault";
 
 const LOOKED_AT_EVERY_MS = 60_000;
-
-/** What TLS is spoken with. */
-export interface TlsIdentity {
-  key: string;
-  cert: string;
-}
 
 /** The certificate for browsers; null: the port speaks plain HTTP. @throws StartFault naming the file that is wrong */
 export async function tlsIdentity(
@@ -58,42 +50,4 @@ export function keepCertificate(
   void looking();
   const timer = setInterval(looking, everyMs).unref();
   return () => clearInterval(timer);
-}
-
-/** @throws StartFault naming the file that is wrong */
-export async function readIdentity(certificateFile: string, keyFile: string): Promise<TlsIdentity> {
-  const identity = {
-    cert: await readTlsFile("UNDERSTUDY_TLS_CERTIFICATE", certificateFile),
-    key: await readTlsFile("UNDERSTUDY_TLS_KEY", keyFile),
-  };
-  const certificate = parsed(
-    () => new X509Certificate(identity.cert),
-    `${certificateFile} (UNDERSTUDY_TLS_CERTIFICATE) does not contain a certificate in PEM format.`,
-  );
-  const key = parsed(
-    () => createPrivateKey(identity.key),
-    `${keyFile} (UNDERSTUDY_TLS_KEY) does not contain a private key in PEM format without a passphrase.`,
-  );
-  if (!certificate.checkPrivateKey(key))
-    throw new StartFault(
-      `The key in ${keyFile} does not belong to the certificate in ${certificateFile}. Set UNDERSTUDY_TLS_CERTIFICATE and UNDERSTUDY_TLS_KEY to files that belong together.`,
-    );
-  // Also checks the other certificates of the chain.
-  parsed(() => createSecureContext(identity), `${certificateFile} cannot be used for TLS.`);
-  return identity;
-}
-
-function readTlsFile(setting: string, file: string): Promise<string> {
-  return readFile(file, "utf8").catch((cause: NodeJS.ErrnoException) => {
-    const reason = cause.code === "ENOENT" ? "does not exist" : "cannot be read by the console's user";
-    throw new StartFault(`${file} (${setting}) ${reason}.`, { cause });
-  });
-}
-
-function parsed<T>(parse: () => T, fault: string): T {
-  try {
-    return parse();
-  } catch (cause) {
-    throw new StartFault(fault, { cause });
-  }
 }

@@ -1,3 +1,5 @@
+import { utf16EncodingOf } from "@/protocol/utf-16";
+
 /** The console accepts requests of 1 MiB. */
 const SENT_BYTES_MAX = 1_000_000;
 /** Larger files are not read: even without indentation they would not fit. */
@@ -10,17 +12,11 @@ export async function readFileText(file: Blob): Promise<FileText> {
   if (file.size > FILE_BYTES_MAX) return { fault: "tooLarge" };
   try {
     const bytes = new Uint8Array(await file.arrayBuffer());
-    const decoded = new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes);
+    const decoded = new TextDecoder(utf16EncodingOf(bytes) ?? "utf-8", { fatal: true }).decode(bytes);
     // A string in JSON cannot contain a line break, so no value changes.
     const text = decoded.replace(/\r?\n[ \t]*/g, "\n");
     return new Blob([JSON.stringify(text)]).size > SENT_BYTES_MAX ? { fault: "tooLarge" } : { text };
   } catch {
     return { fault: "unreadable" };
   }
-}
-
-/** By the byte order mark, or by the zero byte of the first character. */
-function encodingOf([first, second]: Uint8Array): string {
-  if (first === 0xff || second === 0) return "utf-16le";
-  return first === 0xfe || first === 0 ? "utf-16be" : "utf-8";
 }
