@@ -31,6 +31,7 @@ const platformKinds = [
   "witness-too-fast",
   "agent-silent",
   "agent-not-understood",
+  "console-certificate",
   "drift",
   "failover",
 ] as const;

@@ -22,6 +22,7 @@ import { ServerRegistry } from "@/server/agents/server-registry";
 import { type OperationEnds, startCatchUp } from "@/server/applications/catch-up";
 import { createApprovals } from "@/server/approvals/approvals";
 import { keepExpiry } from "@/server/approvals/keep-expiry";
+import { withConsoleAttention } from "@/server/attention/console-attention";
 import { AuditLog } from "@/server/audit/audit-log";
 import { RequestAudit } from "@/server/audit/request-audit";
 import { openUpgradedDatabase } from "@/server/backup/open-upgraded-database";
@@ -283,7 +284,12 @@ export async function startConsole(
   );
   toEnd("web port", () => closed(web));
   if (config.tls.mode === "files" && web instanceof TlsServer)
-    toEnd("browsers' certificate", keepCertificate(web, config.tls, log));
+    toEnd(
+      "browsers' certificate",
+      keepCertificate(web, config.tls, log, (items) =>
+        live.update((state) => withConsoleAttention(state, "console-certificate", items)),
+      ),
+    );
   const sockets = createLiveSocket(
     web,
     {

@@ -144,6 +144,17 @@ export const inspectionSchema = z.strictObject({
   page: z.string().nullable(),
   listeners: z.array(z.strictObject({ address: z.string(), port: z.number(), program: z.string() })),
   badCertificates: z.array(z.string()),
+  certificates: z
+    .array(
+      z.strictObject({
+        path: z.string(),
+        fingerprint: z.string(),
+        validFrom: z.string(),
+        validTo: z.string(),
+      }),
+    )
+    .optional()
+    .describe("the usable ones; missing before agent protocol 13"),
   mechanisms: z.partialRecord(
     mechanismSchema,
     z.strictObject({ isInstalled: z.boolean(), refusal: z.string().nullable() }),

@@ -238,6 +238,10 @@ export const farmPhrases = {
     "The address needs two servers in {subnet} to fail over. These are in other subnets: {nodes}.",
   "farm.port-taken":
     "{program} on {node} uses port {port}, which HAProxy needs. Let it listen only on the node's own address, or on another port.",
+  "farm.certificate-expired": "The certificate {path} on {node} expired on {date}. Browsers refuse it.",
+  "farm.certificate-expires": "The certificate {path} on {node} expires on {date}.",
+  "farm.certificate-differs":
+    "{path} is a different certificate on {node} than on {other}. Clients get the other one after a failover.",
   "farm.bad-certificate":
     "{path} on {node} is missing, or is not a PEM file with a certificate and its unencrypted key.",
   "farm.refused": "{node} cannot use these settings: {detail}",

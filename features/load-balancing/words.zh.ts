@@ -232,6 +232,10 @@ export const farmPhrases: typeof en.farmPhrases = {
     "{subnet} 中至少要有两台服务器，虚拟 IP 才能故障转移。以下服务器位于其他子网：{nodes}。",
   "farm.port-taken":
     "{node} 上的 {program} 占用了 HAProxy 需要的 {port} 端口。请让它只监听节点自身的地址，或改用其他端口。",
+  "farm.certificate-expired": "{node} 上的证书 {path} 已于 {date} 过期，浏览器会拒绝连接。",
+  "farm.certificate-expires": "{node} 上的证书 {path} 将于 {date} 过期。",
+  "farm.certificate-differs":
+    "{node} 与 {other} 上的 {path} 不是同一张证书。故障转移后，客户端会收到另一张证书。",
   "farm.bad-certificate": "{node} 上的 {path} 不存在，或不是包含证书及其未加密私钥的 PEM 文件。",
   "farm.refused": "{node} 无法使用这些设置：{detail}",
   "farm.last-server-leaves":

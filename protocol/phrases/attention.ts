@@ -67,6 +67,9 @@ export const attention = {
   "attention.agent-restart": "On {node}, run: systemctl restart understudy-agent",
   "attention.agent-not-understood":
     "The agent on {node} uses a protocol version that this console does not support.",
+  "attention.certificate-expired":
+    "The console's certificate expired on {date}, so browsers refuse it. Renew {file}.",
+  "attention.certificate-expires": "The console's certificate expires on {date}. Renew {file}.",
   "attention.console-overloaded":
     "The console is overloaded: states, history and notifications are delayed. Clusters still fail over on their own. Close unused browser windows, use a faster machine, or move clusters to a second console.",
   "attention.drift": "Other tools changed the configuration of this cluster (changes: {count}).",

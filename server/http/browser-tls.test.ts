@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { connect } from "node:tls";
 import { io } from "socket.io-client";
-import { afterEach, describe, expect, it } from "vitest";
+import { afterEach, describe, expect, it, vi } from "vitest";
 import { readConfig } from "@/server/config";
 import { keepCertificate } from "@/server/http/browser-tls";
 import { derOf, fingerprintOf, makeAuthority, makeServerCertificate } from "@/server/identity/certificates";
@@ -119,7 +119,7 @@ describe("the way from browsers to the console", () => {
     const tls = { mode: "files", certificateFile, keyFile } as const;
     const warned = { yes: () => {} };
     const log = { info: () => {}, warn: () => warned.yes() } as unknown as Log;
-    const end = keepCertificate(parts.web, tls, log, 20);
+    const end = keepCertificate(parts.web, tls, log, () => {}, 20);
     try {
       const refused = new Promise<void>((resolve) => {
         warned.yes = resolve;
@@ -133,6 +133,23 @@ describe("the way from browsers to the console", () => {
     } finally {
       end();
     }
+  });
+
+  it("starts with an expired certificate, and names its file and date", async () => {
+    const { settings, certificateFile, write } = await files();
+    const clock = vi.spyOn(Date, "now").mockReturnValue(Date.parse("2020-01-01"));
+    await write().finally(() => clock.mockRestore());
+    const { parts } = await start(settings);
+    await expect
+      .poll(() => parts.live.current.attention, { timeout: 10_000 })
+      .toMatchObject([
+        {
+          phrase: {
+            code: "attention.certificate-expired",
+            params: { file: certificateFile, date: "2022-04-05" },
+          },
+        },
+      ]);
   });
 
   it("does not start with wrong files, and names them", async () => {

@@ -1,6 +1,8 @@
 import { stat } from "node:fs/promises";
 import type { Server } from "node:https";
+import type { Attention } from "@/protocol/attention";
 import type { BrowserTls } from "@/server/config";
+import { certificateAttention } from "@/server/http/certificate-attention";
 import { readIdentity, type TlsIdentity } from "@/server/http/tls-files";
 import type { CertificateAuthority } from "@/server/identity/certificate-authority";
 import type { Log } from "@/server/log";
@@ -21,32 +23,34 @@ export const isStrict = ({ mode }: BrowserTls): boolean => mode === "files" || m
 
 /**
  * Serves with a renewed certificate within a minute after its files changed; with the one before while they are
- * half-written. Answers how to end that.
+ * half-written. Warns before the served certificate expires. Returns a function that ends the watch.
  */
 export function keepCertificate(
   server: Server,
   { certificateFile, keyFile }: Extract<BrowserTls, { mode: "files" }>,
   log: Log,
+  showAttention: (items: Attention[]) => void,
   everyMs = LOOKED_AT_EVERY_MS,
 ): () => void {
   const stamp = async () =>
     (await Promise.all([certificateFile, keyFile].map((file) => stat(file))))
       .map(({ mtimeMs }) => mtimeMs)
       .join();
-  let served = "";
+  let served: { stamp: string; cert: string } | undefined;
   const look = async () => {
     const now = await stamp();
-    if (now === served) return;
-    if (served !== "") {
-      server.setSecureContext(await readIdentity(certificateFile, keyFile));
-      log.info({ certificateFile }, "browsers get the renewed certificate");
-    }
-    served = now;
+    if (now === served?.stamp) return;
+    const identity = await readIdentity(certificateFile, keyFile);
+    server.setSecureContext(identity);
+    if (served) log.info({ certificateFile }, "browsers get the renewed certificate");
+    served = { stamp: now, cert: identity.cert };
   };
-  const looking = () =>
-    look().catch((error: unknown) =>
+  const looking = async () => {
+    await look().catch((error: unknown) =>
       log.warn({ error }, "the certificate for browsers could not be read again"),
     );
+    if (served) showAttention(certificateAttention(certificateFile, served.cert, Date.now()));
+  };
   void looking();
   const timer = setInterval(looking, everyMs).unref();
   return () => clearInterval(timer);

@@ -4,6 +4,7 @@ import { serversInSubnet } from "@/features/load-balancing/compiler/with-farm";
 import { groupByPage, pageList } from "@/features/load-balancing/model/pages";
 import { FARMS_SINCE_PROTOCOL, type Findings, type Inspection } from "@/features/load-balancing/protocol";
 import type { Mechanism } from "@/features/load-balancing/protocol-settings";
+import { certificateWarnings } from "@/features/load-balancing/server/certificate-warnings";
 import { designFaults, serverFaults } from "@/features/load-balancing/server/farm-faults";
 import type { ClusterState } from "@/protocol/console-state";
 import type { Definition } from "@/protocol/definition";
@@ -56,7 +57,7 @@ export async function inspectFarm(
   );
   faults.push(...judged.flatMap((each) => each.faults));
   for (const mechanism of possible()) against[mechanism] = judged.flatMap((each) => each.against[mechanism]);
-  const warnings = judged.flatMap((each) => each.warnings);
+  const warnings = [...judged.flatMap((each) => each.warnings), ...certificateWarnings(found, Date.now())];
   const pages = groupByPage([...found].map(([node, { page }]) => ({ node, page })));
   if (check.samePage && pages.length > 1)
     warnings.push(phrase("farm.pages-differ", { path: check.path, servers: pageList(pages) }));

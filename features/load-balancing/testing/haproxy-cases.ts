@@ -124,7 +124,23 @@ export function haproxyCases(scene: () => DiskScene): void {
       .host("alpha")
       .run("openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=shop -keyout -".split(" "));
     await Promise.all(lab().hosts.map((each) => each.writeFile(CERTIFICATE, pem, 0o600)));
-    await change();
+    const bravo = lab().host("bravo");
+    const expired = await bravo.run([
+      "openssl",
+      "x509",
+      "-in",
+      CERTIFICATE,
+      "-key",
+      CERTIFICATE,
+      "-days",
+      "-1",
+    ]);
+    await bravo.writeFile(
+      CERTIFICATE,
+      expired + (await bravo.run(["openssl", "pkey", "-in", CERTIFICATE])),
+      0o600,
+    );
+    expect(JSON.stringify(await change())).toMatch(/shop.pem on bravo expired on \d{4}-/);
     await answeredBy(web(), ["delta"]);
     expect(await curl(`https://${host}/`)).toEqual(FOUR);
     expect(await curl(`https://${host}/`, "--cookie", "")).toHaveLength(1);

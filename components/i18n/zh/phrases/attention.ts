@@ -55,6 +55,8 @@ export const attention: Record<keyof typeof english, string> = {
   "attention.agent-silent": "{node} 上的代理没有响应。群集继续运行，但无法从此控制台管理 {node}。",
   "attention.agent-restart": "请在 {node} 上运行：`systemctl restart understudy-agent`",
   "attention.agent-not-understood": "{node} 上的代理使用的协议版本与此控制台不兼容。",
+  "attention.certificate-expired": "控制台的证书已于 {date} 过期，浏览器会拒绝连接。请更新 {file}。",
+  "attention.certificate-expires": "控制台的证书将于 {date} 过期。请更新 {file}。",
   "attention.console-overloaded":
     "控制台过载：状态、历史记录和通知会延迟，群集自身的故障转移不受影响。请关闭不用的浏览器窗口、换用更快的机器，或将部分群集迁到另一个控制台。",
   "attention.drift": "其他工具更改了此群集的配置（更改数：{count}）。",
