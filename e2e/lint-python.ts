@@ -1,8 +1,8 @@
-import { readdirSync, readFileSync, statSync } from "node:fs";
-import { extname, join } from "node:path";
+import { readFileSync } from "node:fs";
 import { type Diagnostic, PositionEncoding, Workspace } from "@astral-sh/ruff-wasm-nodejs";
+import { scriptFiles } from "@/e2e/script-files";
 
-// `npm run check:python`: Ruff over all Python files. Resource agents have no file extension.
+// `npm run check:python`: Ruff over all Python files.
 
 const settings = {
   "target-version": "py311",
@@ -10,15 +10,7 @@ const settings = {
 };
 const ruff = new Workspace(settings, PositionEncoding.Utf16);
 
-const isPython = (file: string): boolean =>
-  extname(file) === ".py" ||
-  (extname(file) === "" && statSync(file).isFile() && /^#!.*python/.test(readFileSync(file, "utf8")));
-
-const files = ["agent", "features", "lab"]
-  .flatMap((folder) =>
-    readdirSync(folder, { recursive: true, encoding: "utf8" }).map((path) => join(folder, path)),
-  )
-  .filter(isPython);
+const files = scriptFiles(".py", /^#!.*python/);
 const findings = files.flatMap((file) =>
   (ruff.check(readFileSync(file, "utf8")) as Diagnostic[]).map(
     ({ code, message, start_location }) => `${file}:${start_location.row} ${code} ${message}`,

@@ -19,6 +19,7 @@ const programs = {
     "chromium-headless-shell": "/usr/bin/chromium-headless-shell",
     // Screenshots in Chinese are of no use without its signs.
     "fonts-wqy-zenhei": "/usr/share/fonts/truetype/wqy/wqy-zenhei.ttc",
+    shellcheck: "/usr/bin/shellcheck",
   },
 };
 
