@@ -6,7 +6,6 @@ const psql = (address: string, query: string) => [
   "psql",
   "--host",
   address,
-  "--port=5440",
   "--username",
   "postgres",
   "--command",
@@ -105,9 +104,6 @@ export const triedApplications: readonly TriedApplication[] = [
   {
     ...{ template: "postgresql", packages: ["postgresql"], clients: ["postgresql-client"] },
     data: "/var/lib/postgresql",
-    // postgresql.conf still names the node's own directory and the usual port.
-    mountPoint: "/srv/data",
-    settings: { "Data directory": "/srv/data/15/main", Port: "5440" },
     async prepare(host) {
       const [version] = (await host.run(["ls", "/etc/postgresql"])).trim().split("\n");
       const folder = `/etc/postgresql/${version}/main`;
@@ -115,10 +111,7 @@ export const triedApplications: readonly TriedApplication[] = [
       await append(host, `${folder}/pg_hba.conf`, "host all all samenet trust\n");
     },
     writes: (address) => psql(address, ORDER),
-    asks: (address) => [
-      { run: psql(address, "select * from orders"), expect: /teapot/ },
-      { run: psql(address, "show data_directory"), expect: /\/srv\/data\// },
-    ],
+    asks: (address) => [{ run: psql(address, "select * from orders"), expect: /teapot/ }],
   },
   {
     ...{ template: "mariadb", packages: ["mariadb-server"], clients: ["mariadb-client"] },

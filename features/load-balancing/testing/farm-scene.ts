@@ -3,6 +3,7 @@ import type { z } from "zod";
 import type { DiskScene } from "@/e2e/disk-scene";
 import { chooseCommand } from "@/e2e/menus";
 import type { settingsSchema } from "@/features/load-balancing/protocol-settings";
+import type { Operation } from "@/protocol/operation";
 
 export type SettingsInput = z.input<typeof settingsSchema>;
 
@@ -35,10 +36,14 @@ export async function commandServer(
 export const revisionOf = async ({ stand, clusterId }: DiskScene): Promise<number> =>
   (await stand.client.state()).clusters[clusterId]?.revision ?? 0;
 
-export async function changeFarm(scene: DiskScene, name: string, settings: SettingsInput): Promise<void> {
+export async function changeFarm(
+  scene: DiskScene,
+  name: string,
+  settings: SettingsInput,
+): Promise<Operation> {
   const { stand, clusterId } = scene;
   const expectedRevision = await revisionOf(scene);
-  await stand.client.operate(
+  return stand.client.operate(
     { type: "farm.change", clusterId, resource: `${name}-Balancer`, expectedRevision, settings },
     { seconds: 240 },
   );

@@ -1,0 +1,139 @@
+// Long test: it installs and runs real applications on its hosts.
+import { describe, expect, it } from "vitest";
+import { type DiskScene, setDiskScene } from "@/e2e/disk-scene";
+import type { TemplateId } from "@/features/application-templates/templates/all";
+import {
+  answer,
+  DISK,
+  install,
+  moveAway,
+  onNodes,
+  page,
+  removeWithoutTraces,
+  sceneOptions,
+  slow,
+} from "@/features/application-templates/testing/application-scene";
+import { type Fields, fillWizard, followAdvice } from "@/features/application-templates/testing/fill-wizard";
+import { triedApplications } from "@/features/application-templates/testing/tried-applications";
+import { createApplication } from "@/features/application-templates/testing/try-applications";
+import { groupAddress } from "@/lab/stand/web-cluster";
+
+const SITE = "/etc/nginx/sites-enabled/library";
+const site = 'server { listen 80; server_name library.example.org; return 200 "books"; }\n';
+
+let scene: DiskScene;
+setDiskScene("past", sceneOptions, async (ready) => {
+  scene = ready;
+  await ready.screen.page.goto(`${ready.stand.client.url}/clusters/${ready.clusterId}`);
+});
+const host = (name: string) => scene.stand.lab.host(name);
+const address = () => groupAddress(scene.stand.lab, 20);
+const openWizard = (template: TemplateId, settings: Fields = {}) =>
+  fillWizard(scene, { template, name: "Shop", addresses: { Address: address() }, settings });
+
+async function create() {
+  await followAdvice(scene);
+  await scene.screen.commit("Create");
+}
+
+describe("nginx without a default site", { timeout: 300_000 }, () => {
+  it("is warned of a site that only one node has", async () => {
+    await onNodes(scene, (each) =>
+      each.writeFile(
+        "/etc/nginx/sites-enabled/default",
+        "server { listen 80 default_server; return 444; }\n",
+      ),
+    );
+    await host("bravo").writeFile(SITE, site);
+    await openWizard("nginx");
+    await scene.screen.shows(`bravo uses ${SITE}, but alpha does not`, "site-on-one-node");
+    await host("alpha").writeFile(SITE, site);
+  });
+
+  it("comes online on either node", async () => {
+    await create();
+    await moveAway(scene, "Shop");
+    await install(scene, ["curl"], ["charlie"]);
+    await answer(scene, {
+      run: [...page(address()).run, "--header", "Host: library.example.org"],
+      expect: /books/,
+    });
+  });
+
+  it("needs attention while a node would start it at boot", async () => {
+    await host("bravo").run(["systemctl", "enable", "nginx"], slow);
+    await scene.screen.shows("nginx of Shop-Servers starts at boot on bravo", "starts-at-boot");
+    await host("bravo").run(["systemctl", "disable", "nginx"], slow);
+    await scene.screen.page.getByText("starts at boot on bravo").waitFor({ state: "hidden" });
+  });
+
+  it("keeps the agent's package from being removed", async () => {
+    const { code, stderr } = await host("bravo").exec(["dpkg", "--remove", "understudy-agent"], slow);
+    expect([code, stderr]).toEqual([1, expect.stringContaining("Evict this node")]);
+    expect(await host("bravo").run(["systemctl", "is-active", "understudy-agent"])).toBe("active\n");
+    await removeWithoutTraces(scene, "Shop", "Shop-Servers");
+  });
+
+  it("is asked for the site whose host name was entered", async () => {
+    await openWizard("nginx", { "Host name": "library.example.org" });
+    await create();
+    const logs = await onNodes(scene, (each) => each.run(["cat", "/var/log/nginx/access.log"]));
+    expect(logs.join("")).toContain('"GET / HTTP/1.0" 200 5');
+    await removeWithoutTraces(scene, "Shop", "Shop-Servers");
+  });
+});
+
+describe("the wizard", { timeout: 400_000 }, () => {
+  it("brings an Apache online that redirects every request to HTTPS", async () => {
+    await install(scene, ["apache2", "wget", "ssl-cert"]);
+    await onNodes(scene, async (each) => {
+      await each.writeFile(
+        "/etc/apache2/sites-available/000-default.conf",
+        "<VirtualHost *:80>\nRedirect permanent / https://localhost/\n</VirtualHost>\n",
+      );
+      await each.run(["a2enmod", "ssl"]);
+      await each.run(["a2ensite", "default-ssl"]);
+    });
+    await openWizard("apache");
+    await create();
+    await moveAway(scene, "Shop");
+    await answer(scene, page(address(), /Moved Permanently/));
+    await removeWithoutTraces(scene, "Shop", "Shop-Servers");
+  });
+
+  it.each(triedApplications.filter(({ template }) => template === "postgresql"))(
+    "runs PostgreSQL in the chosen directory and on the chosen port, whatever postgresql.conf says (L2)",
+    async (usual) => {
+      const settings = { "Data directory": "/srv/data/15/main", Port: "5440" };
+      await createApplication(scene, { ...usual, mountPoint: "/srv/data", settings }, "Shop", address());
+      const run = ["psql", `postgresql://postgres@${address()}:5440`, "--command=show data_directory"];
+      await answer(scene, { run, expect: /\/srv\/data\/15\/main/ });
+      await moveAway(scene, "Shop");
+      await answer(scene, { run, expect: /\/srv\/data\/15\/main/ });
+      await host("bravo").run(["systemctl", "enable", "postgresql"], slow);
+      await scene.screen.shows("postgresql of Shop starts at boot on bravo", "postgresql-at-boot");
+      await removeWithoutTraces(scene, "Shop");
+    },
+  );
+
+  it("refuses a Redis whose directory is not on the chosen disk", async () => {
+    await install(scene, ["redis-server"]);
+    await onNodes(scene, (each) => each.run(["systemctl", "disable", "--now", "redis-server"], slow));
+    await openWizard("redis", { "Where is its data": "disk", Device: DISK, "Mounted at": "/srv/data" });
+    await scene.screen.shows(
+      "On bravo the application keeps its data in /var/lib/redis",
+      "data-outside-disk",
+    );
+    expect(await scene.screen.dialog.getByRole("button", { name: "Next" }).isEnabled()).toBe(false);
+    await scene.screen.page.reload();
+  });
+
+  it("does not vouch for a node whose agent is off (L3)", async () => {
+    await host("bravo").run(["systemctl", "stop", "understudy-agent"], slow);
+    await openWizard("nginx");
+    await scene.screen.shows("It is unknown whether the application can run on bravo", "unchecked-node");
+    expect(await scene.screen.dialog.textContent()).not.toContain("Every node accepts");
+    await host("bravo").run(["systemctl", "start", "understudy-agent"], slow);
+    await scene.screen.shows("Every node accepts these settings", "checked-again");
+  });
+});
