@@ -57,6 +57,7 @@ export const firstQuestions: Readonly<Record<string, readonly Question[]>> = {
     { parameter: "start", label: "start", placeholder: "/usr/local/bin/shop start" },
     { parameter: "stop", label: "stop", placeholder: "/usr/local/bin/shop stop" },
     { parameter: "status", label: "status", placeholder: "/usr/local/bin/shop status" },
+    { parameter: "pidfile", label: "pidFile", placeholder: "/run/shop.pid" },
   ],
   "ocf:heartbeat:anything": [
     { parameter: "binfile", label: "program" },

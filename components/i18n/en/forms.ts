@@ -35,6 +35,7 @@ export const forms = {
     start: "Start command",
     stop: "Stop command",
     status: "Status command",
+    pidFile: "PID file",
   },
   fault: {
     boolean: "Enter yes or no.",

@@ -37,6 +37,7 @@ export const forms: typeof en = {
     start: "启动命令",
     stop: "停止命令",
     status: "状态命令",
+    pidFile: "PID 文件",
   },
   fault: {
     boolean: "请输入是或否。",

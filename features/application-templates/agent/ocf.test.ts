@@ -1,10 +1,12 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { chmod, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { type AddressInfo, createServer, type Server } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { parseAgentMetadata } from "@/agent/pacemaker/agent-metadata";
 import { runCommand } from "@/agent/run-command";
 
@@ -189,6 +191,26 @@ describe("a program with its own commands", () => {
       exitCode: FAILED,
       stderr: expect.stringContaining("the stop command is missing"),
     });
+  });
+
+  it("does not report a stop while the process in its PID file hangs, whatever its commands say (L3)", async () => {
+    const hung = spawn("sleep", ["60"]);
+    onTestFinished(() => void hung.kill());
+    const shop = { ...(await commands()), pidfile: join(folder, "shop.pid") };
+    await writeFile(shop.pidfile, `${hung.pid}\n`);
+    await act("program", "start", shop);
+    await rm(running());
+    expect((await act("program", "stop", shop)).exitCode).toBe(FAILED);
+    hung.kill();
+    await once(hung, "exit");
+    expect((await act("program", "stop", shop)).exitCode).toBe(SUCCESS);
+  });
+
+  it("stops with a command that also kills itself, as pkill -f may", async () => {
+    const shop = await commands();
+    await act("program", "start", shop);
+    const stop = `/bin/sh -c '"$@"; kill $$' - ${shop.stop}`;
+    expect((await act("program", "stop", { ...shop, stop })).exitCode).toBe(SUCCESS);
   });
 
   it("stops without an error after it crashed, although its stop command fails then", async () => {
