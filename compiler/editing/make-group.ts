@@ -42,8 +42,8 @@ export function makePrimitive(resource: ResourceDefinition): Primitive {
     }),
     operations: {
       operations: [
-        operation("monitor", `${resource.monitorSeconds}s`, resource.monitorTimeoutSeconds),
-        operation("start", "0s"),
+        operation("monitor", `${resource.monitorSeconds}s`),
+        operation("start", "0s", resource.startTimeoutSeconds),
         operation("stop", "0s"),
         ...(resource.liveMigration ? [operation("migrate_to", "0s"), operation("migrate_from", "0s")] : []),
       ],

@@ -75,7 +75,7 @@ const resourceFields: Bad = {
   online: flags,
   monitorSeconds: seconds,
   pendingTimeoutSeconds: orNull(seconds),
-  monitorTimeoutSeconds: seconds,
+  startTimeoutSeconds: seconds,
   liveMigration: flags,
 };
 const newResources: Bad = { resources: [...notLists, MISSING, []], ...under("resources.*", resourceFields) };

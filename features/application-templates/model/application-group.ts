@@ -19,7 +19,7 @@ export interface Member {
   parameters: Record<string, string>;
   monitorSeconds?: number;
   pendingTimeoutSeconds?: number;
-  monitorTimeoutSeconds?: number;
+  startTimeoutSeconds?: number;
   liveMigration?: boolean;
 }
 
@@ -30,8 +30,8 @@ const QUICK_CHECK_SECONDS = 3;
  * process that ended is restarted where it was.
  */
 const PATIENCE_SECONDS = 25;
-/** A start may take long, but a check that hangs must still be noticed soon. */
-const recoveryTimeouts = { pendingTimeoutSeconds: 600, monitorTimeoutSeconds: 60 };
+/** The stop gets what the resource agents advise: the failover of a hung server waits for its timeout. */
+const recoveryTimeouts = { startTimeoutSeconds: 600, pendingTimeoutSeconds: 120 };
 
 /** The timeout of a slow application's resources. */
 export function timeoutOf({ template }: ApplicationDraft): Pick<Member, "pendingTimeoutSeconds"> {

@@ -118,13 +118,13 @@ const configurationOf = (id: TemplateId) =>
   compile(withPlan(sampleDefinition, applicationPlan(completeDraft(id), emptySite)), "masked").configuration;
 
 it.each(["postgresql", "mariadb", "mysql"] as const)(
-  "%s gets ten minutes for a crash recovery, and one for a check (L6)",
+  "%s gets ten minutes for a crash recovery, and two before it is killed (L6)",
   (id) => {
     const timeouts = configurationOf(id).matchAll(/<op id="Shop-Database\.(\w+)"[^>]* timeout="(\w+)"/g);
     expect([...timeouts].map(([, name, timeout]) => `${name} ${timeout}`)).toEqual([
-      "monitor 60s",
+      "monitor 120s",
       "start 600s",
-      "stop 600s",
+      "stop 120s",
     ]);
   },
 );

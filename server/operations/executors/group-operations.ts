@@ -23,6 +23,7 @@ import {
   validateResource,
 } from "@/server/operations/steps/member-steps";
 import { moveByAgent } from "@/server/operations/steps/move-by-agent";
+import { startSeconds } from "@/server/operations/steps/start-seconds";
 import { waitOffline, waitOnline } from "@/server/operations/steps/wait-resources";
 
 /** A move also needs the outage that the nodes recorded. */
@@ -44,7 +45,8 @@ export async function moveGroup(
   const resources = group.resources.map(({ name }) => name);
   if (resources.length === 0) throw emptyGroup(group.name);
   const since = Date.now();
-  const input = { group: group.name, resources, node: request.node, seconds: 300 };
+  const seconds = startSeconds(stored.definition, resources, 300);
+  const input = { group: group.name, resources, node: request.node, seconds };
   await moveByAgent(run, parts, stored, "group.move", input);
   const outageMs = await run.step(phrase("step.measure-outage", { group: group.name }), {}, () =>
     parts.outageSince(stored.clusterId, group.name, resources, since),

@@ -4,6 +4,7 @@ import { toProblem } from "@/protocol/problem";
 import { explainObject } from "@/server/clusters/explain-object";
 import type { StoredDefinition } from "@/server/operations/engine/definition-book";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
+import { startSeconds } from "@/server/operations/steps/start-seconds";
 
 const WAIT_SECONDS = 120;
 /** More reasons are on the page "Why". */
@@ -28,10 +29,11 @@ export async function waitOnline(
 ): Promise<void> {
   if (resources.length === 0) return;
   const cancelled = { leaves: "cancelled.online", subject: subject?.name ?? resources.join(", ") } as const;
-  const input = { active: resources, inactive: [], seconds: WAIT_SECONDS };
+  const seconds = subject ? startSeconds(subject.stored.definition, resources, WAIT_SECONDS) : WAIT_SECONDS;
+  const input = { active: resources, inactive: [], seconds };
   try {
     await run.step(phrase("step.wait-resources", { resources: resources.join(", ") }), {}, () =>
-      run.wait(on, "resources.wait", input, WAIT_SECONDS + 10, cancelled),
+      run.wait(on, "resources.wait", input, seconds + 10, cancelled),
     );
   } catch (thrown) {
     if (subject && toProblem(thrown).code === "resources.held-back") await tellReasons(run, on, subject);
