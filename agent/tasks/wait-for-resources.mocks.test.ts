@@ -31,3 +31,9 @@ test("a resource is online if it runs, also with a failure that the cluster igno
   for (const status of [running, failed.replaceAll('failure_ignored="false"', 'failure_ignored="true"')])
     await expect(waitWith(status)).resolves.toHaveProperty("waitedMs");
 });
+
+test("a failed check during maintenance does not hold up a restart of the cluster service", async () => {
+  await expect(waitWith(failed.replaceAll('managed="true"', 'managed="false"'))).resolves.toHaveProperty(
+    "waitedMs",
+  );
+});
