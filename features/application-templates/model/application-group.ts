@@ -136,7 +136,7 @@ export function applicationGroup(
 ): {
   name: string;
   preferredOwners: string[];
-  failoverLimit: FailoverLimit;
+  failoverLimit: FailoverLimit | null;
   resources: (Member & { dependsOn: string[] })[];
 } {
   const members = membersOf(draft, site);
@@ -146,7 +146,7 @@ export function applicationGroup(
   return {
     name: disk?.group ?? draft.name,
     preferredOwners: draft.preferredOwners,
-    failoverLimit: DEFAULT_FAILOVER_LIMIT,
+    failoverLimit: templateOf(draft.template).hasNoFailoverLimit ? null : DEFAULT_FAILOVER_LIMIT,
     resources: members.map((member, i) => ({
       ...member,
       dependsOn: i < offset ? [] : before.slice(i - offset, i - offset + 1),

@@ -72,11 +72,13 @@ describe.each(templateIds)("the template %s", (id) => {
     ).toEqual(made[id]);
   });
 
-  it("gives its groups the usual failover limit", () => {
+  it("gives its groups the usual failover limit, unless it is the console", () => {
     const plan = applicationPlan(draft, emptySite);
     const definition = withPlan(sampleDefinition, plan);
     for (const { name } of plan.groups)
-      expect(failoverLimitOf(definition, name)).toEqual({ threshold: 10, periodHours: 6 });
+      expect(failoverLimitOf(definition, name)).toEqual(
+        id === "understudy" ? null : { threshold: 10, periodHours: 6 },
+      );
   });
 
   it("needs nothing but the answers it asks for", () => {
