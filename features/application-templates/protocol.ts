@@ -11,7 +11,7 @@ import {
 import { phraseSchema } from "@/protocol/problem";
 import { resourceDefinitionSchema } from "@/protocol/resource-definition";
 
-/** The first agent protocol with all resource agents of this feature. */
+/** The first agent protocol whose package has the resource agents of this feature. */
 export const TEMPLATES_SINCE_PROTOCOL = 9;
 export const READS_CONFIGURATION_SINCE_PROTOCOL = 13;
 

@@ -137,7 +137,9 @@ export const applicationPhrases = {
     "{other} uses {file}, but {node} does not. After a failover the application would behave differently.",
   "application.files-differ": "{count} configuration files differ between {node} and {other}.",
   "application.includes-unread":
-    "The included configuration files on {node} were not compared. Its agent is too old, or the files are too many or too large.",
+    "The included configuration files on {node} were not compared. Its agent is too old, or the files are unreadable, too many or too large.",
+  "application.data-unknown":
+    "The data directory on {node} is unknown. Update its agent, and check that root can read the application's configuration.",
   "application.data-outside-disk":
     "On {node} the application keeps its data in {directory}, so a failover would lose it. Set {setting} in its configuration to a directory below {mountPoint}, or mount the disk where the data is.",
   "application.agent-too-old": "The agent on {node} is too old for this application. Update it first.",

@@ -129,7 +129,10 @@ export const applicationPhrases: Record<keyof typeof enPhrases, string> = {
     "{node} 上的 {file} 与 {other} 上的不同。故障转移后，应用程序的行为会发生变化。",
   "application.file-missing": "{other} 使用了 {file}，而 {node} 没有。故障转移后，应用程序的行为会发生变化。",
   "application.files-differ": "{node} 与 {other} 之间共有 {count} 个配置文件不一致。",
-  "application.includes-unread": "未比较 {node} 上被引用的配置文件：该节点的代理版本过旧，或文件过多、过大。",
+  "application.includes-unread":
+    "未比较 {node} 上被引用的配置文件：该节点的代理版本过旧，或文件无法读取、过多、过大。",
+  "application.data-unknown":
+    "无法确定 {node} 上的数据目录。请更新该节点的代理，并确认 `root` 能读取应用程序的配置。",
   "application.data-outside-disk":
     "在 {node} 上，应用程序将数据存放在 {directory}，故障转移后这些数据会丢失。请将配置中的 {setting} 设为 {mountPoint} 之下的目录，或将磁盘挂载到数据所在的位置。",
   "application.agent-too-old": "{node} 上的代理版本过旧，不支持此应用程序。请先更新代理。",

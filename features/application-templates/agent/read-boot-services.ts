@@ -1,5 +1,5 @@
 import { readdir, stat } from "node:fs/promises";
-import { basename, join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { keptWhileSame } from "@/agent/host/kept";
 import { ifMissing } from "@/agent/if-missing";
 
@@ -13,8 +13,13 @@ export const readBootServices = keptWhileSame(
   async () => {
     const folders = await entriesIn([ENABLED, ...GENERATED], /\.(wants|requires)$/);
     const links = await entriesIn(folders, /\.service$/);
+    const linked = new Set(links.map((link) => basename(link)));
+    const wanted = links.filter((link) => {
+      const by = basename(dirname(link)).replace(/\.\w+$/, "");
+      return !by.endsWith(".service") || linked.has(by);
+    });
     const names = await Promise.all(
-      links.map(async (link) => ((await canStart(link)) ? [basename(link, ".service")] : [])),
+      wanted.map(async (link) => ((await canStart(link)) ? [basename(link, ".service")] : [])),
     );
     return [...new Set(names.flat())].sort();
   },

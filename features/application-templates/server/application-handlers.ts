@@ -69,7 +69,9 @@ async function askNode(
     const wanted = { files: needs.sameFiles, disk: needs.disk };
     const configuration =
       greeting && greeting.protocol >= READS_CONFIGURATION_SINCE_PROTOCOL
-        ? await hub.runTask(serverId, "application.read-configuration", wanted, { deadlineSeconds: 20 })
+        ? await hub
+            .runTask(serverId, "application.read-configuration", wanted, { deadlineSeconds: 20 })
+            .catch(() => null)
         : null;
     const { bindings } = needs.bindings
       ? await hub.runTask(serverId, "application.read-bindings", {}, { deadlineSeconds: 20 })

@@ -39,6 +39,6 @@ it("what an old agent cannot read is neither missing nor fine (L3)", () => {
   const old = nodeWith("alpha", "a", null);
   expect(fileWarnings(old, withSite)).toMatchObject([{ code: "application.includes-unread" }]);
   expect(dataFaults({ disk: { mountPoint: "/srv/data", setting: "dir" } }, old)).toMatchObject([
-    { code: "application.agent-too-old" },
+    { code: "application.data-unknown" },
   ]);
 });

@@ -7,7 +7,7 @@ const FILES_NAMED = 5;
 export interface NodeFiles {
   node: string;
   found: Pick<Found, "digests">;
-  /** null: the node's agent is too old to read it. */
+  /** null: reading it failed, or the node's agent is too old. */
   configuration: Configuration | null;
 }
 
@@ -35,7 +35,7 @@ export function fileWarnings(own: NodeFiles, other: NodeFiles): Phrase[] {
 /** Pure: the application would keep its data on the node's own disk. */
 export function dataFaults({ disk }: Pick<NodeNeeds, "disk">, { node, configuration }: NodeFiles): Phrase[] {
   if (!disk?.setting) return [];
-  if (!configuration) return [phrase("application.agent-too-old", { node })];
+  if (!configuration?.isComplete) return [phrase("application.data-unknown", { node })];
   const { mountPoint, setting } = disk;
   const directory = configuration.dataOutsideDisk;
   return directory ? [phrase("application.data-outside-disk", { node, directory, mountPoint, setting })] : [];

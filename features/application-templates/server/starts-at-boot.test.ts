@@ -24,7 +24,7 @@ it.each(templateIds)(
     const refused = nodeNeeds(draft, emptySite).started.map(({ unit }) => unit);
     const others = ["ssh", "postgresql@15-main"];
     expect(unitsNamed(draft, [...refused, ...others])).toEqual(refused);
-    expect(unitsNamed(draft, others)).toEqual([]);
+    expect(unitsNamed(draft, ["ssh"])).toEqual([]);
   },
 );
 
@@ -32,4 +32,8 @@ it("another instance of the same program may start at boot", () => {
   const second = completeDraft("nginx", { parameters: { configfile: "/etc/nginx/shop.conf" } });
   expect(unitsNamed(second, ["nginx"])).toEqual([]);
   expect(unitsNamed(completeDraft("postgresql"), ["postgresql", "postgresql@15-test"])).toEqual([]);
+});
+
+it("an instance of PostgreSQL that was enabled by itself is named", () => {
+  expect(unitsNamed(completeDraft("postgresql"), ["postgresql@15-main"])).toEqual(["postgresql@15-main"]);
 });

@@ -41,7 +41,8 @@ function unitsOf(
   if (type === "ocf:heartbeat:pgsql") {
     // `postgresql` starts only the instances whose start.conf says so.
     const [, version, name] = /^\/etc\/postgresql\/([^/]+)\/([^/]+)\//.exec(parameters.config ?? "") ?? [];
-    return enabled.includes(`postgresql@${version}-${name}`) ? ["postgresql"] : [];
+    const instance = `postgresql@${version}-${name}`;
+    return enabled.includes(instance) && enabled.includes("postgresql") ? ["postgresql"] : [instance];
   }
   const { units = [], parameter = "", usual } = packagedServices[usualTypeOf(type)] ?? {};
   return (parameters[parameter] ?? usual) === usual ? units : [];

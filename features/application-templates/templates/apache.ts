@@ -1,9 +1,12 @@
 import {
+  AGENT_PACKAGE,
   HELPER_FOLDER,
   listenAt,
   type Template,
   webCheck,
 } from "@/features/application-templates/templates/template";
+
+const check = `${HELPER_FOLDER}/apache-check`;
 
 export const apache: Template = {
   name: { en: "Apache", zh: "Apache" },
@@ -17,13 +20,13 @@ export const apache: Template = {
       ...{ suffix: "Server", type: "ocf:heartbeat:apache" },
       parameters: {
         configfile: "/etc/apache2/apache2.conf",
-        envfiles: `/etc/apache2/envvars ${HELPER_FOLDER}/apache-check`,
+        envfiles: `/etc/apache2/envvars ${check}`,
       },
     },
   ],
   canRunEverywhere: true,
   started: { apache2: "apache2" },
-  programs: { "/usr/bin/wget": "wget" },
+  programs: { "/usr/bin/wget": "wget", [check]: AGENT_PACKAGE },
   sameFiles: ["configfile"],
   data: { mountPoint: "/var/www", isOptional: true },
   checks: [webCheck],
