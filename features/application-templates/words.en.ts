@@ -141,7 +141,7 @@ export const applicationPhrases = {
   "application.data-unknown":
     "The data directory on {node} is unknown. Update its agent, and check that root can read the application's configuration.",
   "application.data-outside-disk":
-    "On {node} the application keeps its data in {directory}, so a failover would lose it. Set {setting} in its configuration to a directory below {mountPoint}, or mount the disk where the data is.",
+    "On {node} the application keeps its data in {directory}, so a failover would lose it. Mount the disk where the data is. Or set “{setting}” in its configuration to a directory below {mountPoint}, and add that to `ReadWritePaths` of its systemd unit.",
   "application.agent-too-old": "The agent on {node} is too old for this application. Update it first.",
   "application.ssh-refused":
     "Live migration needs SSH from {node} to {other} as root, without a password or a question. The connection failed ({reason}). Set up the keys, then test on {node}: ssh {other} true",
