@@ -83,6 +83,19 @@ describe("nginx without a default site", { timeout: 300_000 }, () => {
   });
 });
 
+it("a server that cannot start fails its operation with its own reason", { timeout: 300_000 }, async () => {
+  const configfile = "/etc/nginx/broken.conf";
+  await onNodes(scene, (each) => each.writeFile(configfile, "misspelt on;\n"));
+  const group = {
+    name: "Shop",
+    resources: [{ name: "Shop-Server", type: "ocf:understudy:nginx", parameters: { configfile } }],
+  };
+  await expect(
+    scene.stand.client.operate({ type: "group.create", clusterId: scene.clusterId, group }),
+  ).rejects.toThrow('unknown directive "misspelt"');
+  await removeWithoutTraces(scene, "Shop");
+});
+
 describe("the wizard", { timeout: 400_000 }, () => {
   it("brings an Apache online that redirects every request to HTTPS", async () => {
     await install(scene, ["apache2", "wget", "ssl-cert"]);
@@ -128,9 +141,10 @@ describe("the wizard", { timeout: 400_000 }, () => {
     await scene.screen.page.reload();
   });
 
-  it("does not vouch for a node whose agent is off (L3)", async () => {
-    await host("bravo").run(["systemctl", "stop", "understudy-agent"], slow);
+  it("does not vouch for a node that stops answering (L3)", async () => {
     await openWizard("nginx");
+    await host("bravo").run(["systemctl", "stop", "understudy-agent"], slow);
+    await scene.screen.dialog.getByRole("textbox", { name: /^Port/ }).fill("8080");
     await scene.screen.shows("It is unknown whether the application can run on bravo", "unchecked-node");
     expect(await scene.screen.dialog.textContent()).not.toContain("Every node accepts");
     await host("bravo").run(["systemctl", "start", "understudy-agent"], slow);
