@@ -5,6 +5,7 @@ import type { LabHost } from "@/lab/lab";
 import { diskNodes, waitSettled } from "@/lab/stand/disk-cluster";
 import { until } from "@/lab/stand/until";
 import type { Suite } from "@/lab/suite";
+import { BOOK_ATTRIBUTE } from "@/protocol/failover-limit";
 
 // Steps of tests in which alpha and bravo are the nodes and charlie is the client.
 
@@ -102,8 +103,11 @@ export async function removeWithoutTraces(scene: DiskScene, ...groups: string[])
     });
   }
   await onNodes(scene, async (host) => {
-    const configuration = await host.run(["cibadmin", "--query", "--scope", "configuration"]);
-    for (const group of groups) expect(configuration).not.toContain(group);
+    const traces = async () =>
+      (await host.run(["cibadmin", "--query", "--scope", "configuration"]))
+        .split("\n")
+        .filter((line) => groups.some((group) => line.includes(group)));
+    expect((await traces()).filter((line) => !line.includes(BOOK_ATTRIBUTE))).toEqual([]);
     for (const {
       type,
       parameters: { ip, device, port },
@@ -115,5 +119,7 @@ export async function removeWithoutTraces(scene: DiskScene, ...groups: string[])
       if (type.startsWith("systemd:"))
         expect((await host.exec(["systemctl", "is-active", type.replace("systemd:", "")])).code).not.toBe(0);
     }
+    // The coordinator's agent deletes a group's count of failovers when it sees that the group is gone.
+    await expect.poll(traces, { timeout: 15_000, interval: 500 }).toEqual([]);
   });
 }
