@@ -34,7 +34,7 @@ const formsOfVersion: Record<number, string> = {
   10: "622a2cf253ffada8",
   11: "f40d0178a4e20feb",
   12: "20b13dad8655b43d",
-  13: "733266c5ce0b81db",
+  13: "5cc1b3463d243e4f",
 };
 
 /** Fields and tasks in a fixed order: their order does not matter on the wire. */

@@ -115,7 +115,10 @@ export const applicationTasks = {
   "application.read-configuration": {
     isParallel: true,
     isResultKept: false,
-    input: z.strictObject({ files: z.array(absolutePathSchema).max(20), disk: diskSchema.optional() }),
+    input: z.strictObject({
+      files: z.array(absolutePathSchema).max(20),
+      disk: diskSchema.extend({ mountPoint: absolutePathSchema }).optional(),
+    }),
     result: configurationSchema,
   },
   /** Where the installed web servers are configured to listen. Changes nothing. */
