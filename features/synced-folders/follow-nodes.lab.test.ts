@@ -83,7 +83,7 @@ describe("a synchronised folder", { timeout: 480_000 }, () => {
     await isProtected();
   });
 
-  it("does not run on a node that boots with another file system, also with the agents off (L8)", async () => {
+  it("never starts on a node that boots with another file system, also with the agents off (L8)", async () => {
     const hosts = [active, standby];
     for (const host of hosts) await sh(host, "systemctl stop understudy-agent");
     await Promise.all(hosts.map((host) => sh(host, "systemctl stop pacemaker")));
@@ -92,6 +92,9 @@ describe("a synchronised folder", { timeout: 480_000 }, () => {
     await eventually(active, "cibadmin --query --scope status | grep -c -- -unmounted").toBe("2");
     await sh(active, "crm_resource --wait");
     expect(await sh(active, "crm_resource --resource Web --locate 2>&1")).not.toContain("running on");
+    expect(await sh(active, "cibadmin --query --scope status")).not.toMatch(
+      /operation_key="Web-\w+_(start|stop)_0"/,
+    );
     for (const host of hosts) await sh(host, "systemctl start understudy-agent");
     await expect.poll(standings, slow).toEqual({ alpha: "absent", bravo: "absent" });
     for (const host of hosts) await host.run(["umount", "--lazy", FOLDER]);

@@ -48,7 +48,7 @@ function readWithin(folder: Folder, seconds: number): Promise<Mounts> {
 
 /**
  * Keeps the group from this node while the folder is not on its file systems. Only a probe stops a group that runs here:
- * Pacemaker starts the earlier members without waiting for the folder's probe.
+ * without the order of `withProbeOrder`, Pacemaker has started the earlier members by then.
  */
 export async function barSelf(id: string, { isProbe = false } = {}): Promise<void> {
   const folder = await requireStoredFolder(id);

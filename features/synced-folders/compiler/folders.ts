@@ -2,6 +2,7 @@ import { isWanted } from "@/compiler/editing/cluster-objects";
 import { withMember } from "@/compiler/editing/edit-groups";
 import { changePrimitive, changeResource } from "@/compiler/editing/find-resource";
 import { valuesOf, withValue } from "@/compiler/editing/name-values";
+import { withProbeOrder } from "@/features/synced-folders/compiler/probe-order";
 import {
   FOLDER_AGENT,
   type FolderSettings,
@@ -101,7 +102,7 @@ export function withFolder(
       ]),
     ),
   };
-  return changePrimitive(present, resource, (primitive) => ({
+  return changePrimitive(withProbeOrder(present, { id, resource, group }), resource, (primitive) => ({
     ...primitive,
     instanceAttributes: Object.entries(values).reduce(
       (sets, [name, value]) => withValue(sets, `${resource}.attributes`, name, value),

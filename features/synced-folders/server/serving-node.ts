@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from "node:util";
 import { groupsOf } from "@/compiler/editing/cluster-objects";
 import { failbackOf } from "@/compiler/editing/failback";
 import { withoutNamed } from "@/compiler/editing/without-references";
+import { isProbeOrder } from "@/features/synced-folders/compiler/probe-order";
 import type { ClusterState } from "@/protocol/console-state";
 import type { Definition } from "@/protocol/definition";
 
@@ -33,6 +34,10 @@ function rulesOf(group: string, definition: Definition) {
   return {
     online,
     failback: failbackOf(definition, group),
-    constraints: new Set(constraints.filter((each) => !isDeepStrictEqual(withoutNamed(each, ids), [each]))),
+    constraints: new Set(
+      constraints.filter(
+        (each) => !isProbeOrder(each) && !isDeepStrictEqual(withoutNamed(each, ids), [each]),
+      ),
+    ),
   };
 }
