@@ -14,7 +14,7 @@ export function StepProgressView({ progress, title }: { progress: StepProgress; 
   return (
     <div className="ml-6 text-ink-soft text-xs" aria-live="off">
       {bytes?.total ? (
-        <progress className="w-full accent-accent" aria-label={title} value={bytes.done} max={bytes.total} />
+        <progress className="w-full" aria-label={title} value={bytes.done} max={bytes.total} />
       ) : null}
       {bytes ? (
         <p className="flex justify-between gap-2">

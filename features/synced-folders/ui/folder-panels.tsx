@@ -117,7 +117,7 @@ function TransferProgress({ percent, secondsLeft }: Transfer) {
   const t = useTranslations("syncedFolders.transfer");
   return (
     <label className="flex items-center gap-2 text-ink-soft">
-      <progress className="accent-accent" max={100} value={percent ?? undefined} />
+      <progress max={100} value={percent ?? undefined} />
       {percent === null ? t("comparing") : t("copied", { percent })}{" "}
       {secondsLeft ? t("left", { minutes: Math.ceil(secondsLeft / 60) }) : null}
     </label>
