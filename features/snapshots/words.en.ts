@@ -176,7 +176,9 @@ export const snapshotPhrases = {
   "snapshot.disk-left": "This node no longer has {disk}. The rollback can continue from where it stopped.",
   "snapshot.rollback-superseded": "The disk no longer records this rollback, so it was not continued.",
   "snapshot.pinned":
-    "The disk is half restored from {snapshot}, so this snapshot cannot be deleted. Finish the rollback first.",
+    "The disk is half restored from {snapshot}, so this snapshot cannot be deleted or mounted. Finish the rollback first.",
+  "snapshot.name-vanishes":
+    "{disk} mounts {device}, and that name disappears during a rollback. Nothing was changed. In its properties, change the device to the volume or the DRBD device, such as /dev/GROUP/VOLUME.",
   "snapshot.cannot-resume":
     "The agent on {node} cannot continue an interrupted rollback, which would leave the disk unusable. Nothing was changed. Update the agent first.",
   "snapshot.agent-too-old": "The agent on {node} cannot enlarge snapshots. Update it first.",

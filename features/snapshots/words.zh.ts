@@ -165,7 +165,9 @@ export const snapshotPhrases: typeof en.snapshotPhrases = {
     "此次回滚期间如发生宕机，磁盘和快照可能同时损毁。未做任何更改。请在卷组中释放 {missing} MiB，或接受此风险。",
   "snapshot.disk-left": "{disk} 已不在此节点上。回滚可以从中断处继续。",
   "snapshot.rollback-superseded": "磁盘上已没有此次回滚的记录，因此未继续执行。",
-  "snapshot.pinned": "磁盘正在从 {snapshot} 恢复，不能删除此快照。请先完成回滚。",
+  "snapshot.pinned": "磁盘正在从 {snapshot} 恢复，不能删除或挂载此快照。请先完成回滚。",
+  "snapshot.name-vanishes":
+    "{disk} 挂载的是 {device}，该名称在回滚期间会消失。未做任何更改。请在其属性中将设备改为逻辑卷或 DRBD 设备，例如 /dev/卷组/逻辑卷。",
   "snapshot.cannot-resume":
     "{node} 上的代理无法继续中断的回滚，一旦中断磁盘将无法使用。未做任何更改。请先更新代理。",
   "snapshot.agent-too-old": "{node} 上的代理不支持扩容快照。请先更新代理。",

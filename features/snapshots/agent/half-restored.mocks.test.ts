@@ -58,3 +58,24 @@ it("a rollback whose snapshot cannot be given room for a resync needs consent (L
   await expect(check(false)).rejects.toThrow(/destroy both/);
   await check(true);
 });
+
+const named = { resource: "Files", snapshot: "old" };
+const thin = { kind: "thin", usedPercent: 10, snapshots: [{ name: "old", state: "usable" }] };
+
+it("the snapshot of a half-restored disk cannot be mounted, which would replay its journal", async () => {
+  Object.assign(store, { facts: { ...thin, rollback: { snapshot: "old" } } });
+  await expect(snapshotExecutors["snapshot.mount"]({ ...named, mounted: true }, {} as never)).rejects.toThrow(
+    /Finish the rollback/,
+  );
+});
+
+it.each(["by-uuid", "by-label"])(
+  "a rollback that would erase the disk's name in %s is refused",
+  async (kind) => {
+    Object.assign(store, { facts: thin });
+    disk.device = `/dev/disk/${kind}/files`;
+    await expect(snapshotExecutors["snapshot.check-rollback"](named, {} as never)).rejects.toThrow(
+      /name disappears/,
+    );
+  },
+);

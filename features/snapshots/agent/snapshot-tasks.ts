@@ -13,6 +13,7 @@ import { connect } from "@/features/snapshots/agent/rsync";
 import { sendSnapshot } from "@/features/snapshots/agent/send-snapshot";
 import { type Store, whileStoreLocked } from "@/features/snapshots/agent/store";
 import { requireHook, takeSnapshot } from "@/features/snapshots/agent/take-snapshot";
+import { isPinned } from "@/features/snapshots/model/rollback";
 import {
   enlargedSize,
   requireRoom,
@@ -21,6 +22,9 @@ import {
 } from "@/features/snapshots/model/room";
 import type { snapshotTasks } from "@/features/snapshots/protocol";
 import { problemError } from "@/protocol/phrase";
+
+/** udev removes such a link when a rollback replaces the superblock with its record. */
+const NAMED_BY_SUPERBLOCK = /^\/dev\/disk\/by-(uuid|label)\//;
 
 type Named = { resource: string; snapshot: string };
 
@@ -71,6 +75,9 @@ export const snapshotExecutors: { [Type in keyof typeof snapshotTasks]: Executor
   },
   async "snapshot.mount"({ mounted, ...named }) {
     const { disk, store, snapshot } = await (mounted ? findUsable : find)(named);
+    // Also a read-only mount replays the journal, so the two halves of the disk would no longer match.
+    if (mounted && isPinned(store.facts, snapshot.name))
+      throw problemError({ code: "snapshot.pinned", params: { snapshot: snapshot.name } });
     await unmountSnapshot(snapshot);
     if (mounted) await mountSnapshot(disk, store, snapshot.name);
     return {};
@@ -89,7 +96,13 @@ export const snapshotExecutors: { [Type in keyof typeof snapshotTasks]: Executor
     return {};
   },
   async "snapshot.check-rollback"({ acceptCrashRisk, ...named }) {
-    const { store } = await findUsable(named);
+    const { disk, store } = await findUsable(named);
+    const copiesBlocks = store.facts.kind === "thin" || store.facts.resyncBytes !== undefined;
+    if (copiesBlocks && NAMED_BY_SUPERBLOCK.test(disk.device))
+      throw problemError({
+        code: "snapshot.name-vanishes",
+        params: { disk: disk.resource, device: disk.device },
+      });
     // A half-restored disk has nothing to lose, and its rollback may be what has filled the pool.
     if (store.facts.kind === "thin" && !store.facts.rollback) requireRoom(store.facts, 0);
     const missing = sizeForRollback(store.facts, named.snapshot)?.missing;

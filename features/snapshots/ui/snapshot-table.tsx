@@ -19,8 +19,8 @@ function actionsOf(store: StoreFacts, snapshot: Snapshot): Action[] {
   if (state === "merging") return [];
   const enlarge: Action[] = enlargedSize(store, snapshot) ? ["enlarge"] : [];
   if (state === "full" || purpose === "transfer") return [...enlarge, "delete"];
-  const mount = mountPoint ? "unmount" : "mount";
-  return isPinned(store, name) ? [...enlarge, mount] : [...enlarge, mount, "rollBack", "delete"];
+  if (isPinned(store, name)) return enlarge;
+  return [...enlarge, mountPoint ? "unmount" : "mount", "rollBack", "delete"];
 }
 
 /** The snapshots of a disk on all nodes, the newest first. */
