@@ -72,3 +72,8 @@ it("a rollback needs room for a resync beside what its snapshot holds", () => {
   });
   expect(sizeForRollback(belowDrbd(200, 0, [snapshot(204)]), "monday")).toBeNull();
 });
+
+it("a schedule goes on after other snapshots have taken more than their share", () => {
+  const facts = belowDrbd(50_000, 3328, [7424, 7424, 7424].map(snapshot));
+  expect(sizeOfNext(facts, { ...noSettings, daily: 1 }, "scheduled")).toBe(3328);
+});

@@ -43,7 +43,7 @@ export function sizeFor(facts: StoreFacts, settings: SnapshotSettings): number {
   return fits ? Math.max(share, resyncSize(facts)) : share;
 }
 
-/** Exceeds a share only while transfers keep their room. Snapshots for a transfer or a switch make do with what is left. */
+/** Exceeds a share only while transfers keep their room. All but manual snapshots make do with what is left. */
 export function sizeOfNext(
   facts: StoreFacts,
   settings: SnapshotSettings,
@@ -51,7 +51,9 @@ export function sizeOfNext(
 ): number {
   const [wanted, share, free] = [sizeFor(facts, settings), evenShare(facts, settings), facts.freeBytes / MIB];
   if (settings.sizeMib) return wanted;
-  if (purpose === "manual" || purpose === "scheduled") return wanted + share / 2 <= free ? wanted : share;
+  if ((purpose === "manual" || purpose === "scheduled") && wanted + share / 2 <= free) return wanted;
+  if (purpose === "manual") return share;
+  if (purpose === "scheduled") return Math.max(roundUp(share / 2), Math.min(share, roundDown(free)));
   return Math.max(roundUp(share / 5), Math.min(share, roundDown(purpose === "transfer" ? free : free / 2)));
 }
 
