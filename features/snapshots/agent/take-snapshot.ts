@@ -1,6 +1,7 @@
 import { stat } from "node:fs/promises";
 import { setTimeout as pause } from "node:timers/promises";
 import { requireMounted } from "@/agent/disks/mounts";
+import { readCrmMon } from "@/agent/pacemaker/live";
 import { runCommand } from "@/agent/run-command";
 import type { ClusterDisk } from "@/compiler/editing/cluster-disks";
 import { settingsOf } from "@/compiler/editing/disk-settings";
@@ -28,7 +29,7 @@ async function take(disk: ClusterDisk, purpose: Snapshot["purpose"]): Promise<st
   // The services of a standby site are stopped, so there is nothing to freeze.
   const hook = purpose === "before-switch" ? null : settings.hook;
   if (hook) await requireHook(hook);
-  const call = async (action: string) => hook && (await runCommand(hook, [action, disk.mountPoint], SLOW));
+  const call = async (action: string) => hook && (await callHook(hook, action, disk));
   try {
     await call("freeze");
     // LVM flushes only a file system that lies directly on the volume.
@@ -38,6 +39,16 @@ async function take(disk: ClusterDisk, purpose: Snapshot["purpose"]): Promise<st
     return await store.take(`${purpose}-${stampOf(Date.now())}`, sizeMib);
   } finally {
     await call("thaw");
+  }
+}
+
+/** A hook that talks to a service fails while that is stopped, as in the last round of a site switch. */
+async function callHook(hook: string, action: string, { mountPoint, services }: ClusterDisk): Promise<void> {
+  try {
+    await runCommand(hook, [action, mountPoint], SLOW);
+  } catch (thrown) {
+    const states = (await readCrmMon()).resources.filter(({ name }) => services.includes(name));
+    if (states.length === 0 || states.some(({ active, pending }) => active || pending)) throw thrown;
   }
 }
 
