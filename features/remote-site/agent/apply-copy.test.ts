@@ -23,9 +23,10 @@ describe.runIf(existsSync("/usr/bin/rsync") && process.getuid?.() === 0)("applyi
   });
   afterEach(() => rm(root, { recursive: true }));
 
+  const disk = () => ({ root, held: join(root, ".snapshots") });
   const apply = (links: boolean) =>
     applyCopy(
-      root,
+      disk(),
       { id, links },
       {
         signal: new AbortController().signal,
@@ -42,6 +43,13 @@ describe.runIf(existsSync("/usr/bin/rsync") && process.getuid?.() === 0)("applyi
     await apply(links);
     execFileSync("diff", ["--recursive", "--exclude=.snapshots", copy, root]);
     expect(share).toBeCloseTo(1);
+  });
+
+  it("leaves the disk its own quota files", async () => {
+    await writeFile(join(root, "aquota.user"), "ours");
+    await writeFile(join(copy, "aquota.user"), "theirs");
+    await apply(true);
+    expect(await text(root, "aquota.user")).toBe("ours");
   });
 
   it("moves no data at a takeover, and the files outlast their copy (L6)", async () => {
@@ -86,7 +94,7 @@ describe.runIf(existsSync("/usr/bin/rsync") && process.getuid?.() === 0)("applyi
   it("finishes a rehearsal whose copy the sender rotates away meanwhile, and fails a takeover", async () => {
     const rotating = (links: boolean, ...paths: string[]) =>
       applyCopy(
-        root,
+        disk(),
         { id, links },
         {
           signal: new AbortController().signal,
@@ -104,7 +112,7 @@ describe.runIf(existsSync("/usr/bin/rsync") && process.getuid?.() === 0)("applyi
   it("does not let half-replaced files become the active ones", async () => {
     const stopping = new AbortController();
     await expect(
-      applyCopy(root, { id }, { signal: stopping.signal, progress: () => stopping.abort() }),
+      applyCopy(disk(), { id }, { signal: stopping.signal, progress: () => stopping.abort() }),
     ).rejects.toThrow(/abort/);
     await expect(activateFiles(root, id)).rejects.toThrow(/only partly applied/);
     await apply(true);

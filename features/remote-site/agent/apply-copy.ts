@@ -11,8 +11,10 @@ import { problemError } from "@/protocol/phrase";
 
 const MIB = 1024 ** 2;
 
-function pathsOf(root: string, link: string) {
-  const copies = copiesFolder({ mountPoint: root }, link);
+/** They describe their own file system, and are immutable while quotas are on. */
+const QUOTA_FILES = "/aquota.*";
+
+function pathsOf(copies: string) {
   return {
     copies,
     /** Hard links to the copy that is being read, where the sender cannot rotate them away. */
@@ -28,15 +30,15 @@ const exists = (file: string) => lstat(file).then(() => true, ifMissing(false));
 
 /**
  * Makes the files below `root` equal to the newest complete copy. With `links` it moves no data, so it needs no space, and its
- * time depends only on the number of files.
+ * time depends only on the number of files. `held`: leads to the disk's private folder, even if a service replaces that.
  */
 export async function applyCopy(
-  root: string,
+  { root, held }: Record<"root" | "held", string>,
   { id, links = false }: { id: string; links?: boolean | undefined },
   { signal, progress }: Pick<TaskContext, "signal" | "progress">,
 ): Promise<void> {
   const pending = await pendingFolder(root);
-  const { copies, pinned, applying, linked } = pathsOf(root, id);
+  const { copies, pinned, applying, linked } = pathsOf(join(held, id));
   const name = await newestCopy(copies);
   if (!name) throw problemError({ code: "site.no-copy" });
   // The sender deletes the mark before the files.
@@ -62,6 +64,7 @@ export async function applyCopy(
       RSYNC_EXACT_TIMES,
       ...method,
       "--delete",
+      `--exclude=${QUOTA_FILES}`,
       "--one-file-system",
       `${links ? copy : pinned}/`,
       `${root}/`,
@@ -86,7 +89,7 @@ async function requireRoomFor(copy: string): Promise<void> {
 }
 
 export const isHalfApplied = (root: string, link: string): Promise<boolean> =>
-  exists(pathsOf(root, link).applying);
+  exists(pathsOf(copiesFolder({ mountPoint: root }, link)).applying);
 
 /** Before a site becomes active with the files that it has. They must be whole, and no longer wait to be moved aside. */
 export async function activateFiles(root: string, link: string): Promise<void> {
@@ -96,7 +99,7 @@ export async function activateFiles(root: string, link: string): Promise<void> {
 }
 
 export async function deleteCopies(root: string, link: string): Promise<void> {
-  const { copies, pinned, linked } = pathsOf(root, link);
+  const { copies, pinned, linked } = pathsOf(copiesFolder({ mountPoint: root }, link));
   // The marks first, so that a half-deleted copy never counts as complete.
   await runCommand("find", [copies, "-maxdepth", "1", "-type", "f", "-delete"], { timeoutMs: 0 });
   await remove(copies, pinned);

@@ -83,7 +83,8 @@ export const remoteSiteExecutors: { [Type in keyof typeof remoteSiteTasks]: Exec
       const files = await readFilesTerm(disk, link.id);
       if (files?.role === "active" && (term === undefined || files.term >= term))
         throw problemError({ code: "site.copy-older" });
-      await applyCopy(root, link, context);
+      await makePrivateFolder(join(root, SNAPSHOT_FOLDER));
+      await whileHeld(disk, (held) => applyCopy({ root, held }, link, context), SNAPSHOT_FOLDER);
     });
     return {};
   },

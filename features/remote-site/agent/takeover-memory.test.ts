@@ -22,7 +22,7 @@ async function takeOver(scale: number): Promise<number> {
   await writeFile(`${copy}.complete`, "");
   const peak = await peakMemory(`
     import { applyCopy } from "@/features/remote-site/agent/apply-copy";
-    applyCopy(${JSON.stringify(root)}, { id: "link", links: true }, { signal: new AbortController().signal, progress() {} });`);
+    applyCopy(${JSON.stringify({ root, held: join(root, ".snapshots") })}, { id: "link", links: true }, { signal: new AbortController().signal, progress() {} });`);
   execFileSync("diff", ["--recursive", "--exclude=.snapshots", copy, root]);
   return peak;
 }

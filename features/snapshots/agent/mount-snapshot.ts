@@ -12,18 +12,16 @@ import { problemError } from "@/protocol/phrase";
 /** For the snapshots of a node that does not use the disk now. */
 const STANDBY_FOLDER = "/run/understudy/snapshots";
 
-/** Returns the folder. Only root can open it: a web or file server must not serve deleted files. */
-export async function mountSnapshot(disk: ClusterDisk, store: Store, name: string): Promise<string> {
+/** Only root can open its folder: a web or file server must not serve deleted files. */
+export async function mountSnapshot(disk: ClusterDisk, store: Store, name: string): Promise<void> {
   const mountIn = async (parent: string) => {
     const folder = join(parent, name);
     await mkdir(folder, { recursive: true });
     await store.mount(name, folder);
-    return folder;
   };
   if (await isMounted(disk)) {
     await whileHeld(disk, (root) => makePrivateFolder(join(root, SNAPSHOT_FOLDER)));
-    await whileHeld(disk, mountIn, SNAPSHOT_FOLDER);
-    return join(disk.mountPoint, SNAPSHOT_FOLDER, name);
+    return whileHeld(disk, mountIn, SNAPSHOT_FOLDER);
   }
   // Only the volumes below DRBD belong to this node. Any other mount would keep the disk here, and a move would end in fencing.
   if (!isReplicated(disk) || store.facts.kind === "btrfs")

@@ -1,4 +1,5 @@
-import { isMounted, requireMounted } from "@/agent/disks/mounts";
+import { join } from "node:path";
+import { isMounted, requireMounted, whileHeld } from "@/agent/disks/mounts";
 import { bytesIn } from "@/agent/disks/rsync-with-progress";
 import type { TaskContext } from "@/agent/tasks/task-context";
 import { whileLocked } from "@/agent/while-locked";
@@ -52,16 +53,20 @@ async function send(disk: ClusterDisk, destination: Destination, job?: Job): Pro
   for (const old of earlier) if (!bases.includes(old) && !complete.includes(old)) await directory.remove(old);
 
   const snapshot = await takeSnapshot(disk, "transfer");
-  const folder = await mountSnapshot(disk, await requireStore(disk), snapshot);
+  await mountSnapshot(disk, await requireStore(disk), snapshot);
   // The newest copy must sort last, even if a clock was wrong.
   const name = stampOf(Math.max(timeOf(snapshot), ...earlier.map((old) => timeOf(old) + 1000)));
-  const total = job ? await bytesIn(folder, SNAPSHOT_FOLDER, job.signal) : 0;
-  // Copying and comparing count half each.
-  const show = (before: number) => (bytes: number) =>
-    job?.progress({ done: Math.floor((before + Math.min(bytes, total)) / 2), total });
-  await directory.copy(folder, name, { bases, isFirst: complete.length === 0 }, show(0));
-  const file = job && (await directory.compare(folder, name, show(total)));
-  if (file) throw problemError({ code: "snapshot.copy-differs", params: { file } });
+  const transfer = async (held: string) => {
+    const folder = join(held, snapshot);
+    const total = job ? await bytesIn(folder, SNAPSHOT_FOLDER, job.signal) : 0;
+    // Copying and comparing count half each.
+    const show = (before: number) => (bytes: number) =>
+      job?.progress({ done: Math.floor((before + Math.min(bytes, total)) / 2), total });
+    await directory.copy(folder, name, { bases, isFirst: complete.length === 0 }, show(0));
+    const file = job && (await directory.compare(folder, name, show(total)));
+    if (file) throw problemError({ code: "snapshot.copy-differs", params: { file } });
+  };
+  await whileHeld(disk, transfer, SNAPSHOT_FOLDER);
   // If Pacemaker unmounted the snapshot, rsync has copied an empty folder.
   const copied = (await openStore(disk))?.facts.snapshots.find((each) => each.name === snapshot);
   if (!copied?.mountPoint) throw problemError({ code: "disk.not-mounted", params: { disk: disk.resource } });
