@@ -128,8 +128,8 @@ export const remoteSiteOperations = [
 ] as const;
 export const remoteSiteCancellations = {
   "remote-site.link": "all-or-nothing",
-  "remote-site.switch": "all-or-nothing",
-  "remote-site.rehearse": "all-or-nothing",
+  "remote-site.switch": "possible",
+  "remote-site.rehearse": "possible",
   "remote-site.unlink": "short",
   "remote-site.delete-kept-files": "all-or-nothing",
 } as const;

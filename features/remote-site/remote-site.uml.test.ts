@@ -107,6 +107,33 @@ it("a rehearsal starts the standby's services on a fresh copy, and leaves the ac
   expect(await far.run(["lvs", "Data"])).toContain("before-switch");
 });
 
+/** Returns the repair of the link. */
+async function changeBehindSlowLink(sender: LabHost) {
+  await sender.run(["dd", "if=/dev/urandom", `of=${image}`, "bs=1M", "count=16", "conv=fsync"]);
+  const shape = (args: string) => sender.run(["tc", ...args.split(" ")]);
+  await shape("qdisc add dev eth0 root handle 1: prio bands 4");
+  await shape("qdisc add dev eth0 parent 1:4 netem rate 1mbit");
+  await shape(
+    `filter add dev eth0 parent 1: protocol ip u32 match ip dst ${far.addresses.public} flowid 1:4`,
+  );
+  return () => shape("qdisc del dev eth0 root");
+}
+
+it("a switch can be cancelled during its transfer, and the active site keeps serving", async () => {
+  const sender = await near();
+  const speedUp = await changeBehindSlowLink(sender);
+  const cancel = async () => {
+    await runningJob(sender, "snapshot.send");
+    await screen.shows(/ of 16.* MiB$/, "site-transfer");
+    await screen.dialog.getByRole("button", { name: "Cancel Operation" }).click();
+  };
+  await Promise.all([expect(act("Switch to far")).rejects.toThrow(/cancelled the transfer/), cancel()]);
+  await speedUp();
+  await screen.page.reload();
+  expect([await serves(sender), await serves(far)]).toEqual([true, false]);
+  expect(await termOn(sender)).toEqual({ term: 1, role: "active" });
+});
+
 it("a switch over a slow link survives restarts of agent and console, loses nothing, and the copies then go the other way", async () => {
   await expect(
     stand.client.operate({
@@ -119,18 +146,12 @@ it("a switch over a slow link survives restarts of agent and console, loses noth
   ).rejects.toThrow(/still serves/);
   await (await near()).writeFile(file, "3");
   const sender = await near();
-  await sender.run(["dd", "if=/dev/urandom", `of=${image}`, "bs=1M", "count=16", "conv=fsync"]);
-  const shape = (args: string) => sender.run(["tc", ...args.split(" ")]);
-  await shape("qdisc add dev eth0 root handle 1: prio bands 4");
-  await shape("qdisc add dev eth0 parent 1:4 netem rate 1mbit");
-  await shape(
-    `filter add dev eth0 parent 1: protocol ip u32 match ip dst ${far.addresses.public} flowid 1:4`,
-  );
+  const speedUp = await changeBehindSlowLink(sender);
   const interrupt = async () => {
     const unit = await runningJob(sender, "snapshot.send");
     await restartAgentAndConsole(stand, sender);
     await sender.run(["systemctl", "is-active", unit]);
-    await shape("qdisc del dev eth0 root");
+    await speedUp();
   };
   await Promise.all([act("Switch to far"), interrupt()]);
   expect(await checksumOn(far)).toBe(await checksumOn(sender));

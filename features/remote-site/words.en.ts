@@ -112,6 +112,9 @@ export const remoteSitePhrases = {
   "site.not-linked": "{disk} has no remote site. Nothing was changed.",
   "site.linked": "{disk} already has a remote site. Nothing was changed.",
   "site.same-cluster": "The standby must be another cluster. Nothing was changed.",
+  "cancelled.site-transfer": "{user} cancelled the transfer. {subject} is still the active site.",
+  "site.switch-interrupted":
+    "The switch was interrupted, and the other site does not answer. The services may be offline at both sites. Repeat the switch when it is back. If it is lost, use Choose Active Site.",
   "site.peer-unreachable": "The other site does not answer, or no longer has this link. Nothing was changed.",
   "site.peer-works":
     "{site} still serves its disk, so a normal switch loses nothing. Nothing was changed. To take over anyway, take its group offline first.",

@@ -104,6 +104,9 @@ export const remoteSitePhrases: typeof en.remoteSitePhrases = {
   "site.not-linked": "{disk} 未配置异地容灾。未做任何更改。",
   "site.linked": "{disk} 已配置异地容灾。未做任何更改。",
   "site.same-cluster": "备站点必须是另一个群集。未做任何更改。",
+  "cancelled.site-transfer": "{user} 取消了传输。{subject} 仍是活动站点。",
+  "site.switch-interrupted":
+    "切换被中断，且另一站点没有响应。两个站点的服务可能都已脱机。请在其恢复后重新切换；如果该站点已丢失，请使用“选择活动站点”。",
   "site.peer-unreachable": "对端站点无响应，或已解除此容灾关系。未做任何更改。",
   "site.peer-works":
     "{site} 的磁盘仍然联机，正常切换不会丢失数据。未做任何更改。如仍要强制接管，请先使其组脱机。",

@@ -101,18 +101,19 @@ export class Site<Parts extends ClusterParts = ExecutorParts> {
     requireApprovalOfBoth(parts.stateOf(place.clusterId), parts.stateOf(link.peerClusterId));
   }
 
-  turnServices(this: Site, to: "online" | "offline"): Promise<void> {
-    return turnResources(this.run, this.parts, this.place.clusterId, this.place.disk.services, to);
+  /** Only a transfer can be cancelled. */
+  turnServices(this: Site, to: "online" | "offline", services = this.place.disk.services): Promise<void> {
+    return this.run.complete(() => turnResources(this.run, this.parts, this.place.clusterId, services, to));
   }
 
   /** Brings online the services that were not taken offline when the operation began. */
   restoreServices(this: Site): Promise<void> {
-    const { clusterId, definition, disk } = this.place;
+    const { definition, disk } = this.place;
     const wanted = groupsOf(definition)
       .flatMap(({ resources }) => resources)
       .filter(({ name, online }) => online && disk.services.includes(name))
       .map(({ name }) => name);
-    return turnResources(this.run, this.parts, clusterId, wanted, "online");
+    return this.turnServices("online", wanted);
   }
 
   /** Only a standby accepts copies. null: the link ends. */
@@ -245,7 +246,12 @@ export class Site<Parts extends ClusterParts = ExecutorParts> {
     const { resource } = this.place.disk;
     const owner = await this.owner();
     await this.run.step(phrase("step.send-snapshot", { disk: resource }), { node: owner.name }, () =>
-      this.run.job(owner, "snapshot.send", { resource, destination: destinationOf(this.link) }, { key }),
+      this.run.job(
+        owner,
+        "snapshot.send",
+        { resource, destination: destinationOf(this.link) },
+        { key, cancelled: { leaves: "cancelled.site-transfer", subject: this.name } },
+      ),
     );
   }
 

@@ -273,3 +273,20 @@ it("the old site serves again if the new one is lost while the console is down",
   await expect(run()).rejects.toThrow("not mounted");
   expect(from).toMatchObject({ role: "active", serves: true });
 });
+
+it("a resumed switch says that the services may be offline if the old site is away, and a repeat completes it", async () => {
+  const [to, from, journal] = [stale("standby"), newest("active"), new Map()];
+  const run = () => ask(switchSites, to, from, false, journal);
+  await crashAfter(6, [to, from], run);
+  vi.spyOn(to, "peer").mockResolvedValueOnce(null as never);
+  await expect(run()).rejects.toThrow(/offline at both sites/);
+  await ask(switchSites, to, from);
+  expect(to).toMatchObject({ role: "active", serves: true, data: "new" });
+});
+
+it("a site whose files are half replaced cannot be chosen beside a site that has its disk (L4)", async () => {
+  const [site, other] = [newest("standby"), stale("active")];
+  site.isHalfApplied = async () => true;
+  await expect(ask(switchSites, site, other, true)).rejects.toThrow(/only partly applied/);
+  expect(other).toMatchObject({ role: "active", serves: true });
+});

@@ -12,9 +12,16 @@ type Run = Pick<OperationRun, "once">;
 /** A switch that failed is completed by repeating it. One that is resumed keeps its decisions: it has changed their grounds itself. */
 export const switchSites: Executor<"remote-site.switch"> = async (run, request, parts) => {
   const site = await Site.find(run, parts, request);
-  const role = await run.once("role", () => site.owner().then(() => site.link.role));
+  let isResumed = true;
+  const role = await run.once("role", async () => {
+    isResumed = false;
+    await site.owner();
+    return site.link.role;
+  });
   await site.awaitDisk();
   const keepsCopies = await run.once("switch", async () => {
+    if (isResumed && !request.force && !(await site.peer()))
+      throw problemError({ code: "site.switch-interrupted" });
     if (role === "active") await keepActive(run, site, await site.requirePeer(), request.force);
     else if (request.force) return (await takeOver(run, site)) === "own-files";
     else await switchTo(run, site, await site.requirePeer());
