@@ -18,5 +18,8 @@ it.runIf(process.platform === "linux")(
     expect([await wasUsed(device, record), await wasUsed(device, record, true)]).toEqual([false, true]);
     await runCommand("mkfs.ext2", ["-qF", device]);
     expect(await wasUsed(device, record, true)).toBe(true);
+    await runCommand("mkfs.ext4", ["-qF", device, "64M"]);
+    await runCommand("debugfs", ["-w", "-R", "zap_block -f <8> 0", device]);
+    expect(await wasUsed(device, record, true), "its journal was not copied yet").toBe(true);
   },
 );

@@ -53,7 +53,12 @@ export async function wasUsed(
   await dropCache(device);
   const [type] = (await signaturesOn(device)).filter((each) => each !== "drbd");
   // Only ext4 tells whether it was ever mounted.
-  return type === "ext4" ? (await readSuperblock(device)).mountedAt !== null : type !== undefined;
+  if (type !== "ext4") return type !== undefined;
+  // dumpe2fs fails on a half-copied file system.
+  return readSuperblock(device).then(
+    ({ mountedAt }) => mountedAt !== null,
+    () => true,
+  );
 }
 
 /** Ends a set-up whose device may hold data by now. @throws ProblemError `disk.not-undone` */

@@ -107,14 +107,15 @@ async function createDisk(
 
   const rollback = new Rollback();
   try {
-    await onEach(copies, ({ node, device, hasData }) => {
+    // In turn: if two nodes have one disk without a unique name, the second then finds it used.
+    for (const { node, device, hasData } of copies) {
       rollback.add(() =>
         hasData
           ? run.task(node, "drbd.release-copy", { drbd: group }, 90)
           : run.task(node, "drbd.remove-copy", { drbd: group, device }, 90),
       );
       const title = phrase("step.make-copy", { device, node: node.name });
-      return run.step(title, { node: node.name }, () =>
+      await run.step(title, { node: node.name }, () =>
         run.task(
           node,
           "drbd.make-copy",
@@ -122,7 +123,7 @@ async function createDisk(
           130,
         ),
       );
-    });
+    }
     const first = copies.find(({ node }) => node.name === source) ?? copies[0];
     if (first)
       await run.step(

@@ -68,7 +68,7 @@ export const sharedDataSets = (
 function mayBeProvided(definition: Definition, { name, group }: SharedDisk): boolean {
   const isFirst = groupsOf(definition).some(({ resources }) => resources[0]?.name === name);
   const followers = (definition.configuration.constraints ?? []).flatMap((each) =>
-    each.element === "rsc_order"
+    each.element === "rsc_order" && each.firstAction !== "stop"
       ? [
           each.thenResource,
           ...(each.sets ?? []).flatMap((set) => ("resources" in set ? set.resources : [])).slice(1),

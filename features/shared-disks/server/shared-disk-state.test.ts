@@ -25,15 +25,16 @@ const wwid = "3600140512345678901234567890abcde";
 function cutOff(resource: object, alpha: Printed | Printed[], ...moments: Printed[][]): string[] | undefined {
   const groups = [{ name: "Data", resources: [{ name: "files", ...resource }] }];
   const definition = definitionOfPlan(clusterPlanSchema.parse({ ...samplePlan, groups }));
+  const chosen = { pacemaker: { resources: [{ name: "files", active: true, nodes: ["alpha"] }] } };
   let part: ReturnType<typeof sharedDisksPart> | undefined;
   for (const beta of moments) {
     const nodes = Object.entries({ alpha: [alpha].flat(), beta }).map(([name, disks]) => ({
       definition: { name },
       live: true,
-      host: { disks: disksOf(...disks) },
+      host: { disks: disksOf(...disks), iscsi: { sessions: [{ loggedIn: false, disks: ["lost"] }] } },
     }));
     const previous = { sharedDisks: part?.state ?? [] } as ClusterState;
-    part = sharedDisksPart(definition, { nodes, chosen: null } as Evidence, { now: 0, previous });
+    part = sharedDisksPart(definition, { nodes, chosen } as Evidence, { now: 0, previous });
   }
   return part?.dataGaps?.map(({ node }) => node);
 }
@@ -63,6 +64,13 @@ it("a mirror over two arrays is unreachable only without both", () => {
   const leg = withVolume("md0", "raid1");
   const alpha = [leg, { ...leg, name: "sdc", ids: ["wwn-0x2"] }];
   expect([cutOff(volumes, alpha, [lun()]), cutOff(volumes, alpha, [])]).toEqual([[], ["beta"]]);
+});
+
+it("a node that sees only the half of a mirror that its owner has lost cannot take over", () => {
+  const leg = withVolume("md0", "raid1");
+  const alpha = [leg, { ...leg, name: "lost", ids: ["wwn-0x2"] }];
+  expect(cutOff(volumes, alpha, [{ name: "sdc", ids: ["wwn-0x2"] }])).toEqual(["beta"]);
+  expect(cutOff(volumes, alpha, [lun()])).toEqual([]);
 });
 
 it("the own disks of cloned machines are not shared", () => {

@@ -38,10 +38,13 @@ export const sharedDisksPart: StatePart<SharedDisk[]> = (definition, evidence, m
         ];
         const ids = volumeGroup ? below(volumeGroup) : lunsOfMount(resource, hosts, volumeGroups, before);
         if (!ids) return [];
+        const owners = evidence.chosen?.pacemaker.resources.find(({ name }) => name === resource.name)?.nodes;
+        const owner = evidence.nodes.find(({ definition: { name } }) => owners?.includes(name))?.host;
+        const written = ids.filter((id) => (owner ? [owner] : hosts).some((host) => reachableDisk(host, id)));
         const nodes = evidence.nodes.map(({ host, definition: { name: node } }) => ({
           node,
           ...(host && ids.length > 0
-            ? reachOf(host, ids, hosts.flatMap(redundantLuns))
+            ? reachOf(host, ids, { redundant: hosts.flatMap(redundantLuns), written })
             : { reaches: null, lostPaths: 0 }),
         }));
         const active = volumeGroup ? below(volumeGroup, volumeNameOf) : ids;
@@ -63,15 +66,20 @@ export const sharedDisksPart: StatePart<SharedDisk[]> = (definition, evidence, m
   };
 };
 
-/** Whether a RAID starts without some of its LUNs is unknown, so they count as lost paths. */
-function reachOf(host: HostReport, ids: readonly string[], redundant: readonly string[]) {
+/** Of a RAID, only the LUNs that its owner reaches are `written`. Whether it starts with a part of those is unknown. */
+function reachOf(
+  host: HostReport,
+  ids: readonly string[],
+  { redundant, written }: Record<"redundant" | "written", readonly string[]>,
+) {
   const missing = ids.filter((id) => !reachableDisk(host, id));
   const lostPaths = ids.flatMap((id) => pathsTo(host, id)).filter(({ isLost }) => isLost).length;
   const isDegraded =
     missing.length > 0 && missing.length < ids.length && missing.every((id) => redundant.includes(id));
-  return isDegraded
-    ? { reaches: null, lostPaths: lostPaths || missing.length }
-    : { reaches: missing.length === 0, lostPaths };
+  if (!isDegraded) return { reaches: missing.length === 0, lostPaths };
+  const current = written.filter((id) => !missing.includes(id)).length;
+  const isKnown = written.length > 0 && (current === 0 || current === written.length);
+  return { reaches: isKnown ? current > 0 : null, lostPaths: lostPaths || missing.length };
 }
 
 /** Names in /dev/disk/by-id. null: the resource mounts no shared disk, or one of `volumeGroups`, which stands for it. */
