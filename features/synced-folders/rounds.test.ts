@@ -254,6 +254,24 @@ describe.skipIf(process.getuid?.() !== 0)("the rounds of a folder", { timeout: 1
       expect(await bravo.sh(`${ask} tidy; ls $KEPT`, request)).toBe("");
     });
 
+    it("an approved deletion waits until there is room for the versions that its question promised", async () => {
+      const { alpha, bravo } = await synchronised(
+        `${MANY}; head -c 2M /dev/urandom >many/video`,
+        {},
+        "mkdir -p $KEPT; mount -t tmpfs -o size=8M tmpfs $(dirname $KEPT)",
+      );
+      await bravo.sh("head -c 6M /dev/zero >$(dirname $KEPT)/other");
+      await alpha.sh("mv many /srv");
+      await alpha.task("folder.answer", { question: (await questionOf(alpha))?.id, answer: "apply" });
+      await expect
+        .poll(async () => (await alpha.progress())?.problem?.fallback, soon)
+        .toMatch(/bravo has no room .* 3 MiB .*many\/video/);
+      expect(await bravo.sh(COUNT)).toBe("31");
+      await bravo.sh("rm $(dirname $KEPT)/other");
+      await alpha.synchronised();
+      expect(await bravo.sh(`${COUNT}; cd $KEPT; ${COUNT}`)).toBe("0\n31");
+    });
+
     it("restores and removes a conflict copy", async () => {
       const { alpha, bravo } = await synchronised(
         "mkdir d; echo ours >d/a.txt",

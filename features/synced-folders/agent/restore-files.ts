@@ -2,8 +2,9 @@ import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
+import { DISK_RETURNS_S } from "@/agent/disks/mounts";
 import { startCommand } from "@/agent/run-command";
-import type { Executor } from "@/agent/tasks/task-context";
+import { type Executor, waitUntil } from "@/agent/tasks/task-context";
 import { requireStoredFolder } from "@/features/synced-folders/agent/cib-folders";
 import {
   askPeer,
@@ -24,8 +25,12 @@ const CHECK_EVERY_MS = 1000;
 export const restoreFiles: Executor<"folder.restore"> = async ({ id, from, keys }, context) => {
   const folder = await requireStoredFolder(id);
   const isActive = () => existsSync(placesOf(id).runtime);
-  if (!isActive())
-    throw problemError({ code: "folder.not-active", params: { path: folder.settings.directory } });
+  await waitUntil(
+    context,
+    DISK_RETURNS_S,
+    async () => isActive(),
+    () => problemError({ code: "folder.not-active", params: { path: folder.settings.directory } }),
+  );
   const source =
     from === null ? ownCommand(folder, "send") : peerCommand(await routeTo(folder, from), "send");
   const [sender, receiver] = [startCommand(...source), startCommand(...ownCommand(folder, "receive"))];

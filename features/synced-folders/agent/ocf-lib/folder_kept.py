@@ -46,6 +46,19 @@ def space_for(path: str, size: int, counted: set[str]) -> int:
     return (max(1, -(-size // BLOCK)) + len(set(parents_of(path)) - counted)) * BLOCK
 
 
+def spare_bytes(folder: Folder) -> float:
+    disk = shutil.disk_usage(folder.local)
+    return disk.free - min(RESERVE_MAX, disk.total * RESERVE_SHARE)
+
+
+def require_room(folder: Folder, files: list[tuple[int, str]]) -> None:
+    """`files`: size and path of versions that must not be lost."""
+    needed = sum(size + BLOCK for size, _ in files)
+    if files and needed > spare_bytes(folder):
+        raise Failure(f"{os.uname().nodename} has no room in /var/lib/understudy to keep {-(-needed >> 20)} MiB of old versions, "
+                      f"such as {max(files)[1]!r}: free space, or move those files out of the folder there")
+
+
 @contextmanager
 def hold_batches(folder: Folder, mode: int) -> Generator[bool, None, None]:
     """A restore holds them shared, so that the rounds which it causes do not remove the files that it still needs."""
@@ -65,8 +78,8 @@ class Store:
         self.bytes: int = usage["bytes"] if usage else 0
         self.overflowed_at: int | None = usage["overflowedAt"] if usage else None
         self.directories: set[str] = set()
-        disk = shutil.disk_usage(folder.local)
-        self.limit = min(mib << 20, self.bytes + disk.free - min(RESERVE_MAX, disk.total * RESERVE_SHARE))
+        self.allowance = mib << 20
+        self.limit = min(self.allowance, self.bytes + spare_bytes(folder))
 
     def save(self) -> None:
         self.folder.save("usage", {"count": self.count, "bytes": self.bytes, "overflowedAt": self.overflowed_at})
@@ -89,19 +102,23 @@ class Store:
         if self.add(batch, path, size):
             return
         folder = self.folder
-        if size * 2 > shutil.disk_usage(folder.local).free:
-            raise Failure(f"{folder.local} has no room for the version that would be replaced")
+        require_room(folder, [(size, path)])
         copy_out(folder.directory, f"{folder.conflicts}/{batch}", path, f"{folder.conflicts}/.unison.partial")
 
     def keep(self, paths: list[str], required: set[str], is_approved: bool) -> None:
         """If not all files fit, the small ones are kept, and those at the `required` paths."""
         found = {f"{status.st_ino} {status.st_ctime_ns} {path}": (status.st_size, path, top in required)
                  for top in paths for path, status in files_in(self.folder.directory, top)}
-        # A round that fails is repeated with the same files.
+        # The question has promised to keep a loss of this size.
+        if is_approved and sum(size for size, _, _ in found.values()) <= self.allowance:
+            found = {version: (size, path, True) for version, (size, path, _) in found.items()}
+        # A round that fails is repeated with the same files, and must not displace what it has kept.
         done = found.keys() & set[str](self.folder.load("last-kept") or [])
         files = sorted((*found[version], version) for version in found.keys() - done)
         batch = new_batch()
-        self.make_room([(f"{batch}/{path}", size) for size, path, _, _ in files], 1 if is_approved else DISPLACED_SHARE)
+        if not any(found[version][2] for version in done):
+            self.make_room([(f"{batch}/{path}", size) for size, path, _, _ in files], 1 if is_approved else DISPLACED_SHARE)
+        require_room(self.folder, [(size, path) for size, path, is_required, _ in files if is_required])
         try:
             for size, path, is_required, version in files:
                 with suppress(FileNotFoundError):

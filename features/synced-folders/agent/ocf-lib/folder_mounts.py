@@ -61,7 +61,9 @@ def identity_of(mount: list[str], path: str) -> str:
 
 
 def is_below(folder: Folder, path: str) -> bool:
-    return path.startswith(f"{folder.directory}/") and not folder.excludes(path[len(folder.directory) + 1:])
+    """ZFS mounts a snapshot whenever a backup reads it."""
+    return (path.startswith(f"{folder.directory}/") and "/.zfs/snapshot/" not in path
+            and not folder.excludes(path[len(folder.directory) + 1:]))
 
 
 def mounted(folder: Folder) -> dict[str, str]:

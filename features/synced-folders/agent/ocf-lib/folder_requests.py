@@ -13,7 +13,7 @@ from typing import Any
 
 import folder_mounts
 from folder_config import CONFLICT_NAME, Folder
-from folder_kept import hold_batches, locked_store, new_batch
+from folder_kept import hold_batches, locked_store, new_batch, require_room
 from folder_tree import files_in, mirror_parents, pinned
 from understudy.commands import run
 
@@ -66,6 +66,8 @@ def settle(folder: Folder, _: Any) -> None:
             if re.search(r"_was_deleted\)[^/]*\Z", path):
                 run("rm", "--recursive", "--force", "--one-file-system", copy, timeout=None)
                 continue
+            if os.lstat(copy).st_dev != os.stat(folder.local).st_dev:
+                require_room(folder, [(status.st_size, each) for each, status in files_in(folder.directory, path)])
             mirror_parents(folder.directory, batch, path)
             name = re.sub(r" \(conflict[^/()]*\)([^/]*)\Z", r"\1", path)
             with pinned(batch, path if os.path.basename(name) in ("", ".", "..") else name) as target:
