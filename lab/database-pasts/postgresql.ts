@@ -224,6 +224,11 @@ export const postgresqlPasts: Past[] = [
   },
   { name: "md5 passwords", on: "both", script: "line 'password_encryption = md5'" },
   {
+    name: "a client whose password was stored as MD5",
+    on: "primary",
+    script: `sql 'set password_encryption = md5' "alter role shop password 'shop'"`,
+  },
+  {
     name: "WAL archiving (Patroni)",
     on: "both",
     script: `line 'archive_mode = on' "archive_command = 'true'"`,

@@ -420,7 +420,8 @@ class PostgreSQL:
         # Without the rejection, every later rule for all users would admit the accounts too.
         self.set_rules("pg_hba.conf", [f"local all {AGENT_ACCOUNT} peer map=understudy", *members,
                                        f"host replication,all {ACCOUNT},{AGENT_ACCOUNT} all reject"],
-                       [f"host all all {self.settings['clients']} scram-sha-256"]
+                       # This method uses SCRAM too, unless the password was stored as MD5.
+                       [f"host all all {self.settings['clients']} md5"]
                        if self.settings.get("admitsClients", True) else [])
         self.reload()
 
