@@ -229,6 +229,11 @@ export const postgresqlPasts: Past[] = [
     script: `sql 'set password_encryption = md5' "alter role shop password 'shop'"`,
   },
   {
+    name: "a restore command that hangs (Patroni)",
+    on: "both",
+    script: `line "restore_command = 'sleep 9999'"`,
+  },
+  {
     name: "WAL archiving (Patroni)",
     on: "both",
     script: `line 'archive_mode = on' "archive_command = 'true'"`,

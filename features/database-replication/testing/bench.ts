@@ -167,7 +167,7 @@ export class Bench {
     return node.run(sqlDialects[this.engine].local, { input }).then((text) => text.trim());
   }
 
-  /** @throws Error with the exit reason */
+  /** Killed at its timeout, as Pacemaker does. @throws Error with the exit reason */
   async act(node: BenchNode, action: string, more: Record<string, string> = {}, input = ""): Promise<string> {
     const { engine, mode } = this;
     const values = {
@@ -180,7 +180,7 @@ export class Bench {
     const environment = Object.entries(values).map(([name, value]) => `OCF_RESKEY_${name}=${value}`);
     const { code, stdout, stderr } = await node.exec(
       ["OCF_RESOURCE_INSTANCE=Shop", ...environment, "prlimit", "--nofile=1024:", AGENT, action],
-      { input },
+      { input, timeoutMs: Number(values.CRM_meta_timeout) },
     );
     if (code !== (action === "monitor" && node === this.primary ? PROMOTED : 0))
       throw new Error(`${action} on ${node.name} ended with ${code}: ${stderr}`);

@@ -13,12 +13,12 @@ from typing import Callable
 
 from database_decisions import rivals
 from database_hazards import Hazard, hazard
-from database_host import RUNTIME, START_SECONDS, Json, Refusal, is_synchronous, succeeds, wait_until
+from database_host import RUNTIME, START_SECONDS, Json, NeedsLog, Overloaded, Refusal, is_synchronous, succeeds, wait_until
 from database_lifecycle import REQUESTS as LIFECYCLE_REQUESTS
 from database_members import enforce_access, review_members
 from database_node import ENGINES, Node
 from database_primary import lead, promote, send_copy, serve_mariadb
-from database_rejoin import can_go_back, is_superseded, rejoin, settle_move
+from database_rejoin import can_go_back, rejoin, settle_move, start_server
 from database_review import blocks, review, survey
 from database_setup import REQUESTS as SETUP_REQUESTS
 from database_standby import note_lineage, stand_alone, stand_by
@@ -71,6 +71,19 @@ def is_starting(node: Node) -> bool:
 
 
 def monitor(node: Node, is_paused: bool = False) -> int:
+    """A restart would not help a primary whose clients have taken all connections. It grants nothing meanwhile (L3)."""
+    try:
+        return examine(node, is_paused)
+    except Overloaded as failure:
+        node = Node(node.kind)
+        if node.own.get("role") != "primary" or node.primary or not node.memory:
+            raise
+        hazards = [*node.memory.get("hazards", []), hazard("unchecked", "weakens", value=failure)]
+        report(node, "primary", {}, lead(node, None, is_paused, hazards), is_paused, hazards)
+        return ocf.RUNNING_PROMOTED
+
+
+def examine(node: Node, is_paused: bool) -> int:
     is_rejoining = bool(node.pid_of("rejoin"))
     # Read again: a rejoin may have ended just now.
     node = Node(node.kind)
@@ -131,9 +144,9 @@ def start(node: Node) -> None:
     if not node.history.get("isIncomplete") and not node.engine.pid():
         note_last_write(node)
         try:
-            node.engine.start(is_superseded(node))
+            start_server(node)
         except (Failure, OSError) as failure:
-            if not node.primary:
+            if not node.primary and not isinstance(failure, NeedsLog):
                 node.announce(role="stopped", eligible=False, isSole=False)
                 raise
             node.history.note(error=str(failure))

@@ -36,6 +36,14 @@ class NeedsCopy(Failure):
     """This data can never follow the primary."""
 
 
+class NeedsLog(Failure):
+    """The server has replayed all that it has, and accepts no connections until it gets more."""
+
+
+class Overloaded(Failure):
+    """The server runs, and has no connection left for the resource agent."""
+
+
 def seconds_left() -> float:
     """Of the action's timeout in the CIB, less a margin for what follows. In the background, each wait gets all of it."""
     if background := os.environ.get("UNDERSTUDY_WAIT_SECONDS"):

@@ -8,6 +8,7 @@ import shutil
 import signal
 import subprocess
 import tempfile
+import time
 from contextlib import suppress
 from pathlib import Path
 from typing import Collection
@@ -31,6 +32,8 @@ SESSION = "set sql_mode = '', autocommit = 1, max_statement_time = 0, sql_select
 # A standby that answers later loses its grant. This includes a TLS handshake, and counts towards the asynchronous limit.
 PROBE_SECONDS = 4
 LOG_IS_GONE = "1236"
+# At max_connections, monitor and survey share the one connection that is reserved for administrators.
+BUSY_RETRIES = 60
 # An evicted node has 90 s for its whole clean-up.
 RECOVERY_SECONDS = 40
 # The flags of a binary log's first event. The lowest bit is set until the server closes the log.
@@ -89,7 +92,8 @@ class MariaDB:
             return [f"--defaults-file={AGENT_LOGIN}"]
         return [f"--socket={self.option('socket', '/run/mysqld/mysqld.sock')}"]
 
-    def sql(self, text: str, node: str | None = None, timeout: float | None = 20, form: str = "-N") -> str:
+    def sql(self, text: str, node: str | None = None, timeout: float | None = 20, form: str = "-N",
+            retries: int = BUSY_RETRIES) -> str:
         try:
             return run("mariadb", *(self.source(node) if node else self.login()), "-B", form, "--connect-timeout=10",
                        "--default-character-set=utf8mb4", text=SESSION + text, timeout=timeout)
@@ -98,6 +102,9 @@ class MariaDB:
                 # The account was dropped or locked. `keep_login` or the next start makes it again.
                 AGENT_LOGIN.unlink(missing_ok=True)
                 return self.sql(text, None, timeout, form)
+            if not node and retries and str(failure).startswith("ERROR 1040 "):
+                time.sleep(0.5)
+                return self.sql(text, None, timeout, form, retries - 1)
             # The client repeats the failed statement, which can contain the password.
             raise Failure(re.sub(r"^.*-{14} ", "", str(failure))) from None
 
@@ -153,6 +160,9 @@ class MariaDB:
         INIT_FILE.unlink(missing_ok=True)
         if server.poll() is not None:
             raise Failure("MariaDB does not start: see journalctl -t mariadbd")
+
+    def await_start(self) -> None:
+        wait_until(lambda: not self.pid() or self.is_ready(), seconds_left())
 
     def launch_unreachable(self) -> None:
         self.launch("--skip-networking")

@@ -9,9 +9,10 @@ from pathlib import Path
 from typing import Any, Callable
 
 from database_decisions import Lineage, Stream
-from database_host import (ACCOUNT, AGENT_ACCOUNT, HUNG_SECONDS, Json, NeedsCopy, Record, is_running, last_change,
-                           live_pid, make_certificate, number_of, read, seconds_left, size_of, stamped, succeeds,
-                           wait_until, write)
+from database_host import (ACCOUNT, AGENT_ACCOUNT, HUNG_SECONDS, Json, NeedsCopy, NeedsLog, Overloaded, Record, is_running,
+                           last_change, live_pid, make_certificate, number_of, read, seconds_left, size_of, stamped,
+                           succeeds, wait_until, write)
+from database_postgresql_processes import end_processes, is_replay_asleep, processes_of
 from understudy.commands import Failure, run
 
 MARK = " # understudy"
@@ -30,6 +31,11 @@ FIXED = {"listen_addresses": "*", "wal_log_hints": "on", "hot_standby": "on", "w
          "wal_receiver_timeout": "15s", "wal_retrieve_retry_interval": "1s"}
 SEGMENTS = "from pg_ls_dir('pg_wal', true, false) name where name ~ '^[0-9A-F]{24}$'"
 POSITION = "case when pg_is_in_recovery() then pg_last_wal_replay_lsn() else pg_current_wal_flush_lsn() end - '0/0'"
+# A reader can hold the replay up for as long as max_standby_streaming_delay allows.
+END_READERS = """select pg_terminate_backend(pid) from pg_stat_activity
+  where backend_type = 'client backend' and pid <> pg_backend_pid() and exists(select from pg_stat_activity
+    where backend_type = 'startup' and (wait_event_type in ('Lock', 'BufferPin') or wait_event ~ '^RecoveryConflict'))"""
+ASLEEP_SAMPLES = 50
 
 
 def marks_of(history: str, timeline: int, position: int) -> dict[str, int]:
@@ -107,7 +113,13 @@ class PostgreSQL:
             if len(self.users) == 1 or "connection to server on" not in str(failure):
                 raise
         # Earlier releases made no account for the agent, and its rule can be overwritten.
-        answer = ask("-U", self.users[1], *place)
+        try:
+            answer = ask("-U", self.users[1], *place)
+        except Failure as failure:
+            # The refusal is in the server's language.
+            if self.is_ready() and len(processes_of(self.data)) > self.recorded_limits()["max_connections"]:
+                raise Overloaded(failure) from None
+            raise
         self.users.reverse()
         return answer
 
@@ -152,17 +164,45 @@ class PostgreSQL:
         if (lock := self.lock_file()) and lock[0].isdigit() and not self.pid() and is_running(int(lock[0]), ""):
             # Only the number goes: the rest lets PostgreSQL find backends that are still running.
             write(self.data / "postmaster.pid", "\n".join([str(2**22), *lock[1:], ""]), "postgres")
+        elif not lock and not processes_of(self.data):
+            # A power cut can leave it empty.
+            (self.data / "postmaster.pid").unlink(missing_ok=True)
         logged = self.log.stat().st_size if self.log.exists() else 0
         try:
-            self.tool("pg_ctl", "start", "-D", self.data, "-t", int(seconds_left()), "-l", self.log,
+            self.tool("pg_ctl", "start", "-D", self.data, "-t", min(HUNG_SECONDS, int(seconds_left())), "-l", self.log,
                       "-o", " ".join([f"--config_file={self.etc}/postgresql.conf", *options]), timeout=None)
         except Failure as failure:
+            self.await_start()
+            if self.is_ready():
+                return
             if self.pid():
                 raise Failure("PostgreSQL is still recovering: raise the start timeout of the resource") from None
             with self.log.open(errors="replace") as log:
                 log.seek(logged)
                 reasons = re.findall(r"\] (?:FATAL|PANIC): +(.*)", log.read(2**20))
             raise Failure(f"PostgreSQL does not start: {reasons[0] if reasons else failure} ({self.log})") from None
+
+    def await_start(self) -> None:
+        """A standby opens only after the end of an open transaction with more than 64 subtransactions."""
+        asleep = 0
+
+        def has_ended() -> bool:
+            nonlocal asleep
+            asleep = asleep + 1 if is_replay_asleep(self.data) else max(0, asleep - 5)
+            if asleep > ASLEEP_SAMPLES:
+                raise NeedsLog("PostgreSQL accepts no connections until it gets more WAL from the primary")
+            return not self.pid() or self.is_ready()
+
+        wait_until(has_ended, seconds_left())
+
+    def end_transactions(self) -> None:
+        """Crash recovery ends them. It writes WAL of its own, so only a former or a forced primary may run it."""
+        self.stop()
+        (self.data / "standby.signal").unlink()
+        try:
+            self.tool("postgres", "--single", "-D", self.etc, "--wal_keep_size=1TB", "template1", text="", timeout=None)
+        finally:
+            write(self.data / "standby.signal", "", "postgres")
 
     def launch_unreachable(self) -> None:
         rules = self.etc / "understudy.hba"
@@ -196,7 +236,8 @@ class PostgreSQL:
                 needed = {name: max(value, recorded[name]) for name, value in self.limits(primary).items()}
         raised = [f"--{name}={value}" for name, value in needed.items() if value > int(self.configured(name))]
         try:
-            self.launch("--hot_standby=on", *raised)
+            # A promotion would wait for an archive that hangs.
+            self.launch("--hot_standby=on", "--restore_command=", *raised)
         except Failure:
             # The replay can meet higher limits.
             if self.pid() or self.recorded_limits() == recorded:
@@ -232,7 +273,8 @@ class PostgreSQL:
             self.shut_down()
         if self.pid():
             self.tool("pg_ctl", "stop", "-D", self.data, "-m", "immediate", "--no-wait", may_fail=True)
-        if not wait_until(lambda: not self.pid(), min(seconds_left(), 3 * HUNG_SECONDS)):
+            wait_until(lambda: not self.pid(), min(HUNG_SECONDS, seconds_left() / 2))
+        if not end_processes(self.data) or self.pid():
             raise Failure("PostgreSQL does not stop")
 
     def status(self) -> Json:
@@ -283,12 +325,24 @@ class PostgreSQL:
     def promote(self, _generation: int) -> None:
         for node in self.settings["nodes"]:
             if node != self.settings["node"]:
-                self.make_slot(node)
-        self.tool("pg_ctl", "promote", "-D", self.data, "-t", int(seconds_left()), timeout=None)
+                # Other tools may have taken all slots. The standby tries again, and shows the reason.
+                with suppress(Failure):
+                    self.make_slot(node)
+        self.tool("pg_ctl", "promote", "-D", self.data, "--no-wait")
+        if not wait_until(self.has_left_recovery, seconds_left()):
+            raise Failure("PostgreSQL is still recovering: raise the promote timeout of the resource")
         if "--max_" in (self.data / "postmaster.opts").read_text():
             # Only a primary can lower the limits.
             self.stop()
             self.launch()
+
+    def has_left_recovery(self) -> bool:
+        if not self.pid():
+            raise Failure(f"PostgreSQL ended during its promotion ({self.log})")
+        if "in production" in self.tool("pg_controldata", self.data):
+            return True
+        succeeds(lambda: self.sql(END_READERS))
+        return False
 
     def make_slot(self, node: str, on: str | None = None) -> None:
         slot = self.slot(node)

@@ -17,6 +17,8 @@ from database_standby import doubts
 from understudy.commands import Failure
 
 DEMOTION_SECONDS = 10
+# No standby reaches it.
+UNKNOWN_POSITION = 2**64
 # With these hazards, a commit may be acknowledged before a standby has it.
 EARLY_COMMITS = ("setting", "running", "override", "old-sessions", "managed", "include", "other-standby")
 
@@ -49,13 +51,14 @@ def promote(node: Node) -> None:
     node.announce(role="primary", isSole=not bound)
 
 
-def lead(node: Node, sample: decide.Sample, is_paused: bool, hazards: list[Hazard]) -> list[Json]:
-    """Returns the standbys' figures.
+def lead(node: Node, sample: decide.Sample | None, is_paused: bool, hazards: list[Hazard]) -> list[Json]:
+    """Returns the standbys' figures. `sample` is None if the server cannot be asked.
 
     In maintenance nothing is granted: a standby that fails is not fenced then, and commits would wait for it.
     """
-    samples = decide.with_sample(node.memory.get("samples", []), sample)
-    streams = node.engine.standbys(sample[1], node.peers)
+    samples = decide.with_sample(node.memory.get("samples", []), sample or (time.monotonic(), UNKNOWN_POSITION))
+    streams = (node.engine.standbys(sample[1], node.peers) if sample else
+               dict.fromkeys(node.peers, decide.Stream(None, None, False)))
     before = node.own.get("granted")
     granted, bound, awaited = decide.review_grants(
         streams, node.others, samples, before, node.memory.get("bound", {peer: {} for peer in node.peers}),

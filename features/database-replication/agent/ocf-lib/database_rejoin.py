@@ -12,8 +12,9 @@ from contextlib import suppress
 from pathlib import Path
 
 import database_decisions as decide
-from database_host import NeedsCopy, Record, seconds_left, size_of, stamped, wait_until
+from database_host import NeedsCopy, NeedsLog, Record, size_of, stamped, wait_until
 from database_node import Node
+from database_postgresql import PostgreSQL
 from database_standby import note_lineage
 from understudy.commands import Failure, run
 
@@ -43,6 +44,16 @@ def is_superseded(node: Node) -> bool:
     return node.primary is not None and decide.is_superseded(
         node.history["generations"], node.announced[node.primary]["generations"],
         node.history["wasPrimary"] and node.history.get("commitsWaited", False))
+
+
+def start_server(node: Node, is_forced: bool = False) -> None:
+    try:
+        node.engine.start(is_superseded(node))
+    except NeedsLog:
+        if not isinstance(node.engine, PostgreSQL) or not (is_forced or node.history["wasPrimary"]):
+            raise
+        node.engine.end_transactions()
+        node.engine.start(False)
 
 
 def abandon_copy(node: Node) -> None:
@@ -96,7 +107,8 @@ def make_room(node: Node, suffix: str, needed: int) -> None:
     # An emptied folder must not replace the previous data.
     kept = Path(f"{data}.{suffix if suffix == 'previous' and engine.has_data() else stamped(suffix)}")
     if shutil.disk_usage(data.parent).free + (size_of(kept) if kept.exists() else 0) < needed * ROOM_FACTOR:
-        raise Failure(f"{data.parent} has no room for a copy of {needed >> 20} MB")
+        raise Failure(f"{data.parent} has no room for a copy of {needed >> 20} MB: enlarge it, delete kept folders ({data}.*) "
+                      f"that you no longer need, or stop the cluster service on {node.name} and move {data} to another disk")
     if node.history.get("isCopying"):
         return
     engine.stop()
@@ -132,10 +144,10 @@ def ensure_started(node: Node) -> None:
     engine = node.engine
     if not engine.has_data():
         raise NeedsCopy(f"{engine.data} has no database")
-    wait_until(lambda: not engine.pid() or engine.is_ready(), seconds_left())
+    engine.await_start()
     if not engine.pid():
         try:
-            engine.start(is_superseded(node))
+            start_server(node)
         except Failure:
             if engine.pid():
                 raise
@@ -147,7 +159,11 @@ def plan(node: Node, primary: str) -> decide.Rejoin:
     own, theirs = node.history["generations"], node.announced[primary]["generations"]
     if not own or own[-1] not in theirs or node.history.get("isIncomplete"):
         return decide.plan_rejoin(own, theirs, False, False)._replace(way="copy")
-    ensure_started(node)
+    try:
+        ensure_started(node)
+    except NeedsLog:
+        # Nothing is lost: PostgreSQL does not follow a primary that lacks some of its WAL.
+        node.engine.follow(primary)
     lineage, leading = node.engine.lineage(), node.engine.lineage(primary)
     return decide.plan_rejoin(own, theirs, decide.is_ahead(lineage, leading),
                               is_superseded(node) and lineage["id"] == leading["id"])

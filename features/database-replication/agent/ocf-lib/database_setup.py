@@ -12,7 +12,7 @@ from database_host import Json, Refusal, enabled_units, is_port_taken, size_of
 from database_instances import find_instance
 from database_lifecycle import release
 from database_node import ENGINES, Node, checks_of
-from database_rejoin import abandon_copy, can_go_back
+from database_rejoin import abandon_copy, can_go_back, start_server
 from database_review import review
 from understudy.commands import Failure, run
 
@@ -115,7 +115,7 @@ def force(node: Node, _request: Json) -> Json:
         raise Refusal("unusable")
     if can_go_back(node):
         abandon_copy(node)
-        node.engine.start(False)
+        start_server(node, is_forced=True)
     elif node.history.get("isIncomplete"):
         raise Refusal("unusable")
     else:
@@ -125,7 +125,7 @@ def force(node: Node, _request: Json) -> Json:
             raise Refusal("unusable")
         if not node.engine.is_ready():
             node.engine.stop()
-            node.engine.start(False)
+            start_server(node, is_forced=True)
     os.environ["OCF_RESOURCE_INSTANCE"] = node.memory["resource"]
     node.announce(eligible=True, isForced=True)
     return {}

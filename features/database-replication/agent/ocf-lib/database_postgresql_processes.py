@@ -1,0 +1,37 @@
+"""The processes of a PostgreSQL server. They can outlive the postmaster and its lock file."""
+from __future__ import annotations
+
+import os
+import signal
+from contextlib import suppress
+from pathlib import Path
+
+from database_host import HUNG_SECONDS, is_running, seconds_left, wait_until
+
+
+def processes_of(data: Path) -> list[int]:
+    found: list[int] = []
+    for pid in filter(str.isdigit, os.listdir("/proc")):
+        with suppress(OSError):
+            if Path(f"/proc/{pid}/comm").read_bytes() == b"postgres\n" and Path(f"/proc/{pid}/cwd").samefile(data):
+                found.append(int(pid))
+    return found
+
+
+def end_processes(data: Path) -> bool:
+    """SIGQUIT is PostgreSQL's immediate shutdown."""
+    for how in (signal.SIGQUIT, signal.SIGKILL):
+        for pid in processes_of(data):
+            with suppress(ProcessLookupError):
+                os.kill(pid, how)
+        if wait_until(lambda: not processes_of(data), min(HUNG_SECONDS, seconds_left() / 2)):
+            return True
+    return False
+
+
+def is_replay_asleep(data: Path) -> bool:
+    """While it has WAL to replay, the startup process runs or waits for a disk."""
+    with suppress(OSError):
+        return any(is_running(pid, ": startup ") and "(postgres) S " in Path(f"/proc/{pid}/stat").read_text()
+                   for pid in processes_of(data))
+    return False
