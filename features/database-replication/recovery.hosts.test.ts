@@ -273,6 +273,14 @@ describe.runIf(engines.includes("postgresql"))("PostgreSQL alone", () => {
     await bench.protected();
   });
 
+  it("a repair does not give the standby a mistake of the primary's rules", async () => {
+    const { primary, standby } = bench.roles();
+    await bench.sh(primary, "echo mistake >>$etc/pg_hba.conf");
+    await expect(bench.repair()).rejects.toThrow(/correct the primary's configuration first: .*pg_hba.conf/);
+    expect(await bench.sh(standby, "cat $etc/pg_hba.conf")).not.toContain("mistake");
+    await bench.sh(primary, "sed -i /^mistake/d $etc/pg_hba.conf");
+  });
+
   it("a rules file that is a link gives postgres nothing that only root may read", async () => {
     const { standby } = bench.roles();
     await bench.sh(
@@ -494,6 +502,34 @@ describe.each(engines)("set up by the first release: %s", (engine) => {
       expect(
         await bench.sql(primary, "select ssl from pg_stat_ssl join pg_stat_replication using (pid)"),
       ).toBe("t");
+  });
+});
+
+describe.runIf(engines.includes("mariadb"))(
+  "MariaDB of the first release, with its own name for the log",
+  () => {
+    withBench("mariadb", 2, FIRST_RELEASE, async () => {
+      for (const node of bench.nodes) await bench.sh(node, "line 'log_bin = site-bin'");
+      await bench.setUp();
+    });
+
+    it("stays protected after the update, and a repair keeps the name", async () => {
+      for (const node of bench.nodes) await bench.installAgent(node);
+      await bench.protected();
+      await bench.repair();
+      expect(await bench.sh(bench.alpha, "cat $etc/zz-local.cnf")).toMatch(/^log_bin = site-bin/m);
+    });
+  },
+);
+
+describe.runIf(engines.includes("postgresql"))("a set-up that is not to admit clients", () => {
+  withBench("postgresql", 2, undefined, async () => {
+    bench.admitsClients = false;
+    await bench.setUp();
+  });
+
+  it("leaves their subnet closed", async () => {
+    await expect(bench.query("select")).rejects.toThrow(/no pg_hba.conf entry/);
   });
 });
 

@@ -18,7 +18,7 @@ export interface Past {
 
 const helpers = {
   postgresql: `version=$(ls /etc/postgresql | head -1); etc=/etc/postgresql/$version/main data=/var/lib/postgresql/$version/main
-    files="$etc/postgresql.conf $etc/pg_hba.conf $data/postgresql.auto.conf"
+    files="$etc/postgresql.conf $etc/pg_hba.conf $etc/pg_ident.conf $data/postgresql.auto.conf"
     sql() { printf '%s;\\n' "$@" | runuser -u postgres -- psql -XAtq -vON_ERROR_STOP=1 "\${db:-postgres}"; }
     shop() { (db=shop; sql "$@"); }
     reload() { kill -HUP $(head -1 $data/postmaster.pid); }

@@ -117,6 +117,12 @@ export const postgresqlPasts: Past[] = [
     ...named(/pg_hba.conf/),
   },
   {
+    name: "a map of user names on one node",
+    on: "primary",
+    script: "echo 'staff www-data shop' >>$etc/pg_ident.conf",
+    ...named(/pg_ident.conf/),
+  },
+  {
     name: "pg_hba.conf in another place",
     on: "primary",
     script: `cp -p $etc/pg_hba.conf /srv/hba; line "hba_file = '/srv/hba'"`,

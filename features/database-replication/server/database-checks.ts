@@ -128,7 +128,7 @@ export function requireCopyable(
         params: { node, needed: Math.ceil(needed / 2 ** 20), free: Math.floor(freeBytes / 2 ** 20) },
       });
     const names = Object.keys(settings)
-      .filter((name) => settings[name] !== original.settings[name])
+      .filter((name) => name in original.settings && settings[name] !== original.settings[name])
       .join(", ");
     if (names) throw problemError({ code: "replication.settings-differ", params: { node, source, names } });
   }

@@ -36,6 +36,7 @@ const starts = {
  */
 export class Bench {
   mode: Mode = "synchronous";
+  admitsClients = true;
   /** Of an action, as in the CIB. */
   timeoutSeconds = 300;
   primary: BenchNode | null = null;
@@ -213,6 +214,7 @@ export class Bench {
         instance,
         nodes,
         clients: "192.0.2.0/24",
+        admitsClients: this.admitsClients,
         password: "5e".repeat(16),
       });
     await this.ask(this.alpha, "hand-over");

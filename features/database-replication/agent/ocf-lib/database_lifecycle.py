@@ -22,10 +22,14 @@ def describe(node: Node, _request: Json) -> Json:
     """On the primary: what a new standby needs."""
     if not node.settings or node.own.get("role") != "primary":
         raise Refusal("not-primary")
+    hazards, shared = node.checks.read(["primary"])
+    for each in hazards:
+        if each["kind"] == "invalid":
+            raise Failure(f"correct the primary's configuration first: {each['value']}")
     return {**{key: node.settings[key] for key in ("version", "port", "clients", "instance", *CHOICES)
                if key in node.settings},
             "members": members_of(node.settings), "password": seed_of(node.settings),
-            "bytes": node.engine.size(None), "shared": node.checks.read(["primary"]).shared,
+            "bytes": node.engine.size(None), "shared": shared,
             "needs": met_needs(node.checks.survey(False).needs, node.checks.has)}
 
 

@@ -174,6 +174,8 @@ class MariaDB:
         # acknowledged, so it is safe only if a node that had them has taken over.
         recovery = ["--init-rpl-role=SLAVE", "--rpl-semi-sync-slave-enabled"]
         self.launch("--read-only", "--skip-slave-start", "--skip-relay-log-recovery", "--skip-rpl-semi-sync-master-enabled",
+                    # Each start reads the whole current relay log.
+                    "--max-relay-log-size=16M",
                     *(recovery if is_superseded else ["--init-rpl-role=MASTER", "--skip-rpl-semi-sync-slave-enabled"]))
         succeeds(lambda: relay.resume(self))
 
@@ -262,6 +264,8 @@ class MariaDB:
         self.sql("do 0", primary)
 
     def size(self, node: str | None) -> int:
+        if not node:
+            return backup.size_of_files(self.data)
         return int(self.sql("select sum(data_length + index_length) from information_schema.tables", node, None))
 
     def prepare_rewind(self, _primary: str) -> None:
@@ -293,7 +297,10 @@ class MariaDB:
     def check_copy(self, primary: str, primary_sends: bool) -> int:
         """Wrong options show before the old data is moved. Returns the room that it needs, with a dump if it takes one."""
         run(SERVER, "--help", "--verbose", user="mysql")
-        return self.size(primary) * (1 if primary_sends and backup.is_installed() else 2)
+        if not (primary_sends and backup.is_installed()):
+            return self.size(primary) * 2
+        # The primary's statistics leave out the free space within its files, which an earlier copy has too.
+        return max(self.size(primary), self.size(None) if self.log_time() else 0)
 
     def copied_bytes(self, _progress: Record) -> int:
         return size_of(self.data)

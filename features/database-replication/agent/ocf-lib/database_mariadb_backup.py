@@ -33,6 +33,10 @@ def is_installed() -> bool:
     return PROGRAM.exists()
 
 
+def size_of_files(data: Path) -> int:
+    return size_of(data, without=["understudy-*", "ib_logfile*", "ibtmp*"])
+
+
 def allow_open_files() -> None:
     """mariadb-backup can hold a file for each table, and Pacemaker's soft limit is 1024."""
     _, most = resource.getrlimit(resource.RLIMIT_NOFILE)
@@ -81,7 +85,7 @@ def send(settings: Json, standby: str, fingerprint: str, login: Path) -> None:
             raise Failure(f"{standby} has another certificate than it announced")
         wait_while_alive(link)
         put(link, proof(settings, fingerprint))
-        put(link, b"%d" % size_of(Path(settings["data"]), without=["understudy-*", "ib_logfile*", "ibtmp*"]))
+        put(link, b"%d" % size_of_files(Path(settings["data"])))
         with tempfile.TemporaryDirectory() as folder, tempfile.TemporaryFile() as log, subprocess.Popen(
                 [PROGRAM, f"--defaults-extra-file={login}", "--backup", "--stream=mbstream", f"--target-dir={folder}"],
                 stdout=subprocess.PIPE, stderr=log, env={**ENVIRONMENT, "HOME": folder}) as backup:

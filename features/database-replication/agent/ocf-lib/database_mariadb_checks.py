@@ -60,7 +60,11 @@ class MariaDBChecks:
 
     def rules(self, in_force: dict[str, str]) -> dict[str, Rule]:
         listening = listening_rule(in_force["bind_address"], self.settings.get("clients", ""))
-        return {**RULES, "port": Rule(str(self.settings["port"]), blocks="standby"),
+        log = RULES["log_bin"]
+        if "node" in self.settings and in_force["log_bin"] not in ("OFF", log.wanted):
+            # Earlier releases accepted another name. A renamed log would begin without its GTIDs.
+            log = log._replace(also=rf"|1|on|(.*/)?{re.escape(in_force['log_bin'])}(\.\w+)?")
+        return {**RULES, "log_bin": log, "port": Rule(str(self.settings["port"]), blocks="standby"),
                 "bind_address": listening._replace(also=f"::|{listening.also}"),
                 **({"ssl": Rule("ON")} if self.settings.get("requiresTls") else {})}
 

@@ -446,7 +446,7 @@ class PostgreSQL:
         for name in ("postgresql.conf", "pg_hba.conf", "pg_ident.conf"):
             (self.data / name).unlink()
 
-    def own_rules(self, name: str = "pg_hba.conf") -> list[str]:
+    def own_rules(self, name: str) -> list[str]:
         """The administrator's lines."""
         lines = read(self.etc / name).splitlines()
         return [line for line in lines if not line.endswith(MARK)]

@@ -142,7 +142,10 @@ class PostgreSQLChecks:
         shared = {name: last[name].value if name in last else facts["settings"][name][1] for name in SHARED}
         shared["shared_preload_libraries"] = (values if roles else shared)["shared_preload_libraries"]
         shared.update({name: re.sub(r" *, *", ",", shared[name]) for name in PRELOADS})
-        return Reading(found, {**shared, "pg_hba.conf": "\n".join([*self.server.own_rules(), ""])})
+        return Reading(found, {**shared, **self.rule_files()})
+
+    def rule_files(self) -> dict[str, str]:
+        return {name: "\n".join([*self.server.own_rules(name), ""]) for name in ("pg_hba.conf", "pg_ident.conf")}
 
     @staticmethod
     def drops_rows(_name: str) -> bool:
@@ -211,11 +214,11 @@ class PostgreSQLChecks:
 
     def take_settings(self, port: int, shared: dict[str, str]) -> None:
         """Gives a standby the primary's settings and rules, so that the same clients can connect after a failover."""
-        server, rules = self.server, "pg_hba.conf"
-        own = "\n".join([*server.own_rules(), ""])
-        if digests({rules: own})[rules] != digests(shared)[rules]:
-            write(server.etc / stamped(f"{rules}.original"), own, "postgres")
-            write(server.etc / rules, shared[rules], "postgres")
+        server = self.server
+        for name, own in self.rule_files().items():
+            if name in shared and digests({name: own})[name] != digests(shared)[name]:
+                write(server.etc / stamped(f"{name}.original"), own, "postgres")
+                write(server.etc / name, shared[name], "postgres")
         changed = {name: value for name, value in {**shared, "port": str(port)}.items()
                    if name in (*SHARED, "port") and server.configured(name) != value
                    # The server would not start.
