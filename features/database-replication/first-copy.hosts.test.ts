@@ -1,4 +1,5 @@
 // Long test: it installs and runs real applications on its hosts.
+
 import { randomUUID } from "node:crypto";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { openStorageScreen, type StorageScreen } from "@/e2e/storage-screen";
@@ -7,6 +8,7 @@ import { asAdministrator } from "@/features/database-replication/testing/databas
 import { DatabaseScene, engines } from "@/features/database-replication/testing/database-scene";
 import { pastScript } from "@/lab/database-pasts/past";
 import type { LabHost } from "@/lab/lab";
+import { restartAgentAndConsole, shortenJobDeadlines } from "@/lab/stand/long-jobs";
 import { openStand, type Stand } from "@/lab/stand/stand";
 import { until } from "@/lab/stand/until";
 
@@ -22,6 +24,7 @@ beforeAll(async () => {
   scene = new DatabaseScene(stand);
   [alpha, bravo] = scene.nodes;
   await scene.install();
+  await shortenJobDeadlines(bravo);
   screen = await openStorageScreen(stand, scene.clusterId);
 });
 afterAll(async () => {
@@ -94,9 +97,8 @@ it.each(engines)(
       const before = await copiedMoreThan(id, 100_000);
       const copier = () => bravo.run(["cat", `/run/understudy-databases/${engine}.pid`]);
       const pid = await copier();
-      await stand.console.stop("SIGKILL");
-      await scene.onNodes(["systemctl", "restart", "understudy-agent"]);
-      await stand.console.start();
+      await alpha.run(["systemctl", "restart", "understudy-agent"]);
+      await restartAgentAndConsole(stand, bravo);
       await client.write(5);
       await copiedMoreThan(id, before);
       expect(await copier()).toBe(pid);

@@ -6,7 +6,12 @@ import { setDiskScene } from "@/e2e/disk-scene";
 import type { StorageScreen } from "@/e2e/storage-screen";
 import type { LabHost } from "@/lab/lab";
 import { findOwner, makeReplicatedDisk } from "@/lab/stand/disk-cluster";
-import { configureJobs, restartAgentAndConsole, runningJob } from "@/lab/stand/long-jobs";
+import {
+  configureJobs,
+  restartAgentAndConsole,
+  runningJob,
+  shortenJobDeadlines,
+} from "@/lab/stand/long-jobs";
 import { makeCluster, type Stand } from "@/lab/stand/stand";
 import { until } from "@/lab/stand/until";
 
@@ -22,6 +27,7 @@ let far: LabHost;
 setDiskScene("sites", { servers: 3 }, async (scene) => {
   ({ stand, screen, clusterId } = scene);
   far = stand.lab.host("charlie");
+  await Promise.all(stand.lab.hosts.map(shortenJobDeadlines));
   await makeReplicatedDisk(stand, {
     clusterId,
     name: "Data",

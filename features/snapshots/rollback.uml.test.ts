@@ -13,7 +13,12 @@ import {
   waitProtected,
   waitSettled,
 } from "@/lab/stand/disk-cluster";
-import { configureJobs, restartAgentAndConsole, runningJob } from "@/lab/stand/long-jobs";
+import {
+  configureJobs,
+  restartAgentAndConsole,
+  runningJob,
+  shortenJobDeadlines,
+} from "@/lab/stand/long-jobs";
 import type { Stand } from "@/lab/stand/stand";
 import { until } from "@/lab/stand/until";
 import { groupAddress } from "@/lab/stand/web-cluster";
@@ -88,6 +93,7 @@ async function startSlowRollback(name: keyof typeof layouts, device: string) {
 }
 
 it("a rollback of a slow disk survives restarts of agent and console, and the loss of its process (L6)", async () => {
+  await Promise.all(stand.lab.hosts.map(shortenJobDeadlines));
   const { owner, file, checksum, ended, unit } = await startSlowRollback("Mirror", "/dev/drbd0");
   await screen.shows(/being rolled back/, "rollback-running");
   await restartAgentAndConsole(stand, owner);

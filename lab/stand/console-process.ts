@@ -78,7 +78,7 @@ export class ConsoleProcess {
   }
 
   /** Starts it (again) on the same data and ports and waits until it answers. */
-  async start(): Promise<void> {
+  async start(settings: Record<string, string> = {}): Promise<void> {
     // One that was started by a program that was killed may still be ending.
     for (const port of [this.options.port, this.options.agentPort]) {
       await until(`port ${port} is in use by another program (ss -ltnp shows which): free`, 15, () =>
@@ -103,6 +103,7 @@ export class ConsoleProcess {
         UNDERSTUDY_CHECK_NETWORKS: "none",
         UNDERSTUDY_FIRST_PASSWORD_FILE: join(this.options.dataDir, "first-password"),
         ...this.options.settings,
+        ...settings,
         ...(process.env.DATABASE_URL ? { DATABASE_URL: process.env.DATABASE_URL } : {}),
       },
       stdio: ["ignore", "pipe", "pipe"],
