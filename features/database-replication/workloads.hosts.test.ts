@@ -31,6 +31,12 @@ describe.runIf(engines.includes("postgresql"))("PostgreSQL", () => {
       ({ sentences, copies }) =>
         sentences.includes("too many clients") && !copies.some(({ canTakeOver }) => canTakeOver),
     );
+    const isFull =
+      "from database_postgresql_processes import is_full; print(is_full('/run/postgresql/.s.PGSQL.5432'))";
+    expect(
+      await bench.sh(primary, `cd /usr/lib/ocf/lib/understudy; python3 -c "${isFull}"`),
+      "in any language",
+    ).toBe("True");
     await bench.sh(primary, "touch /run/enough; pkill -f '^postgres: .* postgres postgres .*SELECT'");
     expect((await bench.protected()).primary).toBe(primary.name);
   });

@@ -102,7 +102,7 @@ class MariaDB:
                 # The account was dropped or locked. `keep_login` or the next start makes it again.
                 AGENT_LOGIN.unlink(missing_ok=True)
                 return self.sql(text, None, timeout, form)
-            if not node and retries and str(failure).startswith("ERROR 1040 "):
+            if not node and retries and re.search(r"^ERROR 1040 |verified: 1040 - ", str(failure)):
                 time.sleep(0.5)
                 return self.sql(text, None, timeout, form, retries - 1)
             # The client repeats the failed statement, which can contain the password.

@@ -12,7 +12,7 @@ from database_decisions import Lineage, Stream
 from database_host import (ACCOUNT, AGENT_ACCOUNT, HUNG_SECONDS, Json, NeedsCopy, NeedsLog, Overloaded, Record, is_running,
                            last_change, live_pid, make_certificate, number_of, read, seconds_left, size_of, stamped,
                            succeeds, wait_until, write)
-from database_postgresql_processes import end_processes, is_replay_asleep, processes_of
+from database_postgresql_processes import end_processes, is_full, is_replay_asleep, processes_of
 from understudy.commands import Failure, run
 
 MARK = " # understudy"
@@ -116,8 +116,7 @@ class PostgreSQL:
         try:
             answer = ask("-U", self.users[1], *place)
         except Failure as failure:
-            # The refusal is in the server's language.
-            if self.is_ready() and len(processes_of(self.data)) > self.recorded_limits()["max_connections"]:
+            if "too many clients" in str(failure) or is_full(f"{lock[4]}/.s.PGSQL.{lock[3]}"):
                 raise Overloaded(failure) from None
             raise
         self.users.reverse()
@@ -200,7 +199,9 @@ class PostgreSQL:
         self.stop()
         (self.data / "standby.signal").unlink()
         try:
-            self.tool("postgres", "--single", "-D", self.etc, "--wal_keep_size=1TB", "template1", text="", timeout=None)
+            # Archiving would skip to the next segment, and the data would look newer than it is. A rewind needs the old WAL.
+            self.tool("postgres", "--single", "-D", self.etc, "--archive_mode=off", "--wal_keep_size=1TB", "template1",
+                      text="", timeout=None)
         finally:
             write(self.data / "standby.signal", "", "postgres")
 

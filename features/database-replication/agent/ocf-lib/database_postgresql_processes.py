@@ -3,6 +3,8 @@ from __future__ import annotations
 
 import os
 import signal
+import socket
+import struct
 from contextlib import suppress
 from pathlib import Path
 
@@ -30,8 +32,21 @@ def end_processes(data: Path) -> bool:
 
 
 def is_replay_asleep(data: Path) -> bool:
-    """While it has WAL to replay, the startup process runs or waits for a disk."""
+    """While it has WAL to replay, the startup process runs or waits for a disk. With a stream, more is coming."""
+    pids = processes_of(data)
+    if any(is_running(pid, ": walreceiver ") for pid in pids):
+        return False
     with suppress(OSError):
-        return any(is_running(pid, ": startup ") and "(postgres) S " in Path(f"/proc/{pid}/stat").read_text()
-                   for pid in processes_of(data))
+        return any(is_running(pid, ": startup ") and "(postgres) S " in Path(f"/proc/{pid}/stat").read_text() for pid in pids)
+    return False
+
+
+def is_full(socket_file: str) -> bool:
+    """Whether no backend is left. psql prints that refusal in the server's language, and without its code."""
+    start_up = struct.pack("!I", 3 << 16) + b"user\0postgres\0\0"
+    with suppress(OSError), socket.socket(socket.AF_UNIX) as link:
+        link.settimeout(5)
+        link.connect(socket_file)
+        link.sendall(struct.pack("!I", len(start_up) + 4) + start_up)
+        return b"\0C53300\0" in link.recv(4096)
     return False
