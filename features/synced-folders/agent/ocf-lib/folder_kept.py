@@ -16,6 +16,8 @@ from understudy.commands import Failure
 BLOCK = 4096
 # Pacemaker and the system need the same file system.
 RESERVE_SHARE, RESERVE_MAX = 0.1, 2 << 30
+# Versions that must not be lost may use the rest of the reserve.
+LAST_RESERVE = 256 << 20
 # Making room reads all kept files, so it frees more than one round needs.
 REFILL_SHARE = 0.9
 # What a round may displace unless a person approved it. A larger file gets only free space.
@@ -46,15 +48,15 @@ def space_for(path: str, size: int, counted: set[str]) -> int:
     return (max(1, -(-size // BLOCK)) + len(set(parents_of(path)) - counted)) * BLOCK
 
 
-def spare_bytes(folder: Folder) -> float:
+def spare_bytes(folder: Folder, reserve: int = RESERVE_MAX) -> float:
     disk = shutil.disk_usage(folder.local)
-    return disk.free - min(RESERVE_MAX, disk.total * RESERVE_SHARE)
+    return disk.free - min(reserve, disk.total * RESERVE_SHARE)
 
 
 def require_room(folder: Folder, files: list[tuple[int, str]]) -> None:
     """`files`: size and path of versions that must not be lost."""
     needed = sum(size + BLOCK for size, _ in files)
-    if files and needed > spare_bytes(folder):
+    if files and needed > spare_bytes(folder, LAST_RESERVE):
         raise Failure(f"{os.uname().nodename} has no room in /var/lib/understudy to keep {-(-needed >> 20)} MiB of old versions, "
                       f"such as {max(files)[1]!r}: free space, or move those files out of the folder there")
 
