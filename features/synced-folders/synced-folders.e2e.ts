@@ -374,6 +374,34 @@ test("stopping leaves the files, and no keys or processes", async ({ signedIn: p
     ).toBe("9 9");
 });
 
+test("a large deletion that is meant is applied, and the standby keeps the files", async ({
+  signedIn: page,
+  stand,
+  webCluster,
+}) => {
+  const [active, standby] = await nodesOf(stand);
+  await sh(active, "mkdir archive; mv d10 archive");
+  await synchronise(stand, webCluster, { directory: `${FOLDER}/archive` });
+  await stand.client.waitForState("the first copy", 90, ({ clusters }) =>
+    clusters[webCluster.id]?.applications.Web?.dataSets[0]?.copies.some(
+      ({ standing }) => standing === "current",
+    ),
+  );
+  await sh(active, "mv archive/d10 .");
+  await page.goto(`${stand.console.url}/clusters/${webCluster.id}`);
+  await page.getByRole("button", { name: "Review Change…" }).first().click(slow);
+  const dialog = page.getByRole("dialog");
+  await dialog.getByLabel(`Yes, apply it to ${standby.name} too`).check();
+  await dialog.getByLabel(/^Why/).fill("No longer needed");
+  await seen(page, "folder-apply");
+  await dialog.getByRole("button", { name: "Apply Change" }).click();
+  await dialog.locator("[data-operation], [autocomplete=current-password]").waitFor();
+  await enterPasswordIfAsked(dialog, stand);
+  await operationSucceeds(dialog, 120_000);
+  await eventually(standby, "ls archive; cat /var/lib/understudy/folders/*/kept/*/d10/f1").toBe("10 1");
+  await stand.client.operate({ type: "folder.remove", clusterId: webCluster.id, resource: "Web-Sync" });
+});
+
 test("deleting the resource directly removes the keys too", async ({ stand, webCluster }) => {
   const nodes = await nodesOf(stand);
   await synchronise(stand, webCluster, { directory: `${FOLDER}/d9` });

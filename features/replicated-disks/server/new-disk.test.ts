@@ -37,6 +37,9 @@ interface Scene {
   /** Another node uses the disk once this task has run. */
   usedAfter?: TaskType;
   fails?: TaskType;
+  /** The server on which that task works. */
+  spared?: string;
+  version?: number;
   /** What both disks say of themselves. */
   ids?: string[];
   definition?: Definition;
@@ -49,11 +52,19 @@ async function create(scene: Scene, change: Partial<typeof request> = {}) {
   const runTask = async (server: string, type: TaskType, input: object) => {
     if (type === "drbd.make-copy") made.push(input);
     done.push(`${type} ${server === ALPHA ? "alpha" : "beta"}`);
-    if (type === scene.fails) throw new Error("refused");
+    if (type === scene.fails && server !== scene.spared) throw new Error("refused");
     const bytes = server === ALPHA ? 10e9 : (scene.bytes ?? 10e9);
     const sectorBytes = server === ALPHA ? 512 : scene.sectorBytes;
     return type === "drbd.check-disk"
-      ? { bytes, sectorBytes, device: "/dev/disk/by-path/a", path: "/dev/sdb", minors: [0], ports: [] }
+      ? {
+          bytes,
+          sectorBytes,
+          version: scene.version,
+          device: "/dev/disk/by-path/a",
+          path: "/dev/sdb",
+          minors: [0],
+          ports: [],
+        }
       : {};
   };
   const greetingOf = (server: string) => (server === BETA ? scene : null);
@@ -72,7 +83,7 @@ async function create(scene: Scene, change: Partial<typeof request> = {}) {
   const run = new OperationRun(ALPHA, "root", hub, () => {});
   const { execute } = newDiskOperations({ clusters }, requireUnused)["replicated-disk.create"];
   const problem = await execute(run, { ...request, ...change }, parts).then(() => null, toProblem);
-  return { code: problem?.code, done, made };
+  return { code: problem?.code, done, made, steps: run.steps };
 }
 
 describe("a replicated disk is refused before anything is changed", () => {
@@ -110,12 +121,21 @@ describe("a replicated disk is refused before anything is changed", () => {
 
 it("a set-up that fails is undone on both nodes", async () => {
   for (const fails of ["drbd.make-copy", "drbd.format", "drbd.hand-over"] as const) {
-    const { done } = await create({ fails });
+    const { done } = await create({ fails, ...(fails === "drbd.make-copy" && { spared: ALPHA }) });
     expect(done.filter((task) => task.startsWith("drbd.remove-copy")).sort(), fails).toEqual([
       "drbd.remove-copy alpha",
       "drbd.remove-copy beta",
     ]);
   }
+});
+
+it("the second copy is begun only when the first is made", async () => {
+  expect((await create({ fails: "drbd.make-copy" })).made).toHaveLength(1);
+});
+
+it.each([8, 9])("the set-up says that it is untested only with DRBD 9 (version %i)", async (version) => {
+  const { steps } = await create({ fails: "drbd.format", version });
+  expect(steps.some(({ finding }) => finding?.code === "finding.drbd-untested")).toBe(version === 9);
 });
 
 it("the nodes of the sample are those of the request", () => {
