@@ -177,8 +177,8 @@ it("a slow export shows its progress, and leaves no snapshot when it is cancelle
     (await read()).steps.some(({ progress }) => (progress?.bytes?.done ?? 0) > 100_000),
   );
   await stand.client.call("cancelOperation", { params });
-  await configureJobs(owner, "");
   await expect.poll(read, { timeout: 120_000 }).toMatchObject({ problem: { code: "cancelled.export" } });
+  await configureJobs(owner, "");
   expect(await owner.run(["lvs", "lab"])).not.toContain("transfer");
   expect(await owner.run(["find", "/var/backups", "-name", "*.complete"])).toBe("");
 });
