@@ -5,6 +5,7 @@ import { ownNodeName } from "@/agent/pacemaker/crm-node";
 import { runCommand } from "@/agent/run-command";
 import { whileLocked } from "@/agent/while-locked";
 import { ownersOf } from "@/features/synced-folders/agent/bar-standbys";
+import { causeOf } from "@/features/synced-folders/agent/cause-of";
 import {
   changePlacement,
   readStoredFolders,
@@ -16,7 +17,6 @@ import type { Folder } from "@/features/synced-folders/compiler/folders";
 import { mountBarOf } from "@/features/synced-folders/compiler/placement";
 import { lacksCopy } from "@/features/synced-folders/model/lacks-copy";
 import type { Mounts } from "@/features/synced-folders/protocol-safety";
-import { toProblem } from "@/protocol/problem";
 
 /** For the server's report, which must not wait for a disk. */
 export const lastMounts = new Map<string, Mounts>();
@@ -37,7 +37,7 @@ function readWithin(folder: Folder, seconds: number): Promise<Mounts> {
   const reading =
     readings.get(folder.id) ??
     readMounts(folder)
-      .catch((thrown) => failed(toProblem(thrown).message))
+      .catch((thrown) => failed(causeOf(thrown)))
       .finally(() => readings.delete(folder.id));
   readings.set(folder.id, reading);
   return Promise.race([

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import { ownNodeName } from "@/agent/pacemaker/crm-node";
+import { causeOf } from "@/features/synced-folders/agent/cause-of";
 import { changePlacement, readStoredFolders } from "@/features/synced-folders/agent/cib-folders";
 import { lastRecordedAt } from "@/features/synced-folders/agent/last-recorded";
 import {
@@ -10,7 +11,6 @@ import {
   withVerdicts,
 } from "@/features/synced-folders/model/placement-changes";
 import type { Placement } from "@/features/synced-folders/protocol";
-import { toProblem } from "@/protocol/problem";
 
 /** On the active node: keeps the folder's placement in line with the outcome of the rounds. */
 export class PlacementKeeper {
@@ -63,9 +63,6 @@ export class PlacementKeeper {
     this.failure = await changePlacement(this.id, (before) => {
       this.last = this.#judged(before ?? this.last);
       return this.last;
-    }).then(
-      () => null,
-      (thrown) => toProblem(thrown).message,
-    );
+    }).then(() => null, causeOf);
   }
 }

@@ -5,6 +5,7 @@ import { text } from "node:stream/consumers";
 import { DISK_RETURNS_S } from "@/agent/disks/mounts";
 import { startCommand } from "@/agent/run-command";
 import { type Executor, waitUntil } from "@/agent/tasks/task-context";
+import { causeOf } from "@/features/synced-folders/agent/cause-of";
 import { requireStoredFolder } from "@/features/synced-folders/agent/cib-folders";
 import {
   askPeer,
@@ -17,7 +18,6 @@ import { placesOf } from "@/features/synced-folders/agent/places";
 import { type Route, readPeers } from "@/features/synced-folders/agent/unison";
 import type { Folder } from "@/features/synced-folders/compiler/folders";
 import { problemError } from "@/protocol/phrase";
-import { toProblem } from "@/protocol/problem";
 
 const CHECK_EVERY_MS = 1000;
 
@@ -67,7 +67,7 @@ async function routeTo(folder: Folder, node: string): Promise<Route> {
       await askPeer(route, "inspect");
       return route;
     } catch (thrown) {
-      reason = toProblem(thrown).message;
+      reason = causeOf(thrown);
     }
   }
   throw problemError({ code: "folder.no-connection", params: { node, reason } });

@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
 import { mkdir, rm, writeFile } from "node:fs/promises";
 import { hasChangedAfter } from "@/features/synced-folders/agent/bar-standbys";
+import { causeOf } from "@/features/synced-folders/agent/cause-of";
 import { lastRecordedAt } from "@/features/synced-folders/agent/last-recorded";
 import { askPeer, askSelf, OLDER_PEER } from "@/features/synced-folders/agent/node-requests";
 import { inspectMounts, readMounts } from "@/features/synced-folders/agent/own-mounts";
@@ -20,7 +21,7 @@ import { GRACE_SECONDS } from "@/features/synced-folders/model/is-behind";
 import type { Change, Side } from "@/features/synced-folders/model/plan";
 import type { Mounts, Question, Transfer } from "@/features/synced-folders/protocol-safety";
 import { phrase } from "@/protocol/phrase";
-import { type Phrase, toProblem } from "@/protocol/problem";
+import type { Phrase } from "@/protocol/problem";
 
 /** Refusals of the peer's `folder_server.py`. */
 const PEER_MOVED = /^Error: the folder is on another file system/m;
@@ -61,7 +62,7 @@ export class Rounds {
   /** Without `mayMerge`, nothing is fetched: what differs on the peer becomes a conflict copy there. */
   run(route: Route, mayMerge: boolean): Promise<Outcome> {
     return this.#run(route, mayMerge).catch((thrown) => ({
-      problem: phrase("reason.folder-failed", { reason: toProblem(thrown).message }),
+      problem: phrase("reason.folder-failed", { reason: causeOf(thrown) }),
       isDelivered: false,
     }));
   }
