@@ -10,7 +10,7 @@ export async function chooseCommand(page: Page, menu: Name, name: Name): Promise
 /** Opens a menu of the menu bar and the submenus down to a command, and returns the command. */
 export async function commandIn(page: Page, menu: Name, name: Name): Promise<Locator> {
   // Menus are almost empty until the page has loaded the state and the user's rights.
-  await expect(page.locator("[data-live=live]")).toBeAttached();
+  await page.locator("[data-live=live]").waitFor({ state: "attached" });
   await page.getByRole("menubar").getByRole("menuitem", { name: menu }).click();
   return openedCommand(page, name);
 }
