@@ -104,6 +104,19 @@ describe.runIf(engines.includes("postgresql"))("PostgreSQL", () => {
     await bench.protected();
     expect([await bench.lostRows(), (await bench.report(standby)).rejoin?.how]).toEqual([0, "followed"]);
   });
+
+  it("the deletion waits for a crash recovery, also with hot_standby off", async () => {
+    const { primary } = bench.roles();
+    await bench.sh(
+      primary,
+      "line 'hot_standby = off'; shop 'create table bulk as select generate_series(1, 1000000)'",
+    );
+    await bench.crash(primary);
+    await bench.boot(primary);
+    await bench.ask(primary, "release");
+    await bench.sh(primary, "pg_ctlcluster --skip-systemctl-redirect $version main start");
+    expect(await bench.sql(primary, "select rolname from pg_roles")).not.toContain("understudy");
+  });
 });
 
 describe.runIf(engines.includes("mariadb"))("MariaDB", () => {

@@ -156,6 +156,7 @@ class PostgreSQL:
         return bool(self.pid()) and "".join(self.lock_file()[7:]).strip() == "ready"
 
     def launch(self, *options: str) -> None:
+        """Without hot_standby, pg_ctl would not even wait for the end of a crash recovery."""
         for folder in re.split(r", *", self.configured("unix_socket_directories")):
             # A restart of the node empties /run. Under any other name, postgres could get a folder that root trusts.
             if re.fullmatch(r"(/var)?/run/(pg|postgres)[\w-]*/?", folder) and not Path(folder).exists():
@@ -169,7 +170,8 @@ class PostgreSQL:
         logged = self.log.stat().st_size if self.log.exists() else 0
         try:
             self.tool("pg_ctl", "start", "-D", self.data, "-t", min(HUNG_SECONDS, int(seconds_left())), "-l", self.log,
-                      "-o", " ".join([f"--config_file={self.etc}/postgresql.conf", *options]), timeout=None)
+                      "-o", " ".join([f"--config_file={self.etc}/postgresql.conf", "--hot_standby=on", *options]),
+                      timeout=None)
         except Failure as failure:
             self.await_start()
             if self.is_ready():
@@ -238,7 +240,7 @@ class PostgreSQL:
         raised = [f"--{name}={value}" for name, value in needed.items() if value > int(self.configured(name))]
         try:
             # A promotion would wait for an archive that hangs.
-            self.launch("--hot_standby=on", "--restore_command=", *raised)
+            self.launch("--restore_command=", *raised)
         except Failure:
             # The replay can meet higher limits.
             if self.pid() or self.recorded_limits() == recorded:
