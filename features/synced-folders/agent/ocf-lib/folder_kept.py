@@ -81,7 +81,12 @@ class Store:
         self.overflowed_at: int | None = usage["overflowedAt"] if usage else None
         self.directories: set[str] = set()
         self.allowance = mib << 20
-        self.limit = min(self.allowance, self.bytes + spare_bytes(folder))
+        room = spare_bytes(folder)
+        if self.bytes + room < self.allowance:
+            # Conflict copies count against the reserve. Else a large one would displace the files that were kept with it.
+            room = min(room + sum(status.st_size + BLOCK for _, status in files_in(folder.conflicts)),
+                       spare_bytes(folder, LAST_RESERVE))
+        self.limit = min(self.allowance, self.bytes + room)
 
     def save(self) -> None:
         self.folder.save("usage", {"count": self.count, "bytes": self.bytes, "overflowedAt": self.overflowed_at})
