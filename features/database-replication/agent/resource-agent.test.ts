@@ -60,3 +60,10 @@ it.each(["unconfirmed-withdrawal", "unchecked-waiting", "trusted-record"])(
   (mistake) =>
     expect(python("grant_simulation.py", "1", mistake)).rejects.toThrow(/lacks acknowledged writes/),
 );
+
+it("a primary whose last connection is taken only for a moment has not failed, in any language", async () => {
+  expect((await python("refused_connections.py", "4")).stdout).toBe("answered\n");
+});
+
+it("a primary that keeps refusing while it has free connections has failed", () =>
+  expect(python("refused_connections.py", "99")).rejects.toThrow(/commands.Failure: connection to server/));

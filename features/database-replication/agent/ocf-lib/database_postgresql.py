@@ -97,7 +97,8 @@ class PostgreSQL:
         return (f"host={self.settings['nodes'][node]} port={self.settings['port']} user={ACCOUNT} dbname=postgres "
                 f"passfile={self.etc}/understudy.pgpass connect_timeout=3 tcp_user_timeout=20000 keepalives_idle=10{tls}")
 
-    def sql(self, text: str, node: str | None = None, timeout: float | None = 20, database: str = "postgres") -> str:
+    def sql(self, text: str, node: str | None = None, timeout: float | None = 20, database: str = "postgres",
+            retries: int = 5) -> str:
         def ask(*target: str) -> str:
             return self.tool("psql", "-XAtqw", "-vON_ERROR_STOP=1", "-vVERBOSITY=terse", *target, text=text, timeout=timeout)
 
@@ -118,6 +119,9 @@ class PostgreSQL:
         except Failure as failure:
             if "too many clients" in str(failure) or is_full(f"{lock[4]}/.s.PGSQL.{lock[3]}"):
                 raise Overloaded(failure) from None
+            # A client may have left between the refusal and the probe.
+            if retries and "connection to server on" in str(failure) and self.is_ready():
+                return self.sql(text, None, timeout, database, retries - 1)
             raise
         self.users.reverse()
         return answer
