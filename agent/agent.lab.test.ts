@@ -58,6 +58,15 @@ async function membershipByPrograms(host: Lab["hosts"][number]) {
   );
 }
 
+/** Leaves the other node's CIB one update behind, as a join can. */
+async function updateOnlyTheDc() {
+  const [alpha, bravo] = [lab.host("alpha"), lab.host("bravo")];
+  const [dc, behind] = parseCrmMon(await alpha.run(crmMon)).dc === "alpha" ? [alpha, bravo] : [bravo, alpha];
+  const update = '<node_state id="1" crm-debug-origin="test"/>';
+  await dc.run(["cibadmin", "--modify", "--node", dc.name, "--scope", "status", "--xml-text", update]);
+  return { dc, behind };
+}
+
 it("each has renewed the certificate it joined with, and kept what it comes with now", async () => {
   const identityOf = async (host: string) =>
     JSON.parse(await lab.host(host).run(["cat", "/etc/understudy/identity.json"]));
@@ -98,7 +107,9 @@ it("two agents create a cluster, run a group, move it, report it, restart a stop
   await both("cluster.write-configuration", write);
   await both("cluster.start", { seconds: 50 });
   await both("cluster.wait-online", { nodes: hosts, seconds: 50 });
-  expect(await runTask("alpha", "cib.apply", { configuration, guard: null })).toMatchObject(done);
+  const { dc, behind } = await updateOnlyTheDc();
+  expect(await runTask(behind.name, "cib.apply", { configuration, guard: null })).toMatchObject(done);
+  await vi.waitFor(async () => expect(await dc.run(["cibadmin", "--query"])).toContain("Web-One"), 5000);
   const active = { active: ["Web-One"], inactive: [], seconds: 30 };
   expect(await runTask("alpha", "resources.wait", active)).toMatchObject(done);
 

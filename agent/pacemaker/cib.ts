@@ -1,5 +1,5 @@
 import { verifyCib } from "@/agent/pacemaker/crm-verify";
-import { parseXml, type XmlElement } from "@/agent/pacemaker/xml";
+import { childNamed, parseXml, type XmlElement } from "@/agent/pacemaker/xml";
 import { type CommandOptions, runCommand } from "@/agent/run-command";
 import { problemError } from "@/protocol/phrase";
 import { ProblemError } from "@/protocol/problem";
@@ -36,9 +36,32 @@ export function checkGuard(live: XmlElement, guard: string | null): void {
 export const cibChanged = (guard: string, live: string) =>
   problemError({ code: "cib.changed", params: { guard, live } });
 
+/** Orders CIBs as Pacemaker does. */
+function isNewer(one: XmlElement, other: XmlElement): boolean {
+  const lead = ["admin_epoch", "epoch", "num_updates"]
+    .map((part) => Number(one.attributes[part] ?? 0) - Number(other.attributes[part] ?? 0))
+    .find((difference) => difference !== 0);
+  return (lead ?? 0) > 0;
+}
+
+/**
+ * A node can miss updates while it joins, until the DC compares the CIBs after 5 s without a change. Each node judges a
+ * replacement by its own version. So that node would accept one that the DC refuses, and they would differ until an election.
+ */
+async function requireNotBehindDc(live: XmlElement): Promise<void> {
+  const nodes = childNamed(childNamed(live, "configuration"), "nodes")?.children ?? [];
+  const dc = nodes.find(({ attributes }) => attributes.id === live.attributes["dc-uuid"])?.attributes.uname;
+  if (!dc) return;
+  const query = ["--query", "--no-children", `--node=${dc}`];
+  // A DC that has left does not answer. The next election gives all nodes the newest CIB.
+  const answer = await runCommand("cibadmin", query, { timeoutMs: 5000 }).catch(() => null);
+  const onDc = answer && parseXml(answer.stdout);
+  if (onDc && isNewer(onDc, live)) throw cibChanged(epochOf(live), epochOf(onDc));
+}
+
 /** Verifies and puts in a whole CIB, built on the live one; Pacemaker refuses it when that has moved on. */
 export async function applyCib(xml: string, live: string): Promise<void> {
-  await verifyCib(xml, live);
+  await Promise.all([verifyCib(xml, live), requireNotBehindDc(parseXml(live))]);
   await runCommand("cibadmin", ["--replace", "--xml-pipe"], { input: xml, timeoutMs: 30_000 }).catch(
     (error) => {
       const stderr = error instanceof ProblemError ? (error.problem.detail.command?.stderr ?? "") : "";
