@@ -45,23 +45,31 @@ function isNewer(one: XmlElement, other: XmlElement): boolean {
 }
 
 /**
- * A node can miss updates while it joins, until the DC compares the CIBs after 5 s without a change. Each node judges a
- * replacement by its own version. So that node would accept one that the DC refuses, and they would differ until an election.
+ * A node can miss updates while it joins. Each node judges a replacement by its own version, so that node would accept one
+ * that the DC refuses, and their CIBs would differ until the next election.
+ * @throws ProblemError `cib.changed`, after this node has caught up
  */
 async function requireNotBehindDc(live: XmlElement): Promise<void> {
   const nodes = childNamed(childNamed(live, "configuration"), "nodes")?.children ?? [];
   const dc = nodes.find(({ attributes }) => attributes.id === live.attributes["dc-uuid"])?.attributes.uname;
   if (!dc) return;
-  const query = ["--query", "--no-children", `--node=${dc}`];
+  const askDc = async (...options: string[]) =>
+    (await runCommand("cibadmin", ["--query", `--node=${dc}`, ...options], { timeoutMs: 5000 })).stdout;
   // A DC that has left does not answer. The next election gives all nodes the newest CIB.
-  const answer = await runCommand("cibadmin", query, { timeoutMs: 5000 }).catch(() => null);
-  const onDc = answer && parseXml(answer.stdout);
-  if (onDc && isNewer(onDc, live)) throw cibChanged(epochOf(live), epochOf(onDc));
+  const onDc = await askDc("--no-children").then(parseXml, () => null);
+  if (!onDc || !isNewer(onDc, live)) return;
+  // The DC does the same, but only after 5 s without an update, which a busy cluster may never have.
+  if (isNewer(onDc, parseXml(await readCib()))) await replaceCib(await askDc());
+  throw cibChanged(epochOf(live), epochOf(onDc));
 }
 
 /** Verifies and puts in a whole CIB, built on the live one; Pacemaker refuses it when that has moved on. */
 export async function applyCib(xml: string, live: string): Promise<void> {
   await Promise.all([verifyCib(xml, live), requireNotBehindDc(parseXml(live))]);
+  await replaceCib(xml);
+}
+
+async function replaceCib(xml: string): Promise<void> {
   await runCommand("cibadmin", ["--replace", "--xml-pipe"], { input: xml, timeoutMs: 30_000 }).catch(
     (error) => {
       const stderr = error instanceof ProblemError ? (error.problem.detail.command?.stderr ?? "") : "";
