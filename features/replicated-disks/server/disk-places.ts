@@ -55,6 +55,13 @@ export function peerAt(
 /** The disk below does not answer. */
 export const failedStates = ["Diskless", "Failed", "Detaching"];
 
+/** DRBD's word for a volume without disk and connection. Every start and stop passes through this state. */
+const isUnconfigured = ({ role, disk, peers, isClient }: DrbdVolume): boolean =>
+  !isClient &&
+  role === "Secondary" &&
+  disk === "Diskless" &&
+  peers.every(({ connection }) => connection === "StandAlone");
+
 export function placesOf(
   definition: Definition,
   { nodes, chosen }: Evidence,
@@ -65,7 +72,9 @@ export function placesOf(
     node,
     host,
     isInCluster: Boolean(view?.pacemaker),
-    volume: host?.drbd?.find(({ resource, volume }) => resource === drbd && volume === number),
+    volume: host?.drbd?.find(
+      (each) => each.resource === drbd && each.volume === number && !isUnconfigured(each),
+    ),
     copy: host?.drbdCopies?.find(({ resource }) => resource === drbd),
   }));
   // The CIB of a stopped node may be old.

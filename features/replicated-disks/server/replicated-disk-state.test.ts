@@ -73,6 +73,17 @@ describe("a replicated disk", () => {
     });
   });
 
+  it("asks for no new disk while DRBD starts on the standby and has not attached its disk yet", () => {
+    const starting = told("both-changed-bravo").map((volume) => ({
+      ...volume,
+      role: "Secondary",
+      disk: "Diskless",
+    }));
+    const [found] = concluded(told("alone-alpha"), starting).state;
+    expect(found?.state).toBe("alone");
+    expect(found?.needDisk).toBeUndefined();
+  });
+
   it("is not protected after a comparison found differences, although DRBD calls both copies up to date", () => {
     const marked = told("protected-alpha").map((volume) => ({
       ...volume,
