@@ -45,31 +45,27 @@ function isNewer(one: XmlElement, other: XmlElement): boolean {
 }
 
 /**
- * A node can miss updates while it joins. Each node judges a replacement by its own version, so that node would accept one
- * that the DC refuses, and their CIBs would differ until the next election.
- * @throws ProblemError `cib.changed`, after this node has caught up
+ * A node can miss updates while it joins, until the DC compares the CIBs after 5 s without a change. Each node judges a
+ * replacement by its own version. So that node would accept one that the DC refuses, and they would differ until an election.
+ * Copying the DC's CIB with cibadmin is no cure: it raises the version, which can hide a lost update.
  */
 async function requireNotBehindDc(live: XmlElement): Promise<void> {
   const nodes = childNamed(childNamed(live, "configuration"), "nodes")?.children ?? [];
   const dc = nodes.find(({ attributes }) => attributes.id === live.attributes["dc-uuid"])?.attributes.uname;
   if (!dc) return;
-  const askDc = async (...options: string[]) =>
-    (await runCommand("cibadmin", ["--query", `--node=${dc}`, ...options], { timeoutMs: 5000 })).stdout;
-  // A DC that has left does not answer. The next election gives all nodes the newest CIB.
-  const onDc = await askDc("--no-children").then(parseXml, () => null);
-  if (!onDc || !isNewer(onDc, live)) return;
-  // The DC does the same, but only after 5 s without an update, which a busy cluster may never have.
-  if (isNewer(onDc, parseXml(await readCib()))) await replaceCib(await askDc());
-  throw cibChanged(epochOf(live), epochOf(onDc));
+  const query = ["--query", "--no-children", `--node=${dc}`];
+  const { stdout } = await runCommand("cibadmin", query, { timeoutMs: 5000 }).catch((error) => {
+    // A DC that has left does not answer. A later attempt asks its successor.
+    const isSilent = error instanceof ProblemError && error.problem.code === "command.timeout";
+    throw isSilent ? cibChanged(epochOf(live), "?") : error;
+  });
+  const onDc = parseXml(stdout);
+  if (isNewer(onDc, live)) throw cibChanged(epochOf(live), epochOf(onDc));
 }
 
 /** Verifies and puts in a whole CIB, built on the live one; Pacemaker refuses it when that has moved on. */
 export async function applyCib(xml: string, live: string): Promise<void> {
   await Promise.all([verifyCib(xml, live), requireNotBehindDc(parseXml(live))]);
-  await replaceCib(xml);
-}
-
-async function replaceCib(xml: string): Promise<void> {
   await runCommand("cibadmin", ["--replace", "--xml-pipe"], { input: xml, timeoutMs: 30_000 }).catch(
     (error) => {
       const stderr = error instanceof ProblemError ? (error.problem.detail.command?.stderr ?? "") : "";
