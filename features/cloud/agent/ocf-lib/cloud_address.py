@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import fcntl
 import json
+import os
 import socket
 import struct
 import sys
@@ -21,7 +22,9 @@ DEVICE = ".//primitive[@type='fence_understudy_cloud']"
 
 
 def read_settings() -> Texts:
-    device = fromstring(run("cibadmin", "--query", "--scope", "resources")).find(DEVICE)
+    # Pacemaker's variables, such as CIB_file, choose the CIB when the agent is run by hand.
+    env = {name: value for name, value in os.environ.items() if name.startswith("CIB_")}
+    device = fromstring(run("cibadmin", "--query", "--scope", "resources", env=env)).find(DEVICE)
     if device is None:
         raise CloudError("setting", "the cluster has no fence device of the type fence_understudy_cloud")
     return {pair.attrib["name"]: pair.get("value", "") for pair in device.findall("instance_attributes/nvpair")}
