@@ -102,9 +102,14 @@ export function sharesFailures(scene: () => DiskScene): void {
         .filter(Boolean).length;
     const doomed = await openOn("bravo");
     expect(doomed).toBeGreaterThan(0);
+    expect(doomed + (await openOn("alpha")) + (await openOn("charlie"))).toBe(states.length);
     await cutPower(lab(), "bravo");
     const since = performance.now();
-    await until("the resets", 40, async () => count("ECONNRESET") >= doomed);
+    await until(
+      () => `${doomed} resets (${count("ECONNRESET")} came, ${count("open")} clients wait)`,
+      40,
+      async () => count("ECONNRESET") >= doomed,
+    );
     console.log(`${doomed} clients reset within ${Math.round(performance.now() - since)} ms`);
     expect([count("open"), (await openOn("alpha")) + (await openOn("charlie"))]).toEqual(
       Array(2).fill(states.length - doomed),
