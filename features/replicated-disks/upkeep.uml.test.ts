@@ -191,6 +191,8 @@ it("a disk grows while it is mounted: into enlarged volumes, or with its volumes
   await screen.dialog.getByLabel("Delete these snapshots").check();
   await screen.commit("Grow Disk");
   expect(await thin.run(["lvs", "--options=lv_name,lv_size"])).toMatch(/pool +164\.00m[\s\S]*tuesday/);
+  // Beside the snapshot, this small pool has no room for the resyncs of later tests.
+  await thin.run(["lvremove", "--yes", "lab/tuesday"]);
   expect(await size()).toBeGreaterThan(before + 25);
   expect(Number(await owner.run(["blockdev", "--getsize64", "/dev/drbd0"]))).toBe(usableBytes(160 * MIB));
   await isComplete(owner);
