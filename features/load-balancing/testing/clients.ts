@@ -35,13 +35,15 @@ export function request(options: Target & RequestOptions): Promise<Outcome> {
     );
     function end(error?: NodeJS.ErrnoException) {
       const server = /^served by (\w+)/.exec(page)?.[1] ?? null;
+      // Only an established connection is reset; others are refused. A quick reset comes instead of "connect".
+      const wasReset = error?.code === "ECONNRESET";
       resolve({
         server,
         startedAt,
         ms: performance.now() - startedAt,
-        wasAccepted,
+        wasAccepted: wasAccepted || wasReset,
         isReused: sent.reusedSocket,
-        wasReset: error?.code === "ECONNRESET",
+        wasReset,
       });
     }
     sent
