@@ -56,6 +56,17 @@ test("an owner sets up and tests a directory, and a member of a group signs in w
       await expect(owner.locator('[data-person="pat@example.org"]')).toContainText("Operator");
       await seen(owner, "directory-people");
     });
+
+    await test.step("Save asks again before it takes a person's access", async () => {
+      await owner.getByRole("button", { name: "Directory Settings" }).click();
+      await dialog.getByRole("button", { name: "Remove group 1" }).click();
+      await dialog.getByRole("button", { name: "Save" }).click();
+      await expect(result).toContainText("pat@example.org");
+      await seen(owner, "directory-losing");
+      expect((await pat.request.get(`${url}/api/v1/session`)).status()).toBe(200);
+      await dialog.getByRole("button", { name: "Save Anyway" }).click();
+      await expect(owner.locator('[data-person="pat@example.org"]')).toContainText("no access");
+    });
   } finally {
     // Other tests share this console.
     await pat.context().close();

@@ -50,7 +50,7 @@ export function directoryHandlers(
 
     async testDirectory({ body: { name, ...draft } }) {
       const settings = await store.complete(draft);
-      const tested: DirectoryTest = { servers: [], problem: null, person: null };
+      const tested: DirectoryTest = { servers: [], problem: null, person: null, losing: [] };
       tested.servers = await Promise.all(
         settings.servers.map(async (server) => ({
           server,
@@ -62,6 +62,7 @@ export function directoryHandlers(
       tested.problem = await problemOf(
         servers.use({ ...settings, servers: working }, async (reader) => {
           const groups = await findGroups(reader, settings);
+          tested.losing = await directory.whoWouldLose(reader, groups);
           if (name.trim() !== "") tested.person = await describePerson(reader, name, groups);
         }),
       );

@@ -48,7 +48,10 @@ export const directory = {
   noEntry: "Cannot sign in.",
   memberOf: "{count, plural, one {Member of # group} other {Member of # groups}} below the base",
   hasRole: "has a role",
+  losing:
+    "With these settings, {count, plural, one {# person loses} other {# people lose}} access. Their tokens and planned work are deleted:",
   save: "Save",
+  saveAnyway: "Save Anyway",
   removeTitle: "Stop using the directory",
   removeText:
     "All people from the directory lose their sessions, tokens and roles at once. Local people are not affected.",

@@ -37,12 +37,15 @@ export function DirectoryDialog({ saved }: { saved: DirectorySettings | null }) 
   const [name, setName] = useState("");
   const settings = {
     ...draft,
-
     groups: draft.groups.filter(({ group }) => group.trim() !== ""),
   };
-  const request = usePeopleChange(async (purpose: "test" | "save") => {
+  const request = usePeopleChange(async (purpose: "test" | "save" | "save-anyway") => {
     const body = { ...settings, password: password || undefined };
     if (purpose === "test") return callApi("testDirectory", { body: { ...body, name } });
+    if (purpose === "save" && saved) {
+      const tested = await callApi("testDirectory", { body: { ...body, name: "" } });
+      if (tested.losing.length > 0) return tested;
+    }
     await callApi("changeDirectory", { body });
     closeDialog();
     return null;
@@ -66,6 +69,7 @@ export function DirectoryDialog({ saved }: { saved: DirectorySettings | null }) 
     settings.base !== "" &&
     (isPasswordKept || password !== "");
   const disabled = !isComplete || !request.ready;
+  const isWarned = Boolean(request.data?.losing.length);
   return (
     <Dialog
       open
@@ -74,8 +78,12 @@ export function DirectoryDialog({ saved }: { saved: DirectorySettings | null }) 
       width="large"
       footer={
         <>
-          <Button look="primary" disabled={disabled} onClick={() => void request.send("save")}>
-            {t("save")}
+          <Button
+            look={isWarned ? "danger" : "primary"}
+            disabled={disabled}
+            onClick={() => void request.send(isWarned ? "save-anyway" : "save")}
+          >
+            {t(isWarned ? "saveAnyway" : "save")}
           </Button>
           <Button onClick={closeDialog}>{common("cancel")}</Button>
         </>

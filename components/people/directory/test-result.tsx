@@ -7,7 +7,7 @@ import { Badge } from "@/components/ui/badge";
 import type { DirectoryTest } from "@/protocol/directory";
 
 /** What each server answered, and which groups and role the person has. */
-export function TestResult({ result: { servers, problem, person } }: { result: DirectoryTest }) {
+export function TestResult({ result: { servers, problem, person, losing } }: { result: DirectoryTest }) {
   const t = useTranslations("directory");
   return (
     <section aria-label={t("result")} aria-live="polite" className="flex select-text flex-col gap-2">
@@ -20,6 +20,11 @@ export function TestResult({ result: { servers, problem, person } }: { result: D
       )}
       {problem ? <ProblemView problem={problem} /> : null}
       {person ? <Person person={person} /> : null}
+      {losing.length > 0 ? (
+        <p role="alert" className="text-bad">
+          {t("losing", { count: losing.length })} {losing.join(", ")}
+        </p>
+      ) : null}
     </section>
   );
 }

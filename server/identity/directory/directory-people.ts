@@ -9,6 +9,12 @@ import { type Entitlement, grantsAnything, refused } from "@/server/identity/dir
 import { replaceRights } from "@/server/identity/people";
 import { rightsOf } from "@/server/identity/standing-sessions";
 
+export interface Admitted {
+  userId: string;
+  entryId: string;
+  user: { name: string };
+}
+
 /** The console's users that stand for directory entries. `ended` is called after sessions or rights may have ended. */
 export class DirectoryPeople {
   constructor(
@@ -24,8 +30,11 @@ export class DirectoryPeople {
   }
 
   /** Those who have access now. The others have nothing to lose, and are checked at their next sign-in. */
-  admitted(): Promise<{ userId: string; entryId: string }[]> {
-    return this.database.prisma.directoryLink.findMany({ where: { refusal: null } });
+  admitted(): Promise<Admitted[]> {
+    return this.database.prisma.directoryLink.findMany({
+      where: { refusal: null },
+      include: { user: { select: { name: true } } },
+    });
   }
 
   find(where: { userId: string } | { entryId: string }): Promise<{ userId: string; entryId: string } | null> {

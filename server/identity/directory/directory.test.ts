@@ -312,6 +312,16 @@ describe.skipIf(!slapdRuns())("a console with a directory", { timeout: 120_000 }
       expect([(await signIn(name)).status, await who(cookie)]).toEqual([200, null]);
     });
 
+    it("Test names the people whom other settings would shut out, and takes nothing from them", async () => {
+      const { name, group, cookie } = await member();
+      const token = await tokenOf(cookie);
+      expect((await test({ groups: [{ group, clusterId: null, role: "viewer" }] })).losing).toEqual([]);
+      expect((await test({ groups: [] })).losing).toEqual([`${name}@example.org`]);
+      const onlyTheGroup = { base: group, groups: [{ group, clusterId: null, role: "viewer" }] };
+      expect((await test(onlyTheGroup)).losing).toEqual([`${name}@example.org`]);
+      for (const as of [cookie, token]) expect(await who(as)).not.toBeNull();
+    });
+
     it("a directory that is down or refuses the search account removes nobody, and local people sign in", async () => {
       const { name, cookie } = await member();
       const token = await tokenOf(cookie);

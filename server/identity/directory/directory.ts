@@ -1,8 +1,8 @@
 import type { DirectoryState } from "@/protocol/directory";
 import { problemError } from "@/protocol/phrase";
 import { type Problem, toProblem } from "@/protocol/problem";
-import type { DirectoryPeople } from "@/server/identity/directory/directory-people";
-import type { DirectoryReader } from "@/server/identity/directory/directory-reader";
+import type { Admitted, DirectoryPeople } from "@/server/identity/directory/directory-people";
+import type { DirectoryPerson, DirectoryReader } from "@/server/identity/directory/directory-reader";
 import type { DirectoryServers } from "@/server/identity/directory/directory-servers";
 import { entitlementOf, refused } from "@/server/identity/directory/entitlement";
 import type { SettingsStore, StoredSettings } from "@/server/identity/directory/settings-store";
@@ -91,19 +91,37 @@ export class Directory {
       return;
     }
     await this.#use(async (reader, { groups }) => {
-      const failures: unknown[] = [];
-      for (const { userId, entryId } of await this.people.admitted()) {
-        try {
-          const person = await reader.personWithId(entryId);
-          await this.people.apply(userId, entitlementOf(person, groups), person?.dn);
-        } catch (thrown) {
-          if (toProblem(thrown).code === "directory.unreachable") throw thrown;
-          // One entry that cannot be read must not protect the others.
-          failures.push(thrown);
-        }
-      }
+      const failures = await this.#readAdmitted(reader, ({ userId }, person) =>
+        this.people.apply(userId, entitlementOf(person, groups), person?.dn),
+      );
       if (failures.length > 0) throw failures[0];
     });
+  }
+
+  /** Names of the people who would lose their access if the reader's settings and these groups were saved. */
+  async whoWouldLose(reader: DirectoryReader, groups: StoredSettings["groups"]): Promise<string[]> {
+    const names: string[] = [];
+    await this.#readAdmitted(reader, ({ user }, person) => {
+      if (entitlementOf(person, groups).refusal) names.push(user.name);
+    });
+    return names.sort();
+  }
+
+  /** Returns the failures: one entry that cannot be read must not protect the others. */
+  async #readAdmitted(
+    reader: DirectoryReader,
+    take: (admitted: Admitted, person: DirectoryPerson | null) => unknown,
+  ): Promise<unknown[]> {
+    const failures: unknown[] = [];
+    for (const admitted of await this.people.admitted()) {
+      try {
+        await take(admitted, await reader.personWithId(admitted.entryId));
+      } catch (thrown) {
+        if (toProblem(thrown).code === "directory.unreachable") throw thrown;
+        failures.push(thrown);
+      }
+    }
+    return failures;
   }
 
   async #use<T>(work: (reader: DirectoryReader, settings: StoredSettings) => Promise<T>): Promise<T> {
