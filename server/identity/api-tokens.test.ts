@@ -130,6 +130,16 @@ describe("tokens of programs", { timeout: 60_000 }, () => {
     expect((await revoke(owner)).status).toBe(200);
   });
 
+  it("of one person are at most 100, until one is revoked", async () => {
+    const { cookie } = await person(all("viewer"));
+    const makeOne = () => make(cookie, { rights: all("viewer") });
+    const first = await makeOne();
+    for (let made = 1; made < 100; made++) await makeOne();
+    expect((await makeOne()).body).toMatchObject({ code: "api-token.too-many", params: { count: 100 } });
+    await tested.call("DELETE", `/api/v1/api-tokens/${first.body.id}`, cookie);
+    expect((await makeOne()).body.secret).toBeDefined();
+  });
+
   it("of one person have different names, until one is revoked", async () => {
     const first = await make(owner, { name: "same" });
     const again = await make(owner, { name: "same" });

@@ -10,6 +10,8 @@ import { rightsOf, type SignedIn } from "@/server/identity/standing-sessions";
 
 const DAY_MS = 24 * 3600_000;
 const EXPIRED_LISTED_MS = 30 * DAY_MS;
+/** Valid ones of a person. Every viewer can create them, and owners list them all. */
+const PERSONAL_MAX = 100;
 const USE_NOTED_EVERY_MS = 60_000;
 /** The beginning tells people, and programs that look for leaked secrets, what it is. */
 const secretForm = /^ust1_[A-Za-z0-9_-]{43}$/;
@@ -21,7 +23,7 @@ type NewToken = Pick<ApiToken, "name" | "rights" | "dangerous"> & { validDays: n
 export interface ApiTokens {
   /** Of one person; null: everybody's and the services'. */
   list(userId: string | null): Promise<ApiToken[]>;
-  /** For a program that lends the rights of `by`, or as `service` has its own. @throws ProblemError `token-name.taken` | `cluster.unknown` */
+  /** For a program that lends the rights of `by`, or as `service` has its own. @throws ProblemError `api-token.name-taken` | `api-token.too-many` | `cluster.unknown` */
   create(
     asked: NewToken,
     by: SignedIn["user"],
@@ -64,6 +66,8 @@ export function createApiTokens(database: Database): ApiTokens {
       const userId = kind === "personal" ? by.id : null;
       if ((await prisma.apiToken.count({ where: { name, userId, ...standing() } })) > 0)
         throw nameTaken(name);
+      if (userId && (await prisma.apiToken.count({ where: { userId, ...standing() } })) >= PERSONAL_MAX)
+        throw problemError({ code: "api-token.too-many", params: { count: PERSONAL_MAX } });
       const secret = `ust1_${randomBytes(32).toString("base64url")}`;
       const createdAt = new Date();
       const row = await prisma.apiToken.create({
