@@ -39,6 +39,7 @@ export const auditActions = [
   "run.address-check",
   "run.support-bundle",
   "run.read",
+  "run.approve-maintenance",
   "schedule.drop",
   "audit.throttle",
   "attention.acknowledge",

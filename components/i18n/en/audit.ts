@@ -56,6 +56,7 @@ export const audit = {
     "run/update-check": "Check the nodes for updates",
     "run/support-bundle": "Download a support bundle",
     "run/read": "Read from the nodes (recorded once an hour)",
+    "run/approve-maintenance": "Approve the cloud provider's maintenance of a node",
     "schedule/drop": "Remove schedules of a user without the role",
     "audit/throttle": "Too many refusals: no more are recorded for up to a minute",
     "attention/acknowledge": "Acknowledge a problem",

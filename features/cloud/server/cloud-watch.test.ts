@@ -25,7 +25,10 @@ function watched(events: Maintenance[], protocol = INSPECT_SINCE) {
     troubles: () => finders.flatMap((find) => find({ definition, cluster } as unknown as Situation)),
   };
   const parts = {
-    log: { info() {}, warn: ({ err }: { err: unknown }) => scene.done.push(`${err}`) },
+    log: { warn: ({ err }: { err: unknown }) => scene.done.push(`${err}`) },
+    audit: {
+      record: ({ action, outcome }: Record<string, string>) => scene.done.push(`${action} ${outcome}`),
+    },
     clusters: {
       addTroubles: (find: FindTrouble) => finders.push(find),
       all: () => [{ id: "pair", definition }],
@@ -80,7 +83,7 @@ it("maintenance is approved only after the drain has succeeded, and while the ot
   expect(scene.done).toEqual(["cloud.inspect", "node.drain"]);
   scene.set("beta", "up");
   await pass(20);
-  expect(scene.done.slice(2)).toEqual(["cloud.approve"]);
+  expect(scene.done.slice(2)).toEqual(["cloud.approve", "run.approve-maintenance succeeded"]);
 });
 
 it("stop protection that is enabled later needs attention within five minutes, until it is removed", async () => {

@@ -168,12 +168,22 @@ async function approve(
 ): Promise<void> {
   const found = await inputOf(parts, clusterId, node);
   if (!found) return;
-  try {
-    await parts.hub.runTask(serverId, "cloud.approve", { ...found.input, event }, { deadlineSeconds: 30 });
-    parts.log.info({ clusterId, node, event }, "approved the provider's maintenance of a drained node");
-  } catch (error) {
-    parts.log.warn({ err: error, clusterId, node, event }, "the provider's maintenance was not approved");
-  }
+  const problem = await parts.hub
+    .runTask(serverId, "cloud.approve", { ...found.input, event }, { deadlineSeconds: 30 })
+    .then(() => null, toProblem);
+  if (problem) parts.log.warn({ problem, clusterId, node }, "the provider's maintenance was not approved");
+  await parts.audit.record({
+    user: REQUESTER,
+    address: "",
+    action: "run.approve-maintenance",
+    clusterId,
+    operationId: null,
+    subject: node,
+    values: JSON.stringify({ event }),
+    reason: "",
+    outcome: problem ? "failed" : "succeeded",
+    problem: problem?.code ?? null,
+  });
 }
 
 function troublesOf(node: string, reading: Reading | undefined): Trouble[] {
