@@ -41,6 +41,11 @@ export const withChildren = (device: Device): Device[] => [device, ...device.chi
 /** One of the paths of a multipath device, which stands for all of them. */
 export const isPath = ({ children }: Device): boolean => children.some(({ disk }) => disk.type === "mpath");
 
+/** EC2 erases such a disk when the instance stops, as it does at each fencing. */
+export const isInstanceStore = ({ disk }: Device): boolean =>
+  disk.type === "disk" &&
+  (disk.ids ?? []).some((id) => id.startsWith("nvme-Amazon_EC2_NVMe_Instance_Storage"));
+
 /** LVM builds snapshots and thin pools from such devices. Hyphens in the names that people choose are doubled. */
 const isLvmLayer = ({ type, name }: HostDisk): boolean =>
   type === "lvm" && /-.*-|_t(data|meta)$/.test(name.replaceAll("--", ""));

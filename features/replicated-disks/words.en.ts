@@ -42,6 +42,8 @@ export const replicatedDisks = {
     sourceOf: "Disk with data on {node}",
     noneWithData:
       "This node reports no unmounted ext4 disk that has a persistent name and that no other node sees.",
+    instanceStore:
+      "A chosen disk is an EC2 instance store. Each fencing erases it, and stopping both nodes erases all data. Choose an EBS volume.",
     sourceHint:
       "Back the disk up first. Its file system shrinks by 32 MiB per TiB, and is then copied to the other node.",
   },

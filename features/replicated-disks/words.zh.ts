@@ -46,6 +46,8 @@ export const replicatedDisks: typeof en = {
     sourceOn: "保留 {node} 上某块磁盘的数据",
     sourceOf: "{node} 上存有数据的磁盘",
     noneWithData: "此节点上没有未挂载、具有持久名称且其他节点无法访问的 ext4 磁盘。",
+    instanceStore:
+      "所选磁盘是 EC2 实例存储。每次隔离都会将其清除；两个节点都停止时，全部数据将丢失。请选择 EBS 卷。",
     sourceHint: "请先备份该磁盘。其文件系统每 TiB 将缩小 32 MiB，随后同步到另一节点。",
   },
   mayLose: "异步复制，故障转移最多可能丢失 {size}；若网络先中断则可能更多",

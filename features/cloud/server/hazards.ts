@@ -1,6 +1,6 @@
 import type { Hazard } from "@/features/cloud/protocol";
 import type { HostReport } from "@/protocol/host-report";
-import { devicesOf, withChildren } from "@/protocol/node-devices";
+import { devicesOf, isInstanceStore, withChildren } from "@/protocol/node-devices";
 import { phrase } from "@/protocol/phrase";
 import type { Phrase } from "@/protocol/problem";
 import type { FindTrouble } from "@/server/attention/situation";
@@ -12,12 +12,8 @@ export const breaksFailover = ({ kind }: Hazard): boolean =>
 export const hazardPhrase = (node: string, { kind, detail }: Hazard): Phrase =>
   phrase(`cloud.${kind}`, { node, detail });
 
-/** EC2 erases these disks when an instance stops. */
 export const instanceStores = (report: HostReport | null) =>
-  devicesOf(report?.disks ?? []).filter(
-    ({ disk }) =>
-      disk.type === "disk" && disk.ids?.some((id) => id.startsWith("nvme-Amazon_EC2_NVMe_Instance_Storage")),
-  );
+  devicesOf(report?.disks ?? []).filter(isInstanceStore);
 
 /** A copy of a replicated disk on an instance store. */
 export const erasedCopies: FindTrouble = ({ cluster, hosts }) =>

@@ -11,7 +11,7 @@ const isOffered = (change: Partial<HostDisk>) => emptyDisks([{ ...empty, ...chan
 
 it("an empty disk is offered under its persistent name", () => {
   expect(emptyDisks([empty])).toEqual([
-    { device: "/dev/disk/by-id/wwn-0x5000c500a1b2c3d4", name: "sdb", bytes: 10e9 },
+    { device: "/dev/disk/by-id/wwn-0x5000c500a1b2c3d4", name: "sdb", bytes: 10e9, isOnInstanceStore: false },
   ]);
   const links = ["/dev/disk/by-path/pci-0000:00:05.0-part1", "/dev/disk/by-partuuid/1f"];
   expect(emptyDisks([{ ...empty, ids: [], links }])[0]?.device).toBe(links[1]);
@@ -37,6 +37,12 @@ it.each<[Printed, string]>([
 ])("an empty $type device is offered once, and its members are not", (top, device) => {
   const disks = disksOf(...["sdb", "sdc"].map((name) => ({ name, ids: [`ata-${name}`], children: [top] })));
   expect(emptyDisks(disks)).toMatchObject([{ device }]);
+});
+
+it("an offer says that it lies on an EC2 instance store, also as a volume", () => {
+  const store = { name: "nvme1n1", ids: ["nvme-Amazon_EC2_NVMe_Instance_Storage_AWS1"] };
+  for (const disk of [store, { ...store, children: [{ name: "vault", type: "crypt" }] }])
+    expect(emptyDisks(disksOf(disk))).toMatchObject([{ isOnInstanceStore: true }]);
 });
 
 it("data on a LUN that another node sees is not offered, whatever lies between", () => {

@@ -30,7 +30,7 @@ export function NewDisk({ clusterId }: { clusterId: string }) {
     const elsewhere = nodes.filter((other) => other !== node).map(disksOf);
     const disks = name === source ? disksWithData(disksOf(node), elsewhere) : emptyDisks(disksOf(node));
     const disk = disks.find(({ device }) => device === chosen[name]);
-    return { node: name, disks, device: disk?.device };
+    return { node: name, disks, device: disk?.device, isOnInstanceStore: disk?.isOnInstanceStore };
   });
   const disks = offers.flatMap(({ node, device }) => (device ? [{ node, device }] : []));
   const isComplete = answers && network !== "" && disks.length === COPIES;
@@ -95,6 +95,11 @@ export function NewDisk({ clusterId }: { clusterId: string }) {
           </Field>
         ))}
       </div>
+      {offers.some(({ isOnInstanceStore }) => isOnInstanceStore) ? (
+        <p role="alert" className="text-bad">
+          {t("instanceStore")}
+        </p>
+      ) : null}
       {fields}
       <Field label={t("network")} hint={t("networkHint")}>
         <Select value={network} onChange={(event) => setNetwork(event.target.value)}>

@@ -23,12 +23,12 @@ export function ReplaceDisk({ clusterId, resource }: DiskProps) {
   const needed = disk?.details?.bytes ?? 0;
   const reported = servers?.[nodes[node ?? ""]?.serverId ?? ""]?.report?.disks ?? [];
   const offers = emptyDisks(reported).filter(({ bytes }) => usableBytes(bytes) >= needed);
-  const isChosen = offers.some((offer) => offer.device === device);
+  const offer = offers.find((each) => each.device === device);
   return (
     <OperationForm
       title={t("replace.title", { disk: resource })}
       action={t("replace.action")}
-      draft={node && isChosen ? { type: "replicated-disk.replace", clusterId, resource, node, device } : null}
+      draft={node && offer ? { type: "replicated-disk.replace", clusterId, resource, node, device } : null}
     >
       <p>{node ? t("replace.text", { node }) : t("replace.noneFailed")}</p>
       {candidates.length > 1 ? (
@@ -52,17 +52,22 @@ export function ReplaceDisk({ clusterId, resource }: DiskProps) {
           error={offers.length === 0 ? t("replace.none", { size: sizeText(needed, locale) }) : null}
           required
         >
-          <Select value={isChosen ? device : ""} onChange={(event) => setDevice(event.target.value)}>
+          <Select value={offer?.device ?? ""} onChange={(event) => setDevice(event.target.value)}>
             <option value="" disabled>
               {t("create.choose")}
             </option>
-            {offers.map((offer) => (
-              <option key={offer.device} value={offer.device}>
-                {offer.name} ({sizeText(offer.bytes, locale)})
+            {offers.map((each) => (
+              <option key={each.device} value={each.device}>
+                {each.name} ({sizeText(each.bytes, locale)})
               </option>
             ))}
           </Select>
         </Field>
+      ) : null}
+      {offer?.isOnInstanceStore ? (
+        <p role="alert" className="text-bad">
+          {t("create.instanceStore")}
+        </p>
       ) : null}
     </OperationForm>
   );
