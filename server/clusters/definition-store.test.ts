@@ -135,7 +135,9 @@ describe("the store of definitions", () => {
       data: { secrets: null },
     });
     const withOtherKey = new DefinitionStore(database, Buffer.alloc(32));
-    expect(await withOtherKey.sealOld()).toBe(0);
+    const unreadable: string[] = [];
+    expect(await withOtherKey.sealOld((cluster) => unreadable.push(cluster))).toBe(0);
+    expect(unreadable).toEqual([id]);
     await store.sealOld();
     expect(await everyRow((statement) => prisma.$queryRawUnsafe(statement))).not.toContain(SECRET);
     const { configuration } = compile(await store.revision(id, 2), await store.secrets(id));

@@ -151,14 +151,17 @@ export class DefinitionStore {
    * Seals the secrets that earlier versions stored in clear text, also after the restore of their backups. It looks at each
    * revision once. Answers in how many there was one.
    */
-  async sealOld(): Promise<number> {
+  async sealOld(onUnreadable: (clusterId: string) => void = () => {}): Promise<number> {
     const { prisma } = this.database;
     const clusters = await prisma.cluster.findMany({ where: { revisions: { some: { secrets: null } } } });
     let found = 0;
     for (const { id, revision: newest, endedAt } of clusters) {
       const inForce = endedAt ? null : await this.secrets(id).catch(() => undefined);
       // Sealed with a lost key. The console must start, and the next start tries again.
-      if (inForce === undefined) continue;
+      if (inForce === undefined) {
+        onUnreadable(id);
+        continue;
+      }
       const old = await prisma.definitionRevision.findMany({
         where: { clusterId: id, secrets: null },
         select: { revision: true },
