@@ -363,7 +363,9 @@ describe("secrets in API objects (Rancher CVE-2021-36782): planted ones are nowh
     );
     const { secretParameters } = old.definition;
     old.definition.secretParameters = {};
-    expect(await importing(old), "the other passwords have no value").toEqual([[], "failed"]);
+    const fileText = JSON.stringify(old);
+    const preview = await ask("POST", `/api/v1/clusters/${clusterId}/import-previews`, owner, { fileText });
+    expect(preview.body.code, "the other passwords have no value").toBe("resource.secret-missing");
     old.definition.secretParameters = { ...secretParameters, Orders: undefined };
     expect(await importing(old)).toEqual([[], "succeeded"]);
     expect(isOnNodes(inFile)).toBe(true);

@@ -5,7 +5,7 @@ import { requireSafe } from "@/compiler/safety/check-safety";
 import { type DefinitionFile, readDefinitionFile } from "@/features/definition-file/compiler/file-format";
 import { requireWithinLimits } from "@/features/definition-file/compiler/file-limits";
 import { importDefinition } from "@/features/definition-file/compiler/import-definition";
-import { requireEntered } from "@/features/definition-file/server/import-secrets";
+import { requireEntered, requireNoneEmptied } from "@/features/definition-file/server/import-secrets";
 import type { ClusterState } from "@/protocol/console-state";
 import type { Definition } from "@/protocol/definition";
 import { problemError } from "@/protocol/phrase";
@@ -31,6 +31,7 @@ export const checkImport = (
     const wanted = withNodesFollowed(now, importDefinition(now, file.definition));
     requireSafe(now, wanted, around);
     requireDataSafe(now, wanted, state);
+    requireNoneEmptied(now, wanted);
     if (dangersOfOutcome(now, wanted).length > 0) throw problemError({ code: "import.dangerous" });
     return { file, wanted };
   });

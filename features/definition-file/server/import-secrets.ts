@@ -1,5 +1,5 @@
 import { problemsOf, requireNone } from "@/compiler/field-problems";
-import { missingSecrets, separateSecrets } from "@/compiler/resource-secrets";
+import { emptiedSecrets, missingSecrets, separateSecrets } from "@/compiler/resource-secrets";
 import type { MissingSecret } from "@/features/definition-file/protocol";
 import type { Definition, Secrets } from "@/protocol/definition";
 import { problemError } from "@/protocol/phrase";
@@ -11,6 +11,16 @@ export function secretsToEnter(now: Definition, wanted: Definition): MissingSecr
     resource: owner,
     parameter: key,
   }));
+}
+
+/** A password without a value cannot be entered unless the file lists it as a secret. @throws ProblemError `resource.secret-missing` */
+export function requireNoneEmptied(now: Definition, wanted: Definition): void {
+  const [emptied] = emptiedSecrets(now, separateSecrets(wanted, {}).definition);
+  if (!emptied) return;
+  throw problemError({
+    code: "resource.secret-missing",
+    params: { resource: emptied.owner, parameter: emptied.name },
+  });
 }
 
 /** An import brings exactly the missing secrets. @throws ProblemError `import.secret-missing` | `definition.invalid` */
