@@ -82,12 +82,13 @@ class Look {
   }
 
   takeIncidents(): void {
+    const isNothingDown = this.seen.items !== null && this.#untold("down").length === 0;
     for (const incident of [...this.seen.incidents].sort((a, b) => a.begin - b.begin)) {
       if (this.#isPlanned(incident.begin)) continue;
       const told = this.known.find((alert) => alert.incidents.some((each) => isSame(each, incident)));
       const outage = told ? undefined : this.known.find((alert) => isPartOf(incident, alert));
       if (told || outage) this.#keepIncident(told ?? outage, incident);
-      else if (this.#isSettled(incident)) this.#openIncident(incident);
+      else if (this.#isSettled(incident, isNothingDown)) this.#openIncident(incident);
     }
   }
 
@@ -129,16 +130,15 @@ class Look {
   /** Items of this level that no alert covers and nobody acknowledged. */
   #untold(level: Item["level"]): Item[] {
     if (this.#isPlanned(this.seen.now)) return [];
-    const isNotified = (id: string) =>
-      this.known.some(
-        ({ items, risks, endedAt }) => risks.includes(id) || (endedAt === null && items.includes(id)),
-      );
+    const notified = new Set<string>();
+    for (const { items, risks, endedAt } of this.known)
+      for (const id of endedAt === null ? [...risks, ...items] : risks) notified.add(id);
     return (this.seen.items ?? []).filter(
       (item) =>
         item.level === level &&
         item.acknowledged === null &&
         !item.lingers &&
-        !isNotified(item.id) &&
+        !notified.has(item.id) &&
         !(level === "down" && this.#cameUpJustNow(item)),
     );
   }
@@ -236,13 +236,13 @@ class Look {
   #isPlanned = (at: number) =>
     [...this.seen.drills, ...this.seen.windows].some(({ from, to }) => at >= from && at <= to);
 
-  #isSettled({ outcome, phases, begin }: Incident): boolean {
+  #isSettled({ outcome, phases, begin }: Incident, isNothingDown: boolean): boolean {
     const { now } = this.seen;
     const last = Math.max(begin, ...phases.map(({ at }) => at ?? 0));
     if (outcome === "failed-over" || outcome === "restarted") return now - last >= SETTLED_AFTER;
     if (outcome === "fenced") return now - last >= FENCED_AFTER;
     // Outages are reported from the attention list, with their causes. So this only applies if nothing is down.
-    return now - begin >= UNSETTLED_AFTER && this.seen.items !== null && this.#untold("down").length === 0;
+    return now - begin >= UNSETTLED_AFTER && isNothingDown;
   }
 
   #keepIncident(alert: Alert | undefined, incident: Incident): void {

@@ -19,7 +19,7 @@ async function watch(
     notificationAlert: {
       deleteMany: async () => {},
       findMany: async () => [],
-      upsert: ({ where }: { where: { id: string } }) => stored.add(where.id),
+      createMany: ({ data }: { data: { id: string }[] }) => data.map(({ id }) => stored.add(id)),
     },
     notificationDelivery: { createMany: () => {} },
     $transaction: async () => {},

@@ -216,18 +216,21 @@ export class ClusterWatch {
         .map((channel) => deliveryOf(channel, telling, cluster)),
     );
     await prisma.$transaction([
-      ...alerts.map((alert) => {
-        const data = {
-          ...{ clusterId: alert.clusterId, begin: new Date(alert.begin), alert },
-          endedAt: alert.endedAt === null ? null : new Date(alert.endedAt),
-        };
-        const { id } = alert;
-        return prisma.notificationAlert.upsert({ where: { id }, create: { id, ...data }, update: data });
-      }),
+      // Prisma takes milliseconds to prepare each upsert, and a failure can begin hundreds of alerts.
+      prisma.notificationAlert.deleteMany({ where: { id: { in: alerts.map(({ id }) => id) } } }),
+      prisma.notificationAlert.createMany({ data: alerts.map(rowOf) }),
       prisma.notificationDelivery.createMany({ data: deliveries, skipDuplicates: true }),
     ]);
   }
 }
+
+const rowOf = (alert: Alert) => ({
+  id: alert.id,
+  clusterId: alert.clusterId,
+  begin: new Date(alert.begin),
+  endedAt: alert.endedAt === null ? null : new Date(alert.endedAt),
+  alert,
+});
 
 const INCIDENTS_AT_ONCE = 200;
 const ALERTS_PER_DAY = 500;
