@@ -87,7 +87,7 @@ const directoryTestSchema = z.strictObject({
       refusal: directoryRefusalSchema.nullable(),
     })
     .nullable(),
-  losing: z.array(z.string()).describe("the people who have access now, and none with these settings"),
+  losing: z.array(z.string()).describe("the people who would lose a role with these settings"),
 });
 export type DirectoryTest = z.infer<typeof directoryTestSchema>;
 

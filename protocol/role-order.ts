@@ -26,6 +26,11 @@ export function roleOn({ console, clusters }: Rights, clusterId: string): Role |
   return there !== null && !includesRole(console, there) ? there : console;
 }
 
+/** Whether `has` allows all that `needed` does. */
+export const includesRights = (has: Rights, needed: Rights): boolean =>
+  (needed.console === null || includesRole(has.console, needed.console)) &&
+  Object.entries(needed.clusters).every(([id, role]) => includesRole(roleOn(has, id), role));
+
 const lower = (a: Role | null, b: Role | null): Role | null => (b === null || includesRole(a, b) ? b : a);
 const isClusterRole = (role: Role | null): role is ClusterRole => clusterRoles.some((each) => each === role);
 

@@ -62,8 +62,10 @@ export function directoryHandlers(
       tested.problem = await problemOf(
         servers.use({ ...settings, servers: working }, async (reader) => {
           const groups = await findGroups(reader, settings);
-          tested.losing = await directory.whoWouldLose(reader, groups);
+          const { names, failures } = await directory.whoWouldLose(reader, groups);
+          tested.losing = names;
           if (name.trim() !== "") tested.person = await describePerson(reader, name, groups);
+          if (failures.length > 0) throw failures[0];
         }),
       );
       return tested;

@@ -49,7 +49,7 @@ export const directory = {
   memberOf: "{count, plural, one {Member of # group} other {Member of # groups}} below the base",
   hasRole: "has a role",
   losing:
-    "With these settings, {count, plural, one {# person loses} other {# people lose}} access. Their tokens and planned work are deleted:",
+    "With these settings, {count, plural, one {# person loses} other {# people lose}} a role. Planned work that needs it is deleted, and so are the tokens of a person without any role:",
   save: "Save",
   saveAnyway: "Save Anyway",
   removeTitle: "Stop using the directory",

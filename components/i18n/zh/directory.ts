@@ -49,7 +49,8 @@ export const directory: typeof en = {
   noEntry: "无法登录。",
   memberOf: "属于基准 DN 下的 {count, plural, other {# 个组}}",
   hasRole: "已分配角色",
-  losing: "使用这些设置后，{count, plural, other {# 个用户}}将失去访问权限，其令牌和已计划的任务将被删除：",
+  losing:
+    "使用这些设置后，{count, plural, other {# 个用户}}的角色将被降低或取消。需要该角色的计划任务将被删除；不再有任何角色的用户，其令牌也将被删除：",
   save: "保存",
   saveAnyway: "仍然保存",
   removeTitle: "停用目录服务",

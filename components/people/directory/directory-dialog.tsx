@@ -14,7 +14,7 @@ import { PasswordAgainField } from "@/components/session/password-again-field";
 import { Button } from "@/components/ui/button";
 import { Dialog } from "@/components/ui/dialog";
 import { Field, Input } from "@/components/ui/field";
-import { type DirectorySettings, destinationOf } from "@/protocol/directory";
+import { type DirectorySettings, type DirectoryTest, destinationOf } from "@/protocol/directory";
 
 const usual: DirectorySettings = {
   kind: "active-directory",
@@ -27,6 +27,10 @@ const usual: DirectorySettings = {
   nameAttribute: "uid",
   groups: [{ group: "", clusterId: null, role: "viewer" }],
 };
+
+/** The test is complete, and all people keep their roles. */
+const isHarmless = ({ servers, problem, losing }: DirectoryTest): boolean =>
+  servers.some((each) => !each.problem) && !problem && losing.length === 0;
 
 /** Sets up, tests and removes sign-in with LDAP or Active Directory. */
 export function DirectoryDialog({ saved }: { saved: DirectorySettings | null }) {
@@ -44,7 +48,7 @@ export function DirectoryDialog({ saved }: { saved: DirectorySettings | null }) 
     if (purpose === "test") return callApi("testDirectory", { body: { ...body, name } });
     if (purpose === "save" && saved) {
       const tested = await callApi("testDirectory", { body: { ...body, name: "" } });
-      if (tested.losing.length > 0) return tested;
+      if (!isHarmless(tested)) return tested;
     }
     await callApi("changeDirectory", { body });
     closeDialog();
@@ -69,7 +73,7 @@ export function DirectoryDialog({ saved }: { saved: DirectorySettings | null }) 
     settings.base !== "" &&
     (isPasswordKept || password !== "");
   const disabled = !isComplete || !request.ready;
-  const isWarned = Boolean(request.data?.losing.length);
+  const isWarned = request.variables === "save" && Boolean(request.data);
   return (
     <Dialog
       open

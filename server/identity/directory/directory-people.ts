@@ -1,5 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
+import type { Rights } from "@/protocol/role-order";
 import type { AuditLog } from "@/server/audit/audit-log";
 import { maskedValues } from "@/server/audit/masked-values";
 import type { Database } from "@/server/database/database";
@@ -12,7 +13,8 @@ import { rightsOf } from "@/server/identity/standing-sessions";
 export interface Admitted {
   userId: string;
   entryId: string;
-  user: { name: string };
+  name: string;
+  rights: Rights;
 }
 
 /** The console's users that stand for directory entries. `ended` is called after sessions or rights may have ended. */
@@ -30,11 +32,17 @@ export class DirectoryPeople {
   }
 
   /** Those who have access now. The others have nothing to lose, and are checked at their next sign-in. */
-  admitted(): Promise<Admitted[]> {
-    return this.database.prisma.directoryLink.findMany({
+  async admitted(): Promise<Admitted[]> {
+    const links = await this.database.prisma.directoryLink.findMany({
       where: { refusal: null },
-      include: { user: { select: { name: true } } },
+      include: { user: { include: { clusterRoles: true } } },
     });
+    return links.map(({ userId, entryId, user }) => ({
+      userId,
+      entryId,
+      name: user.name,
+      rights: rightsOf(user),
+    }));
   }
 
   find(where: { userId: string } | { entryId: string }): Promise<{ userId: string; entryId: string } | null> {

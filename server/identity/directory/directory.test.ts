@@ -312,12 +312,16 @@ describe.skipIf(!slapdRuns())("a console with a directory", { timeout: 120_000 }
       expect([(await signIn(name)).status, await who(cookie)]).toEqual([200, null]);
     });
 
-    it("Test names the people whom other settings would shut out, and takes nothing from them", async () => {
+    it("Test names the people who would lose a role with other settings, and takes nothing from them", async () => {
       const { name, group, cookie } = await member();
       const token = await tokenOf(cookie);
-      expect((await test({ groups: [{ group, clusterId: null, role: "viewer" }] })).losing).toEqual([]);
+      const losingAs = async (role: string, clusterId: string | null = null) =>
+        (await test({ groups: [{ group, clusterId, role }] })).losing;
+      expect(await losingAs("administrator")).toEqual([]);
+      expect(await losingAs("viewer")).toEqual([`${name}@example.org`]);
+      expect(await losingAs("operator", scene.clusterId)).toEqual([`${name}@example.org`]);
       expect((await test({ groups: [] })).losing).toEqual([`${name}@example.org`]);
-      const onlyTheGroup = { base: group, groups: [{ group, clusterId: null, role: "viewer" }] };
+      const onlyTheGroup = { base: group, groups: [{ group, clusterId: null, role: "operator" }] };
       expect((await test(onlyTheGroup)).losing).toEqual([`${name}@example.org`]);
       for (const as of [cookie, token]) expect(await who(as)).not.toBeNull();
     });

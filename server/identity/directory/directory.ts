@@ -1,6 +1,7 @@
 import type { DirectoryState } from "@/protocol/directory";
 import { problemError } from "@/protocol/phrase";
 import { type Problem, toProblem } from "@/protocol/problem";
+import { includesRights } from "@/protocol/role-order";
 import type { Admitted, DirectoryPeople } from "@/server/identity/directory/directory-people";
 import type { DirectoryPerson, DirectoryReader } from "@/server/identity/directory/directory-reader";
 import type { DirectoryServers } from "@/server/identity/directory/directory-servers";
@@ -98,13 +99,16 @@ export class Directory {
     });
   }
 
-  /** Names of the people who would lose their access if the reader's settings and these groups were saved. */
-  async whoWouldLose(reader: DirectoryReader, groups: StoredSettings["groups"]): Promise<string[]> {
+  /** The people who would lose a role if the reader's settings and these groups were saved, and why others could not be read. */
+  async whoWouldLose(
+    reader: DirectoryReader,
+    groups: StoredSettings["groups"],
+  ): Promise<{ names: string[]; failures: unknown[] }> {
     const names: string[] = [];
-    await this.#readAdmitted(reader, ({ user }, person) => {
-      if (entitlementOf(person, groups).refusal) names.push(user.name);
+    const failures = await this.#readAdmitted(reader, ({ name, rights }, person) => {
+      if (!includesRights(entitlementOf(person, groups).rights, rights)) names.push(name);
     });
-    return names.sort();
+    return { names: names.sort(), failures };
   }
 
   /** Returns the failures: one entry that cannot be read must not protect the others. */
