@@ -102,7 +102,8 @@ export const problems = {
     "This action is dangerous, and the token does not allow dangerous actions. Nothing was changed. Use the console, or create a token that allows them.",
   "api-token.name-taken":
     "A token named {name} already exists. Nothing was created. Choose another name, or revoke the existing token first.",
-  "api-token.too-many": "A person can have at most {count} valid tokens. Revoke one first.",
+  "api-token.too-many":
+    "A person can have at most {count} valid tokens. Nothing was created. Revoke one first.",
   "api-token.unknown": "This token does not exist. It may have been revoked already.",
   "invitation.unknown": "This invitation does not exist. It may have been used or withdrawn already.",
   "invitation.not-valid":

@@ -66,17 +66,18 @@ export function createApiTokens(database: Database): ApiTokens {
       const userId = kind === "personal" ? by.id : null;
       if ((await prisma.apiToken.count({ where: { name, userId, ...standing() } })) > 0)
         throw nameTaken(name);
-      if (userId && (await prisma.apiToken.count({ where: { userId, ...standing() } })) >= PERSONAL_MAX)
-        throw problemError({ code: "api-token.too-many", params: { count: PERSONAL_MAX } });
       const secret = `ust1_${randomBytes(32).toString("base64url")}`;
       const createdAt = new Date();
-      const row = await prisma.apiToken.create({
-        data: {
-          ...{ id: randomUUID(), secretHash: hashOf(secret), name, userId, dangerous, createdBy: by.name },
-          ...{ role: rights.console, clusterRoles: rights.clusters, createdAt },
-          expiresAt: new Date(createdAt.getTime() + validDays * DAY_MS),
-        },
-        include: withPerson,
+      const row = await prisma.$transaction(async (rows) => {
+        if (userId) await requireRoom(rows, userId);
+        return rows.apiToken.create({
+          data: {
+            ...{ id: randomUUID(), secretHash: hashOf(secret), name, userId, dangerous, createdBy: by.name },
+            ...{ role: rights.console, clusterRoles: rights.clusters, createdAt },
+            expiresAt: new Date(createdAt.getTime() + validDays * DAY_MS),
+          },
+          include: withPerson,
+        });
       });
       return { ...shown(row), secret };
     },
@@ -109,6 +110,13 @@ export function createApiTokens(database: Database): ApiTokens {
       return row && holder(row);
     },
   };
+
+  async function requireRoom(rows: Prisma.TransactionClient, userId: string): Promise<void> {
+    // Serialises the person's requests.
+    await rows.$queryRaw`SELECT "id" FROM "User" WHERE "id" = ${userId} FOR UPDATE`;
+    if ((await rows.apiToken.count({ where: { userId, ...standing() } })) >= PERSONAL_MAX)
+      throw problemError({ code: "api-token.too-many", params: { count: PERSONAL_MAX } });
+  }
 
   async function standingRow(which: Prisma.ApiTokenWhereInput): Promise<Row | null> {
     const row = await prisma.apiToken.findFirst({ where: { ...which, ...standing() }, include: withPerson });

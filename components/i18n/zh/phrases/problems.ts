@@ -77,7 +77,7 @@ export const problems: Record<keyof typeof english, string> = {
   "access.token-not-dangerous":
     "此操作属于危险操作，而该令牌不允许危险操作。未做任何更改。请在控制台中操作，或创建允许危险操作的令牌。",
   "api-token.name-taken": "已有名为 {name} 的令牌。未创建任何内容。请换一个名称，或先吊销现有的令牌。",
-  "api-token.too-many": "每个用户最多可有 {count} 个有效令牌。请先吊销一个。",
+  "api-token.too-many": "每个用户最多可有 {count} 个有效令牌。未创建任何内容。请先吊销一个。",
   "api-token.unknown": "此令牌不存在。它可能已被吊销。",
   "invitation.unknown": "此邀请不存在。它可能已被使用或撤回。",
   "invitation.not-valid": "此链接无效：已被使用、已撤回，或已过期。请向控制台的所有者索取新链接。",
