@@ -82,8 +82,12 @@ it("maintenance is approved only after the drain has succeeded, and while the ot
   await pass(20);
   expect(scene.done).toEqual(["cloud.inspect", "node.drain"]);
   scene.set("beta", "up");
-  await pass(20);
-  expect(scene.done.slice(2)).toEqual(["cloud.approve", "run.approve-maintenance succeeded"]);
+  await pass(40);
+  expect(scene.done.slice(2)).toEqual([
+    "cloud.approve",
+    "run.approve-maintenance succeeded",
+    "cloud.approve",
+  ]);
 });
 
 it("stop protection that is enabled later needs attention within five minutes, until it is removed", async () => {

@@ -27,6 +27,8 @@ interface Reading {
   problem: Problem | null;
   hazards: Hazard[];
   inspectedAt: number;
+  /** The event and outcome of the last approval in the audit. The approval is repeated while the provider lists the event. */
+  audited: string | null;
 }
 /** By server id. */
 type Readings = Map<string, Reading>;
@@ -82,7 +84,13 @@ async function read(
   if (!found) return;
   const { device, input } = found;
   const drainMinutes = Number(input.settings.drain_minutes || DRAIN_MINUTES);
-  const { next, dueSince = null, hazards = [], inspectedAt = 0 } = readings.get(serverId) ?? {};
+  const {
+    next,
+    dueSince = null,
+    hazards = [],
+    inspectedAt = 0,
+    audited = null,
+  } = readings.get(serverId) ?? {};
   const reading: Reading = {
     device,
     drainMinutes,
@@ -92,6 +100,7 @@ async function read(
     problem: null,
     hazards,
     inspectedAt,
+    audited,
   };
   try {
     const { events } = await hub.runTask(serverId, "cloud.watch", input, { deadlineSeconds: 30 });
@@ -155,7 +164,7 @@ async function act(
     last.state === "succeeded" &&
     Object.values(cluster.nodes).every((each) => each.state === (each.name === name ? "paused" : "up"));
   const event = reading.dueSince === null ? undefined : reading.next?.approvalId;
-  if (event && isDrained) await approve(parts, clusterId, { name, serverId }, event);
+  if (event && isDrained) await approve(parts, clusterId, { name, serverId }, event, reading);
   return type !== null;
 }
 
@@ -165,6 +174,7 @@ async function approve(
   clusterId: string,
   { name: node, serverId }: Pick<NodeDefinition, "name" | "serverId">,
   event: string,
+  reading: Reading,
 ): Promise<void> {
   const found = await inputOf(parts, clusterId, node);
   if (!found) return;
@@ -172,6 +182,9 @@ async function approve(
     .runTask(serverId, "cloud.approve", { ...found.input, event }, { deadlineSeconds: 30 })
     .then(() => null, toProblem);
   if (problem) parts.log.warn({ problem, clusterId, node }, "the provider's maintenance was not approved");
+  const outcome = problem ? "failed" : "succeeded";
+  if (reading.audited === `${event} ${outcome}`) return;
+  reading.audited = `${event} ${outcome}`;
   await parts.audit.record({
     user: REQUESTER,
     address: "",
@@ -181,7 +194,7 @@ async function approve(
     subject: node,
     values: JSON.stringify({ event }),
     reason: "",
-    outcome: problem ? "failed" : "succeeded",
+    outcome,
     problem: problem?.code ?? null,
   });
 }
