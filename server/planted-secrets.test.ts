@@ -307,6 +307,12 @@ describe("secrets in API objects (Rancher CVE-2021-36782): planted ones are nowh
     expect(rejected.problem.detail.text).toBe(`cannot sign in with ${MASK}`);
     const dots = await operate({ type: "resource.create", group: "Base", resource: resource("Bad", MASK) });
     expect(dots.problem.code).toBe("resource.secret-missing");
+    const set =
+      '<instance_attributes id="copy-a"><nvpair id="copy-p" name="password"/></instance_attributes>';
+    const xml = `<primitive id="Copy" class="ocf" provider="shop" type="database">${set}</primitive>`;
+    const edits = [{ type: "set-element", section: "resources", id: null, xml }];
+    const copied = await operate({ type: "configuration.change", expectedRevision: revision(), edits });
+    expect(copied.problem.code).toBe("resource.secret-missing");
   });
 
   it("resources': they survive edits, a rename, Go Back, and export and import", async () => {
@@ -365,7 +371,7 @@ describe("secrets in API objects (Rancher CVE-2021-36782): planted ones are nowh
     old.definition.secretParameters = {};
     const fileText = JSON.stringify(old);
     const preview = await ask("POST", `/api/v1/clusters/${clusterId}/import-previews`, owner, { fileText });
-    expect(preview.body.code, "the other passwords have no value").toBe("resource.secret-missing");
+    expect(preview.body.code, "the other passwords have no value").toBe("import.secret-empty");
     old.definition.secretParameters = { ...secretParameters, Orders: undefined };
     expect(await importing(old)).toEqual([[], "succeeded"]);
     expect(isOnNodes(inFile)).toBe(true);

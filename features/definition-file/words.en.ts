@@ -48,6 +48,8 @@ export const definitionFilePhrases = {
     "The import would change fencing. Move fence devices out of groups with other resources, in the file and in this cluster.",
   "import.dangerous":
     "The import would switch start-up fencing off, export or link another disk, or loosen the limits of a folder. That needs a reason and the password. Make this change in the console first, or remove it from the file.",
+  "import.secret-empty":
+    "In the file, the parameter {parameter} of {resource} has no value. Nothing was changed. Add the value, or remove the parameter.",
   "import.secret-missing":
     "{resource} needs the secret parameter {parameter}, which files do not contain. Nothing was changed. Enter its value.",
   "import.groups-deleted": "These groups are not in the file. They will be stopped and deleted: {groups}",

@@ -38,6 +38,8 @@ export const definitionFilePhrases = {
   "import.changes-fencing": "此次导入会改变隔离设置。请在文件和本群集中，将隔离设备移出含有其他资源的组。",
   "import.dangerous":
     "此次导入会关闭启动时隔离、导出或链接其他磁盘，或放宽文件夹的保护设置，这些更改需要填写原因并输入密码。请先在控制台中完成该更改，或将其从文件中删除。",
+  "import.secret-empty":
+    "文件中 {resource} 的参数 {parameter} 没有值。未做任何更改。请补上该值，或删除此参数。",
   "import.secret-missing":
     "{resource} 需要机密参数 {parameter}，而文件不含机密参数。未做任何更改。请输入其值。",
   "import.groups-deleted": "以下组不在文件中，将被停止并删除：{groups}",

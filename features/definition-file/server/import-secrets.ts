@@ -13,12 +13,12 @@ export function secretsToEnter(now: Definition, wanted: Definition): MissingSecr
   }));
 }
 
-/** A password without a value cannot be entered unless the file lists it as a secret. @throws ProblemError `resource.secret-missing` */
+/** A password without a value cannot be entered unless the file lists it as a secret. @throws ProblemError `import.secret-empty` */
 export function requireNoneEmptied(now: Definition, wanted: Definition): void {
   const [emptied] = emptiedSecrets(now, separateSecrets(wanted, {}).definition);
   if (!emptied) return;
   throw problemError({
-    code: "resource.secret-missing",
+    code: "import.secret-empty",
     params: { resource: emptied.owner, parameter: emptied.name },
   });
 }
