@@ -1,7 +1,7 @@
 import { groupBy } from "@/protocol/group-by";
 
 /** Pacemaker numbers the instances of a clone: `database:0`. Ids contain no colon otherwise. */
-export const withoutInstance = (id: string): string => id.replace(/:\d+$/, "");
+export const withoutInstance = (id: string): string => (id.includes(":") ? id.replace(/:\d+$/, "") : id);
 
 /** Whether an id in Pacemaker's status is this resource or one of its clone instances. */
 export const isInstanceOf = (id: string, resource: string): boolean =>

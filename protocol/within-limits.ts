@@ -14,6 +14,8 @@ const smallest = Object.fromEntries(
 ) as Record<Kind, number>;
 /** Postgres stores neither in a text nor in JSONB. */
 const unstorable = /[\0\p{Surrogate}]/gu;
+/** Also matches pairs, but is several times faster. Almost no text has either. */
+const maybeUnstorable = /[\0\ud800-\udfff]/;
 
 /**
  * Brings a message of an agent within its limits, in place: cuts descriptions, and replaces NUL and lone surrogates. Call it
@@ -76,7 +78,8 @@ export function bringWithinLimits(name: string, message: unknown): Excess | null
   return excess;
 }
 
-const storable = (text: string): string => text.replace(unstorable, "\uFFFD");
+const storable = (text: string): string =>
+  maybeUnstorable.test(text) ? text.replace(unstorable, "\uFFFD") : text;
 
 /** Keeps the beginning and the end: programs name the cause in either. */
 function shortened(text: string, max: number | null): string {
