@@ -21,7 +21,7 @@ export const retention: typeof en = {
     limited: "删除旧记录",
     days: "保留天数",
     range: "请输入 {min, number} 到 {max, number} 之间的数字。",
-    review: "检查",
+    review: "预览",
     deletes: "以下记录将在一分钟内开始删除，删除后只能通过控制台备份恢复。",
     deletesNothing: "按此期限，目前不会删除任何记录。",
     count: "{kind}：{count, number} 条",

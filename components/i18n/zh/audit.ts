@@ -54,7 +54,7 @@ export const audit: typeof en = {
     "run/update-check": "检查节点的更新",
     "run/support-bundle": "下载支持包",
     "run/read": "从节点读取（每小时记录一次）",
-    "run/approve-maintenance": "批准云服务商对节点的维护",
+    "run/approve-maintenance": "批准云厂商对节点的维护",
     "schedule/drop": "移除已无权限用户的计划任务",
     "audit/throttle": "被拒绝的请求过多：最多一分钟内不再记录",
     "attention/acknowledge": "将问题标为已确认",

@@ -6,7 +6,7 @@ export const dangers: Record<keyof typeof english, string> = {
   "danger.promote-database": "强制提升可能缺少事务的备库",
   "danger.keep-disk-data": "选择保留复制磁盘的哪个副本",
   "danger.choose-folder-copy": "使用文件夹的旧副本启动组",
-  "danger.take-over-site": "强制将站点设为主站点",
+  "danger.take-over-site": "强制接管站点",
   "danger.switch-sites": "计划内切换站点",
   "danger.evict-node": "逐出节点",
   "danger.replace-server": "更换节点的服务器",
