@@ -41,12 +41,16 @@ export async function extraPackages(
   return files.map((name) => join(folder, name));
 }
 
+/** A host with a kernel of its own takes minutes for a large package. */
+const INSTALL_MS = 600_000;
+
 /** Installs package files in a running host, as its administrator would who brought them on a stick. */
 export async function installPackages(host: LabHost, files: string[]): Promise<void> {
   const inside = files.map((file) => `/root/${basename(file)}`);
   for (const [i, file] of files.entries())
     await host.run(["sh", "-c", 'base64 --decode >"$1"', "sh", inside[i] ?? ""], {
       input: (await readFile(file)).toString("base64"),
+      timeoutMs: INSTALL_MS,
     });
   // Not dpkg, which does not find the order in which packages need each other.
   await host.run(
@@ -54,6 +58,6 @@ export async function installPackages(host: LabHost, files: string[]): Promise<v
       ...["env", "DEBIAN_FRONTEND=noninteractive"],
       ...["apt-get", "install", "--yes", "--quiet", "--no-install-recommends", ...inside],
     ],
-    { timeoutMs: 600_000 },
+    { timeoutMs: INSTALL_MS },
   );
 }

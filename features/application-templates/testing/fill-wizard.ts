@@ -43,7 +43,7 @@ export async function fillWizard(
 export async function followAdvice({ stand, screen: { dialog } }: DiskScene): Promise<void> {
   const next = dialog.getByRole("button", { name: "Next" });
   const done = new Set<string>();
-  await until("the nodes are ready", 60, async () => {
+  await until("the nodes are ready", 300, async () => {
     if (await next.isEnabled()) return true;
     const text = (await dialog.allInnerTexts()).join("\n");
     for (const [line, node = "", command = ""] of text.matchAll(
