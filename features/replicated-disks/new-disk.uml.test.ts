@@ -225,6 +225,7 @@ it("after a split brain nothing moves, the screen shows both sides' files, and a
     /draining would stop/,
   );
 
+  await screen.page.route(/\/copies(\?|$)/, (request) => request.abort(), { times: 1 });
   await screen.press("Choose Data to Keep…");
   for (const file of ["newest order", "订单"]) await screen.shows(file, "choose-data");
   await screen.dialog.getByRole("radio", { name: owner.name }).check();

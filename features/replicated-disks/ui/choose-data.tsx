@@ -6,6 +6,8 @@ import { ChooseCopy } from "@/components/applications/choose-copy";
 import { useDataSet } from "@/components/applications/use-data-set";
 import { callApi } from "@/components/console/api-client";
 import { useCluster } from "@/components/console/use-console";
+import { ProblemView } from "@/components/operation/problem-view";
+import { Button } from "@/components/ui/button";
 import { Checkbox } from "@/components/ui/field";
 import { sizeText } from "@/components/ui/size-text";
 import { Spinner } from "@/components/ui/spinner";
@@ -13,10 +15,12 @@ import { copiesToChoose } from "@/features/replicated-disks/model/copies-to-choo
 import { CopyFacts } from "@/features/replicated-disks/ui/copy-facts";
 import type { DiskProps } from "@/features/replicated-disks/ui/use-disk";
 import { lastWriteOf } from "@/protocol/newest-files";
+import { toProblem } from "@/protocol/problem";
 
 /** Chooses the copy to keep of a disk that was changed on two nodes, or whose newest data cannot be reached. */
 export function ChooseData({ clusterId, resource }: DiskProps) {
   const t = useTranslations("replicatedDisks.choose");
+  const common = useTranslations("common");
   const locale = useLocale();
   const found = useDataSet(clusterId, "replicated-disk", resource);
   const disks = useCluster(clusterId)?.replicatedDisks ?? [];
@@ -25,7 +29,9 @@ export function ChooseData({ clusterId, resource }: DiskProps) {
     queryKey: ["copies", clusterId, resource],
     queryFn: ({ signal }) =>
       callApi("readCopies", { params: { id: clusterId, name: resource }, signal, seconds: 70 }),
-    retry: false,
+    // The console refuses while the disk's state is unknown, as it is when a busy node's agent is late.
+    retry: 5,
+    retryDelay: 3000,
     gcTime: 0,
     refetchOnWindowFocus: false,
   });
@@ -51,7 +57,7 @@ export function ChooseData({ clusterId, resource }: DiskProps) {
       intro={t(isSplit ? "changed" : "old", { disk: resource })}
       judged={(node) => ({ ...request, node })}
       draft={(node, reason) =>
-        runningOn(node) && !contents.isPending
+        runningOn(node) && !contents.isFetching
           ? { ...request, node, snapshot: canSnapshot(node) && wantsSnapshot, reason }
           : null
       }
@@ -69,6 +75,12 @@ export function ChooseData({ clusterId, resource }: DiskProps) {
               <Spinner />
             ) : (
               <CopyFacts content={contentOn(place)} isMounted={copy.inUse} />
+            )}
+            {contents.error ? <ProblemView problem={toProblem(contents.error)} /> : null}
+            {contents.isPending || contentOn(place) ? null : (
+              <Button disabled={contents.isFetching} onClick={() => void contents.refetch()}>
+                {common("retry")}
+              </Button>
             )}
           </>
         );
