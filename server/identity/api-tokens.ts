@@ -72,8 +72,15 @@ export function createApiTokens(database: Database): ApiTokens {
         if (userId) await requireRoom(rows, userId);
         return rows.apiToken.create({
           data: {
-            ...{ id: randomUUID(), secretHash: hashOf(secret), name, userId, dangerous, createdBy: by.name },
-            ...{ role: rights.console, clusterRoles: rights.clusters, createdAt },
+            id: randomUUID(),
+            secretHash: hashOf(secret),
+            name,
+            userId,
+            dangerous,
+            createdBy: by.name,
+            role: rights.console,
+            clusterRoles: rights.clusters,
+            createdAt,
             expiresAt: new Date(createdAt.getTime() + validDays * DAY_MS),
           },
           include: withPerson,
