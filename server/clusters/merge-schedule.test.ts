@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { MergeSchedule } from "@/server/clusters/merge-schedule";
 
 beforeEach(() => void vi.useFakeTimers());
@@ -49,22 +49,4 @@ test("a cluster whose merges take long rests for three seconds, and the others d
   expect(new Set(runs.flat())).toEqual(new Set(["1"]));
   vi.advanceTimersByTime(700);
   expect(runs.flat()).toContain("0");
-});
-
-test("a cluster whose merges take 25 ms skips turns of the rotation, but no report", () => {
-  const usage = vi.spyOn(process, "cpuUsage").mockReturnValue({ user: 25_000, system: 0 });
-  onTestFinished(() => usage.mockRestore());
-  let merges = 0;
-  const schedule: MergeSchedule = new MergeSchedule({
-    ids: () => ["large", "other"],
-    isUnsettled: () => true,
-    merge: (due) => due.includes("large") && schedule.timed("large", () => merges++),
-  });
-  vi.advanceTimersByTime(30_200);
-  const inRotation = merges;
-  expect(inRotation).toBeGreaterThanOrEqual(10);
-  expect(inRotation).toBeLessThan(20);
-  schedule.soon("large");
-  vi.advanceTimersByTime(100);
-  expect(merges).toBe(inRotation + 1);
 });

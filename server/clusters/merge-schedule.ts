@@ -11,18 +11,8 @@ const TICK_MS = 500;
 const CLUSTERS_PER_TICK = 10;
 /** Processor time in milliseconds for the merges of one cluster. An ordinary merge takes less than one. */
 const CLUSTER_SHARE = { perSecond: 30, burst: 1000 };
-/** The part of it for merges in rotation, which mostly find nothing new. */
-const ROTATION_SHARE = { perSecond: 10, burst: 100 };
 /** An expensive cluster must still turn unknown soon after its agents fall silent. */
 const LONGEST_REST_MS = 3000;
-
-interface Share {
-  allowance: Allowance;
-  rotation: Allowance;
-  mergedAt: number;
-  mergeMs: number;
-  restsUntil: number;
-}
 
 interface Parts {
   ids(): string[];
@@ -34,7 +24,7 @@ interface Parts {
 /** Decides when each cluster is merged, so that a report costs the same however many clusters there are. */
 export class MergeSchedule {
   readonly #due = new Set<string>();
-  readonly #shares = new Map<string, Share>();
+  readonly #shares = new Map<string, { allowance: Allowance; restsUntil: number }>();
   readonly #runs = new Throttle(
     () => collectMs(this.parts.ids().length, LONGEST_COLLECT_MS),
     () => this.#run(),
@@ -55,17 +45,12 @@ export class MergeSchedule {
     const before = process.cpuUsage();
     const result = merge();
     const { user, system } = process.cpuUsage(before);
-    const mergeMs = (user + system) / 1000;
-    const { allowance, rotation } = this.#shares.get(id) ?? {
-      allowance: new Allowance(CLUSTER_SHARE),
-      rotation: new Allowance(ROTATION_SHARE),
-    };
-    allowance.spend(mergeMs);
+    const allowance = this.#shares.get(id)?.allowance ?? new Allowance(CLUSTER_SHARE);
+    allowance.spend((user + system) / 1000);
     const restMs = Math.min(allowance.waitMs, LONGEST_REST_MS);
     // The debt ends with the rest, so that a repaired cluster is quick again.
     allowance.spend(((restMs - allowance.waitMs) * CLUSTER_SHARE.perSecond) / 1000);
-    const mergedAt = performance.now();
-    this.#shares.set(id, { allowance, rotation, mergedAt, mergeMs, restsUntil: mergedAt + restMs });
+    this.#shares.set(id, { allowance, restsUntil: performance.now() + restMs });
     return result;
   }
 
@@ -80,18 +65,8 @@ export class MergeSchedule {
     if (this.#shares.size > all.length) this.#shares.clear();
     for (const ids of [all.filter(this.parts.isUnsettled), all]) {
       const from = (this.#ticks % Math.ceil(ids.length / CLUSTERS_PER_TICK)) * CLUSTERS_PER_TICK;
-      for (const id of ids.slice(from, from + CLUSTERS_PER_TICK))
-        if (all.length === 1 || this.#takesTurn(id)) this.soon(id);
+      for (const id of ids.slice(from, from + CLUSTERS_PER_TICK)) this.soon(id);
     }
-  }
-
-  /** A turn in the rotation is paid in advance, with the time of the cluster's last merge. */
-  #takesTurn(id: string): boolean {
-    const share = this.#shares.get(id);
-    if (!share || this.#due.has(id)) return true;
-    if (share.rotation.waitMs > 0) return performance.now() - share.mergedAt >= LONGEST_REST_MS;
-    share.rotation.spend(share.mergeMs);
-    return true;
   }
 
   #run(): void {
