@@ -20,6 +20,10 @@ const DAY = 24 * 3600_000;
 const READ_EVERY = 10_000;
 /** Nodes record the last of a drill after its end. */
 const AFTER_DRILL = 15_000;
+/** Each look compares every incident with every alert. */
+const INCIDENTS_AT_ONCE = 200;
+/** Beyond it, a cluster's incidents are not read any more. Its outages and risks are still notified. */
+const ALERTS_PER_DAY = 500;
 
 /** Stands for the console itself where an alert names its cluster. */
 const CONSOLE = "00000000-0000-0000-0000-000000000000";
@@ -98,13 +102,14 @@ export class ClusterWatch {
 
   async #look(cluster: ClusterState, alerts: Map<string, Alert[]>, isDue: boolean): Promise<void> {
     const now = Date.now();
-    const watched = await this.#read(cluster.id, now, isDue);
     const known = [...(alerts.get(cluster.id) ?? [])];
+    const isFlood = known.filter(({ begin }) => begin > now - DAY).length >= ALERTS_PER_DAY;
+    const watched = await this.#read(cluster.id, now, { isDue, isFlood });
     const up = Object.values(cluster.nodes).filter(({ state }) => state === "up");
     const { changed, tellings } = concludeAlerts(known, {
       ...{ clusterId: cluster.id, now, newId: randomUUID },
       items: watched.items.look(cluster, now),
-      incidents: toNotify(watched.incidents, known, now),
+      incidents: isFlood ? [] : watched.incidents.slice(0, INCIDENTS_AT_ONCE),
       nodesUp: new Set(up.map(({ name }) => name)),
       standby: new Set((cluster.survives ?? 0) > 0 ? Object.keys(cluster.groups) : []),
       changing: this.parts.operations.changeOf(cluster.id) !== null,
@@ -160,13 +165,19 @@ export class ClusterWatch {
     }
   }
 
-  async #read(clusterId: string, now: number, isDue: boolean): Promise<Watched> {
+  async #read(
+    clusterId: string,
+    now: number,
+    { isDue, isFlood }: { isDue: boolean; isFlood: boolean },
+  ): Promise<Watched> {
     const { clusters, operations } = this.parts;
     const recent = clusters.incidents(clusterId);
     const isChanging = operations.changeOf(clusterId) !== null;
     const known = this.#watched.get(clusterId);
     if (known?.recent === recent && !known.wasChanging && !isChanging && !isDue) return known;
     const since = now - DAY;
+    // Read as the history reads them, so that the figures are the same.
+    const incidents = isFlood ? [] : await clusters.readIncidents(clusters.require(clusterId), {});
     const watched = {
       ...{
         recent,
@@ -174,10 +185,7 @@ export class ClusterWatch {
         readAt: now,
         items: known?.items ?? new SeenItems(this.#startedAt),
       },
-      // Read as the history reads them, so that the figures are the same.
-      incidents: (await clusters.readIncidents(clusters.require(clusterId), {})).filter(
-        ({ begin }) => begin > since,
-      ),
+      incidents: incidents.filter(({ begin }) => begin > since),
       drills: (await this.planned(clusterId)).filter(({ startedAt }) => startedAt > since),
     };
     // The cluster that was read longest ago comes first.
@@ -231,15 +239,6 @@ const rowOf = (alert: Alert) => ({
   endedAt: alert.endedAt === null ? null : new Date(alert.endedAt),
   alert,
 });
-
-const INCIDENTS_AT_ONCE = 200;
-const ALERTS_PER_DAY = 500;
-
-/** Each look compares every incident with every alert. In a flood of events, outages and risks are still notified. */
-function toNotify(newestFirst: Incident[], known: Alert[], now: number): Incident[] {
-  const isFlood = known.filter(({ begin }) => begin > now - DAY).length >= ALERTS_PER_DAY;
-  return isFlood ? [] : newestFirst.slice(0, INCIDENTS_AT_ONCE);
-}
 
 const levels = attentionLevelSchema.options;
 type Ruled = Pick<OpenChannel, "id" | "rule">;
