@@ -56,6 +56,9 @@ export async function benchNoisyAgent(options: NoisyBenchOptions): Promise<void>
     const noise = { port: server.agentPort, identity, host, view, cib: noisy.cib };
     const quiet = await measureLoad(scale, options.seconds, rates);
     const steady = await measureBeside(scale, options.seconds, agents.steady, { ...noise, manner: "steady" });
+    const hasDrift = Object.values(browsers.state?.clusters ?? {}).some(
+      ({ name, drift }) => name === noisy.name && drift,
+    );
     const flood = await measureBeside(scale, options.seconds, agents.flood, { ...noise, manner: "flood" });
     const to = Date.now();
     const shown = Object.values(browsers.state?.clusters ?? {});
@@ -71,7 +74,7 @@ export async function benchNoisyAgent(options: NoisyBenchOptions): Promise<void>
       delay: !(Math.max(ratios.steady, ratios.flood) <= RATIO_AT_MOST),
       events: [quiet, steady, flood].some(({ eventsLost }) => eventsLost !== 0),
       history: !hasHistory,
-      noise: steady.shownAs !== "connected" || flood.shownAs !== "reason.agent-too-fast",
+      noise: !hasDrift || steady.shownAs !== "connected" || flood.shownAs !== "reason.agent-too-fast",
     }).flatMap(([goal, isMissed]) => (isMissed ? goal : []));
     const machine = { ...(await describeMachine()), loadAverage: loadavg()[0] };
     const report = { machine, options, quiet, steady, flood, ratios, missed };

@@ -27,6 +27,7 @@ export const bundleConsole = (outdir: string) =>
     entryPoints: {
       server: "server/main.ts",
       backup: "server/backup/program.ts",
+      drift: "server/clusters/drift-worker.ts",
       "drill-probe": "features/drills/server/probe-worker.ts",
     },
     outdir,

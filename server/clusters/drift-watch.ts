@@ -1,21 +1,20 @@
 import { createHash } from "node:crypto";
 import { compile } from "@/compiler/compile";
 import { confChanges } from "@/compiler/corosync-conf/conf-changes";
-import { driftOf } from "@/compiler/live-configuration";
 import { Allowance } from "@/protocol/allowance";
 import type { ConfigurationChange } from "@/protocol/configuration-change";
 import type { ClusterState } from "@/protocol/console-state";
 import type { Definition, Secrets } from "@/protocol/definition";
 import { toProblem } from "@/protocol/problem";
 import type { AgentHub } from "@/server/agents/agent-hub";
+import { builtWorker } from "@/server/built-worker";
+import { cibComparer, SHOWN_MAX } from "@/server/clusters/compare-cib";
 import type { StoredCluster } from "@/server/clusters/definition-store";
 import type { PacedQueue } from "@/server/load/paced-queue";
 import type { Log } from "@/server/log";
 
 export type Drift = NonNullable<ClusterState["drift"]>;
 
-/** So many differences are shown; the count tells of the rest. */
-const SHOWN_MAX = 200;
 /** XML tags that are compared for one cluster. A large CIB that changes all the time is compared less often. */
 const COMPARE_RATE = { perSecond: 200, burst: 4000 };
 
@@ -46,6 +45,7 @@ export class DriftWatch {
   /** By cluster id. Our own changes start a new one, so that their result is compared at once. */
   readonly #allowances = new Map<string, Allowance>();
   readonly #looking = new Set<string>();
+  readonly #compare = cibComparer(builtWorker("drift"));
 
   constructor(private readonly parts: Parts) {}
 
@@ -94,16 +94,10 @@ export class DriftWatch {
     const allowance = this.#allowances.get(id) ?? new Allowance(COMPARE_RATE);
     this.#allowances.set(id, allowance);
     allowance.spend(xml.split("<").length);
-    const changes = [...inConfs, ...driftOf(definition, secrets, xml)];
-    const before = this.of(id);
-    const drift =
-      changes.length === 0
-        ? null
-        : {
-            since: before?.since ?? Date.now(),
-            count: changes.length,
-            changes: changes.slice(0, SHOWN_MAX),
-          };
+    const inCib = await this.#compare({ definition, secrets, xml });
+    const count = inConfs.length + inCib.count;
+    const changes = [...inConfs, ...inCib.changes].slice(0, SHOWN_MAX);
+    const drift = count === 0 ? null : { since: this.of(id)?.since ?? Date.now(), count, changes };
     this.#looked.set(id, { at, drift });
     this.parts.changed(id);
   }

@@ -1,0 +1,42 @@
+import { once } from "node:events";
+import { Worker } from "node:worker_threads";
+import { driftOf } from "@/compiler/live-configuration";
+import type { ConfigurationChange } from "@/protocol/configuration-change";
+import type { Definition, Secrets } from "@/protocol/definition";
+
+/** So many differences are shown; the count tells of the rest. */
+export const SHOWN_MAX = 200;
+/** A smaller CIB is compared in less time than a thread needs to start. */
+const LARGE_CIB_CHARACTERS = 100_000;
+
+export interface Compared {
+  definition: Definition;
+  secrets: Secrets;
+  xml: string;
+}
+
+export interface Differences {
+  count: number;
+  /** The first {@link SHOWN_MAX}. */
+  changes: ConfigurationChange[];
+}
+
+export function compareHere({ definition, secrets, xml }: Compared): Differences {
+  const changes = driftOf(definition, secrets, xml);
+  return { count: changes.length, changes: changes.slice(0, SHOWN_MAX) };
+}
+
+/**
+ * Compares large CIBs in a thread, so that other clusters do not wait. One thread runs at a time, which bounds the memory.
+ * @param worker the built drift-worker.ts; null: everything is compared in this thread
+ */
+export function cibComparer(worker: URL | null): (compared: Compared) => Promise<Differences> {
+  let previous: Promise<unknown> = Promise.resolve();
+  return async (compared) => {
+    if (!worker || compared.xml.length < LARGE_CIB_CHARACTERS) return compareHere(compared);
+    const answered = previous.then(() => once(new Worker(worker, { workerData: compared }), "message"));
+    previous = answered.catch(() => undefined);
+    const [differences] = await answered;
+    return differences;
+  };
+}
