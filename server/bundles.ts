@@ -20,16 +20,19 @@ export const external = [
   "socket.io",
 ];
 
+/** By the name of the built file, which `files` in package.json must list. */
+export const consolePrograms = {
+  server: "server/main.ts",
+  backup: "server/backup/program.ts",
+  drift: "server/clusters/drift-worker.ts",
+  "drill-probe": "features/drills/server/probe-worker.ts",
+};
+
 /** The console's programs. Other packages are bundled, because loading their many modules costs seconds and memory. */
 export const bundleConsole = (outdir: string) =>
   build({
     ...options,
-    entryPoints: {
-      server: "server/main.ts",
-      backup: "server/backup/program.ts",
-      drift: "server/clusters/drift-worker.ts",
-      "drill-probe": "features/drills/server/probe-worker.ts",
-    },
+    entryPoints: consolePrograms,
     outdir,
     outExtension: { ".js": ".mjs" },
     format: "esm",
