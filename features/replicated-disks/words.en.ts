@@ -318,6 +318,8 @@ export const replicatedDiskPhrases = {
   "disk.not-replicated": "{disk} is not a replicated disk of this cluster. Nothing was changed.",
   "disk.nothing-to-choose":
     "The copies of {disk} do not contradict each other any more, so there is nothing to choose. Nothing was changed.",
+  "disk.state-unknown":
+    "The console cannot compare the copies of {disk} at the moment. Nothing was changed. Try again when all its nodes and their agents answer.",
   "disk.other-in-use":
     "The cluster uses the data of {disk} on {node}, whose agent does not answer. Nothing was changed. Start that agent first.",
   "disk.agent-too-old":

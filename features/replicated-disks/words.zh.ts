@@ -293,6 +293,8 @@ export const replicatedDiskPhrases: Record<keyof typeof enPhrases, string> = {
   "step.discard-data": "覆盖 {node} 上 {disk} 的数据",
   "disk.not-replicated": "{disk} 不是此群集的复制磁盘。未做任何更改。",
   "disk.nothing-to-choose": "{disk} 的副本之间已没有冲突，无需选择。未做任何更改。",
+  "disk.state-unknown":
+    "控制台目前无法比较 {disk} 的各个副本。未做任何更改。请在其所有节点及代理恢复响应后重试。",
   "disk.other-in-use":
     "群集正在使用 {node} 上 {disk} 的数据，但该节点的代理没有响应。未做任何更改。请先启动该代理。",
   "disk.agent-too-old": "{node} 上的代理版本过旧，不支持此操作。未做任何更改。请先更新代理。",

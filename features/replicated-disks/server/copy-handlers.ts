@@ -1,7 +1,7 @@
 import { nodesWithoutCopy } from "@/features/replicated-disks/compiler/follow-nodes";
 import { drbdNameOf, drbdResources } from "@/features/replicated-disks/model/drbd-resources";
-import { undecidedStates } from "@/features/replicated-disks/protocol";
 import { SAFE_SET_UP_SINCE } from "@/features/replicated-disks/protocol-new-disk";
+import { requireUndecided } from "@/features/replicated-disks/server/require-undecided";
 import { problemError } from "@/protocol/phrase";
 import type { FeatureParts } from "@/server/feature-parts";
 import type { Handlers } from "@/server/http/api-routes";
@@ -39,12 +39,7 @@ export const copyHandlers = ({
     const drbd = drbdNameOf(definition, disk);
     if (drbd === null) throw problemError({ code: "disk.not-replicated", params: { disk } });
     // A copy that receives writes must not be mounted.
-    if (
-      !clusters
-        .state(id)
-        ?.replicatedDisks.some(({ name, state }) => name === disk && undecidedStates.includes(state))
-    )
-      throw problemError({ code: "disk.nothing-to-choose", params: { disk } });
+    requireUndecided(clusters.state(id), disk);
     return Promise.all(
       definition.nodes.map(async ({ name: node, serverId }) => ({
         node,

@@ -16,6 +16,7 @@ interface Scene {
   promotedOn?: string[];
   answering?: string[];
   fails?: string;
+  diskState?: string;
   protocol?: number;
   endsWithResync?: boolean;
   /** The node that serves the disk to logged-in clients. */
@@ -27,6 +28,7 @@ async function keep({
   promotedOn = [],
   answering = ["beta"],
   fails,
+  diskState = "old-only",
   protocol = 11,
   endsWithResync = true,
   clientsOn,
@@ -44,7 +46,7 @@ async function keep({
   const hub = { greetingOf: () => ({ protocol }), runTask } as unknown as AgentHub;
   const copies = answering.map((node) => ({ node, inUse: promotedOn.includes(node) }));
   const state = {
-    replicatedDisks: [{ name: resource, state: "old-only", copies }],
+    replicatedDisks: [{ name: resource, state: diskState, copies }],
     resources: { [resource]: { promotedOn }, "Data-Files": { owner: clientsOn } },
   };
   const parts = { definitions: { load: async () => ({ definition }) }, stateOf: () => state };
@@ -72,6 +74,12 @@ const split = { promotedOn: ["alpha"], answering: ["alpha", "beta"] };
 
 it("old data is not put to use while the cluster uses the newer data of a node whose agent is silent", async () => {
   expect(await keep({ promotedOn: ["alpha"] })).toEqual({ code: "disk.other-in-use", tasks: [] });
+});
+
+it("a disk whose state is unknown is not said to be free of conflicts (L3)", async () => {
+  for (const diskState of ["unknown", "alone"])
+    expect(await keep({ diskState })).toEqual({ code: "disk.state-unknown", tasks: [] });
+  expect(await keep({ diskState: "protected" })).toEqual({ code: "disk.nothing-to-choose", tasks: [] });
 });
 
 it("choosing old data lifts its bar, and bars the other node", async () => {

@@ -1,7 +1,8 @@
 import { NO_NODE } from "@/features/replicated-disks/compiler/fence-constraint";
 import { drbdNameOf, groupsOnDisk } from "@/features/replicated-disks/model/drbd-resources";
-import { KEEPS_DATA_SINCE, undecidedStates } from "@/features/replicated-disks/protocol";
+import { KEEPS_DATA_SINCE } from "@/features/replicated-disks/protocol";
 import { COPIES } from "@/features/replicated-disks/protocol-new-disk";
+import { requireUndecided } from "@/features/replicated-disks/server/require-undecided";
 import { FOLLOWS_SINCE } from "@/protocol/agent-protocol";
 import type { ClusterState } from "@/protocol/console-state";
 import type { HostReport } from "@/protocol/host-report";
@@ -113,9 +114,7 @@ async function requireChoice(
   if (drbd === null) throw problemError({ code: "disk.not-replicated", params: { disk } });
   const kept = requireNode(definition, node);
   const cluster = stateOf(clusterId);
-  const volumes = (cluster?.replicatedDisks ?? []).filter(({ name }) => name === disk);
-  if (!volumes.some(({ state }) => undecidedStates.includes(state)))
-    throw problemError({ code: "disk.nothing-to-choose", params: { disk } });
+  const volumes = requireUndecided(cluster, disk);
   if (volumes.some(({ version9 }) => version9 && version9.nodes > COPIES))
     throw problemError({ code: "disk.choose-by-hand", params: { drbd, node } });
   const copies = volumes.flatMap((volume) => volume.copies);
