@@ -28,6 +28,9 @@ const usual: DirectorySettings = {
   groups: [{ group: "", clusterId: null, role: "viewer" }],
 };
 
+/** A test and a change read every person whom the directory has admitted. */
+const seconds = 180;
+
 /** The test is complete, and all people keep their roles. */
 const isHarmless = ({ servers, problem, losing }: DirectoryTest): boolean =>
   servers.some((each) => !each.problem) && !problem && losing.length === 0;
@@ -43,14 +46,19 @@ export function DirectoryDialog({ saved }: { saved: DirectorySettings | null }) 
     ...draft,
     groups: draft.groups.filter(({ group }) => group.trim() !== ""),
   };
-  const request = usePeopleChange(async (purpose: "test" | "save" | "save-anyway") => {
+  const [warnedOf, setWarnedOf] = useState<DirectorySettings | null>(null);
+  const isWarned = warnedOf === draft;
+  const request = usePeopleChange(async (purpose: "test" | "save") => {
     const body = { ...settings, password: password || undefined };
-    if (purpose === "test") return callApi("testDirectory", { body: { ...body, name } });
-    if (purpose === "save" && saved) {
-      const tested = await callApi("testDirectory", { body: { ...body, name: "" } });
-      if (!isHarmless(tested)) return tested;
+    if (purpose === "test") return callApi("testDirectory", { body: { ...body, name }, seconds });
+    if (saved && !isWarned) {
+      const tested = await callApi("testDirectory", { body: { ...body, name: "" }, seconds });
+      if (!isHarmless(tested)) {
+        setWarnedOf(draft);
+        return tested;
+      }
     }
-    await callApi("changeDirectory", { body });
+    await callApi("changeDirectory", { body, seconds });
     closeDialog();
     return null;
   });
@@ -63,6 +71,7 @@ export function DirectoryDialog({ saved }: { saved: DirectorySettings | null }) 
     <T,>(set: (value: T) => void) =>
     (value: T) => {
       set(value);
+      setWarnedOf(null);
       if (!request.again.asked) request.reset();
     };
   const change = edit((part: Partial<DirectorySettings>) => setDraft({ ...draft, ...part }));
@@ -73,7 +82,6 @@ export function DirectoryDialog({ saved }: { saved: DirectorySettings | null }) 
     settings.base !== "" &&
     (isPasswordKept || password !== "");
   const disabled = !isComplete || !request.ready;
-  const isWarned = request.variables === "save" && Boolean(request.data);
   return (
     <Dialog
       open
@@ -85,7 +93,7 @@ export function DirectoryDialog({ saved }: { saved: DirectorySettings | null }) 
           <Button
             look={isWarned ? "danger" : "primary"}
             disabled={disabled}
-            onClick={() => void request.send(isWarned ? "save-anyway" : "save")}
+            onClick={() => void request.send("save")}
           >
             {t(isWarned ? "saveAnyway" : "save")}
           </Button>
