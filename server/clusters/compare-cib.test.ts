@@ -5,6 +5,7 @@ import { beforeAll, expect, test } from "vitest";
 import { compile } from "@/compiler/compile";
 import { definitionOfPlan } from "@/compiler/plan/definition-of-plan";
 import { clusterPlanSchema } from "@/protocol/cluster-plan";
+import { ProblemError } from "@/protocol/problem";
 import { builtWorker } from "@/server/built-worker";
 import { bundleConsole } from "@/server/bundles";
 import { cibComparer, compareHere } from "@/server/clusters/compare-cib";
@@ -37,7 +38,9 @@ test("the built thread finds the same differences in a large CIB, and counts tho
 test("a large CIB that cannot be read fails its own comparison, and not the next one", async () => {
   const compare = cibComparer(worker);
   const [broken, whole] = [compare({ ...large, xml: large.xml.replace("</cib>", "") }), compare(large)];
-  await expect(broken).rejects.toThrow();
+  const error = await broken.catch((thrown) => thrown);
+  expect(error).toBeInstanceOf(ProblemError);
+  expect(error.stack.length + JSON.stringify(error).length).toBeLessThan(5000);
   expect((await whole).count).toBe(2000);
 }, 60_000);
 

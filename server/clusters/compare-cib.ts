@@ -3,6 +3,7 @@ import { Worker } from "node:worker_threads";
 import { driftOf } from "@/compiler/live-configuration";
 import type { ConfigurationChange } from "@/protocol/configuration-change";
 import type { Definition, Secrets } from "@/protocol/definition";
+import { type Problem, ProblemError } from "@/protocol/problem";
 
 /** So many differences are shown; the count tells of the rest. */
 export const SHOWN_MAX = 200;
@@ -15,11 +16,13 @@ export interface Compared {
   xml: string;
 }
 
-export interface Differences {
+interface Differences {
   count: number;
   /** The first {@link SHOWN_MAX}. */
   changes: ConfigurationChange[];
 }
+
+export type WorkerAnswer = { differences: Differences } | { problem: Problem };
 
 export function compareHere({ definition, secrets, xml }: Compared): Differences {
   const changes = driftOf(definition, secrets, xml);
@@ -36,7 +39,8 @@ export function cibComparer(worker: URL | null): (compared: Compared) => Promise
     if (!worker || compared.xml.length < LARGE_CIB_CHARACTERS) return compareHere(compared);
     const answered = previous.then(() => once(new Worker(worker, { workerData: compared }), "message"));
     previous = answered.catch(() => undefined);
-    const [differences] = await answered;
-    return differences;
+    const [answer] = (await answered) as [WorkerAnswer];
+    if ("problem" in answer) throw new ProblemError(answer.problem);
+    return answer.differences;
   };
 }

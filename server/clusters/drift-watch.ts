@@ -17,6 +17,8 @@ export type Drift = NonNullable<ClusterState["drift"]>;
 
 /** XML tags that are compared for one cluster. A large CIB that changes all the time is compared less often. */
 const COMPARE_RATE = { perSecond: 200, burst: 4000 };
+/** A long text without tags must not be free. */
+const CHARACTERS_PER_TAG = 200;
 
 interface Parts {
   hub: Pick<AgentHub, "runTask">;
@@ -93,7 +95,7 @@ export class DriftWatch {
     if (this.parts.isBusy(id)) return;
     const allowance = this.#allowances.get(id) ?? new Allowance(COMPARE_RATE);
     this.#allowances.set(id, allowance);
-    allowance.spend(xml.split("<").length);
+    allowance.spend(Math.max(xml.split("<").length, xml.length / CHARACTERS_PER_TAG));
     const inCib = await this.#compare({ definition, secrets, xml });
     const count = inConfs.length + inCib.count;
     const changes = [...inConfs, ...inCib.changes].slice(0, SHOWN_MAX);
