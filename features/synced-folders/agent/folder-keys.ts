@@ -8,7 +8,7 @@ import { authorize, readOwners } from "@/agent/ssh/authorized-keys";
 import { makeKey } from "@/agent/ssh/keys";
 import { writeAtomically } from "@/agent/write-atomically";
 import { placesOf, RECORDS } from "@/features/synced-folders/agent/places";
-import { readPeers } from "@/features/synced-folders/agent/unison";
+import { readPeersIfAny } from "@/features/synced-folders/agent/unison";
 import type { Peer } from "@/features/synced-folders/protocol";
 import { idSchema } from "@/protocol/names";
 
@@ -29,7 +29,7 @@ export async function setPeers(id: string, peers: Peer[]): Promise<void> {
     id,
     peers.map(({ addresses, publicKey }) => ({ addresses, publicKey, command: `${SERVE} ${id}` })),
   );
-  if (isDeepStrictEqual(await readPeers(id).catch(ifMissing(null)), peers)) return;
+  if (isDeepStrictEqual(await readPeersIfAny(id), peers)) return;
   await writeAtomically(
     places.knownHosts,
     peers.map(({ node, hostKey }) => `${node.toLowerCase()} ${hostKey}\n`).join(""),

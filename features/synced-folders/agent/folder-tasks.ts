@@ -1,6 +1,5 @@
 import { mkdir } from "node:fs/promises";
 import { dirname } from "node:path";
-import { ifMissing } from "@/agent/if-missing";
 import { outrankAbsentNodes } from "@/agent/pacemaker/cib";
 import type { Executor } from "@/agent/tasks/task-context";
 import { writeAtomically } from "@/agent/write-atomically";
@@ -10,7 +9,7 @@ import { forget, makeFolderKey, setPeers } from "@/features/synced-folders/agent
 import { placesOf, RECORDS } from "@/features/synced-folders/agent/places";
 import { safetyExecutors } from "@/features/synced-folders/agent/safety-tasks";
 import { bucketDigests, bucketOf, entriesOf, walk, walkWatched } from "@/features/synced-folders/agent/tree";
-import { readPeers, reasonOf, testConnection } from "@/features/synced-folders/agent/unison";
+import { readPeers, readPeersIfAny, reasonOf, testConnection } from "@/features/synced-folders/agent/unison";
 import { firstPlacement, withChosen, withoutNode } from "@/features/synced-folders/model/placement-changes";
 import type { folderTasks } from "@/features/synced-folders/protocol";
 import { SAFETY_DEFAULTS } from "@/features/synced-folders/protocol-safety";
@@ -21,7 +20,7 @@ export const folderExecutors: { [Type in keyof typeof folderTasks]: Executor<Typ
   "folder.check": checkFolder,
   "folder.check-watched": async ({ path }) => ({ exists: (await walkWatched(path)).length > 0 }),
   async "folder.make-key"({ id }) {
-    const peers = await readPeers(id).catch(ifMissing([]));
+    const peers = (await readPeersIfAny(id)) ?? [];
     return {
       publicKey: await makeFolderKey(id),
       peers: peers.map(({ node, hostKey, publicKey }) => ({ node, hostKey, publicKey })),

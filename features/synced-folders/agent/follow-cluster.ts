@@ -5,7 +5,7 @@ import { readStoredFolders } from "@/features/synced-folders/agent/cib-folders";
 import { forget, knownFolders, restartRounds, setPeers } from "@/features/synced-folders/agent/folder-keys";
 import { placesOf } from "@/features/synced-folders/agent/places";
 import { readProgress } from "@/features/synced-folders/agent/read-folders";
-import { readPeers } from "@/features/synced-folders/agent/unison";
+import { readPeersIfAny } from "@/features/synced-folders/agent/unison";
 import { foldersOf, storedKeysOf } from "@/features/synced-folders/compiler/folders";
 import { followedPeers } from "@/features/synced-folders/model/followed-peers";
 
@@ -13,7 +13,7 @@ import { followedPeers } from "@/features/synced-folders/model/followed-peers";
 export const folderFollower: ClusterFollower = {
   async follow(cluster) {
     for (const { id, resource } of foldersOf(cluster)) {
-      const peers = await readPeers(id).catch(ifMissing(null));
+      const peers = await readPeersIfAny(id);
       if (!peers) continue;
       const others = cluster.nodes.filter(({ name }) => name !== cluster.node);
       const published = storedKeysOf(cluster, resource);

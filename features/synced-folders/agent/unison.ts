@@ -1,4 +1,5 @@
 import { readFile } from "node:fs/promises";
+import { ifMissing } from "@/agent/if-missing";
 import { type CommandOutput, runCommand } from "@/agent/run-command";
 import { sshOptions } from "@/agent/ssh/client";
 import { placesOf } from "@/features/synced-folders/agent/places";
@@ -21,6 +22,12 @@ export interface Route extends Folder {
 
 export const readPeers = async (id: string): Promise<Peer[]> =>
   peerSchema.array().parse(JSON.parse(await readFile(placesOf(id).peers, "utf8")));
+
+/** null: this node has no peers yet. A peer that connects earlier leaves an empty file, as a mount point (folder_server.py). */
+export async function readPeersIfAny(id: string): Promise<Peer[] | null> {
+  const text = await readFile(placesOf(id).peers, "utf8").catch(ifMissing(""));
+  return text ? peerSchema.array().parse(JSON.parse(text)) : null;
+}
 
 export function sshArguments({ id, settings, node, address, isLasting }: Route): string[] {
   const { key, knownHosts, runtime } = placesOf(id);
