@@ -39,3 +39,23 @@ it.runIf(existsSync("/usr/bin/rrsync"))(
     expect(await directory.compare(source, "1", progress)).toBe("image");
   },
 );
+
+it.runIf(existsSync("/usr/bin/rrsync"))(
+  "finds the directory of rrsync although the server's first error message is lost",
+  async () => {
+    const folder = await mkdtemp(join(tmpdir(), "understudy-rsync-"));
+    onTestFinished(() => rm(folder, { recursive: true }));
+    const [server, shell, tried] = [join(folder, "server"), join(folder, "ssh"), join(folder, "tried")];
+    await mkdir(server);
+    await writeFile(
+      shell,
+      `#!/bin/bash\nshift 3\n[ -e ${tried} ] || exec 2>${tried}\nSSH_ORIGINAL_COMMAND="$*" exec rrsync ${server}\n`,
+      { mode: 0o755 },
+    );
+    vi.mocked(sshCommand).mockResolvedValue(shell);
+    const servers = [{ host: "backup", port: 22, user: "root", hostKey: null }];
+    const directory = join(server, "Web");
+    await connect({ id: "export", record: "a", servers, directory, keep: 1 }, { create: true });
+    expect(existsSync(join(directory, ".understudy"))).toBe(true);
+  },
+);

@@ -15,6 +15,7 @@ import { problemError } from "@/protocol/phrase";
 import { toProblem } from "@/protocol/problem";
 
 const SSH_FAILED = 255;
+const ATTEMPTS = 5;
 
 /** A directory of copies. Everything is done with rsync, so that a server may allow nothing else. */
 class CopyDirectory {
@@ -90,9 +91,16 @@ class CopyDirectory {
     }
   }
 
+  /** Repeats a silent failure: rsync may kill SSH before that has passed on the server's message (rsync's cleanup.c). */
   async #rsync(...args: string[]): Promise<string> {
-    return (await runCommand("rsync", [...this.options, ...args], { timeoutMs: 0, signal: this.signal }))
-      .stdout;
+    const options = { timeoutMs: 0, signal: this.signal };
+    for (let attempt = 1; ; attempt++) {
+      try {
+        return (await runCommand("rsync", [...this.options, ...args], options)).stdout;
+      } catch (thrown) {
+        if (attempt === ATTEMPTS || stderrOf(thrown) || this.signal?.aborted) throw thrown;
+      }
+    }
   }
 }
 
