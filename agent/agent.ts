@@ -37,7 +37,11 @@ export async function runAgent(identity: Identity): Promise<() => void> {
   const link = new ConsoleLink(identity, { protocol: PROTOCOL_VERSION, agentVersion, agentDigest });
   const reporter = new Reporter(reportSender(link));
   spool.append({
-    ...{ at: Date.now(), kind: "agent-started", node: os.hostname(), resource: null, durationMs: null },
+    at: Date.now(),
+    kind: "agent-started",
+    node: os.hostname(),
+    resource: null,
+    durationMs: null,
     params: { version: agentVersion },
   });
   const taskEnds = new TaskEndDelivery(link);

@@ -19,7 +19,10 @@ describe("the command line", { timeout: 60_000 }, () => {
       await joinedCluster(tested, owner, { definition, hostPrefix: `${name}-` });
     }
     const made = await tested.call("POST", "/api/v1/service-tokens", owner, {
-      ...{ name: "cli", rights: { console: "viewer", clusters: {} }, dangerous: false, validDays: 1 },
+      name: "cli",
+      rights: { console: "viewer", clusters: {} },
+      dangerous: false,
+      validDays: 1,
     });
     env = { UNDERSTUDY_URL: tested.url, UNDERSTUDY_TOKEN: made.body.secret };
   }, 60_000);
@@ -70,7 +73,10 @@ describe("the command line", { timeout: 60_000 }, () => {
   it("what is dangerous takes a reason, and is not done where it waits for a second person's approval", async () => {
     const { clusters, database } = tested.parts;
     const token = await tested.call("POST", "/api/v1/service-tokens", owner, {
-      ...{ name: "night", rights: { console: "administrator", clusters: {} }, dangerous: true, validDays: 1 },
+      name: "night",
+      rights: { console: "administrator", clusters: {} },
+      dangerous: true,
+      validDays: 1,
     });
     const as = { ...env, UNDERSTUDY_TOKEN: token.body.secret };
     expect(await understudy("fence beta --cluster shop", as)).toMatchObject({ exit: 2 });

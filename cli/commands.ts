@@ -21,10 +21,12 @@ interface Verb {
 }
 
 const onGroup = async (console: Console, group: string, { cluster }: Options) => ({
-  ...{ clusterId: findGroup(await console.state(), group, cluster).id, group },
+  clusterId: findGroup(await console.state(), group, cluster).id,
+  group,
 });
 const onNode = async (console: Console, node: string, { cluster }: Options) => ({
-  ...{ clusterId: findNode(await console.state(), node, cluster).id, node },
+  clusterId: findNode(await console.state(), node, cluster).id,
+  node,
 });
 const onCluster = async (console: Console, name: string) => ({
   clusterId: findCluster(await console.state(), name).id,
@@ -37,7 +39,9 @@ export const verbs: Record<string, Verb> = {
     does: "move a group to another node",
     takes: "to",
     draft: async (console, group, options) => ({
-      ...{ ...(await onGroup(console, group, options)), type: "group.move", node: options.to ?? "" },
+      ...(await onGroup(console, group, options)),
+      type: "group.move",
+      node: options.to ?? "",
     }),
   },
   online: {
@@ -70,18 +74,21 @@ export const verbs: Record<string, Verb> = {
     does: "restart a node by cutting its power",
     takes: "reason",
     draft: async (console, node, options) => ({
-      ...{ ...(await onNode(console, node, options)), type: "node.fence", action: "reboot" },
-      ...{ confirmName: node, reason: options.reason ?? "" },
+      ...(await onNode(console, node, options)),
+      type: "node.fence",
+      action: "reboot",
+      confirmName: node,
+      reason: options.reason ?? "",
     }),
   },
   maintenance: {
-    ...{
-      on: "cluster",
-      does: "begin a cluster's maintenance, in which nothing fails over",
-      takes: "off",
-    },
+    on: "cluster",
+    does: "begin a cluster's maintenance, in which nothing fails over",
+    takes: "off",
     draft: async (console, name, { off }) => ({
-      ...{ ...(await onCluster(console, name)), type: "cluster.maintenance", on: !off },
+      ...(await onCluster(console, name)),
+      type: "cluster.maintenance",
+      on: !off,
     }),
   },
   "clean-group": {

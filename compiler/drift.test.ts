@@ -45,8 +45,12 @@ describe("drift", () => {
     const moved = live.replace(address, "").replace('<group id="Mail">', `<group id="Mail">${address}`);
     expect(driftOf(definition, secrets, moved)).toEqual([
       {
-        ...{ object: "Address", element: "primitive", what: "changed" },
-        ...{ field: "within", ours: "Web", theirs: "Mail" },
+        object: "Address",
+        element: "primitive",
+        what: "changed",
+        field: "within",
+        ours: "Web",
+        theirs: "Mail",
       },
     ]);
   });

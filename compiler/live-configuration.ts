@@ -29,7 +29,12 @@ export function driftOf(definition: Definition, secrets: Secrets, cib: string): 
       return decided.has(`${owner} ${key}`) && (theirs ?? "") !== (own ?? ours.secrets[owner]?.[key] ?? "");
     })
     .map(({ owner: object, name: field }) => ({
-      ...{ object, element: "nvpair", what: "changed" as const, field, ours: MASK, theirs: MASK },
+      object,
+      element: "nvpair",
+      what: "changed" as const,
+      field,
+      ours: MASK,
+      theirs: MASK,
     }));
   const masked = (each: Definition) => withSecrets(each, "masked").configuration;
   return [...changesBetween(masked(ours.definition), masked(live.definition)), ...secretChanges];

@@ -21,10 +21,20 @@ const earlier = ({ networks }: Definition, { name, link }: NetworkDefinition) =>
 
 const element = "network";
 const came = ({ name }: NetworkDefinition): ConfigurationChange => ({
-  ...{ object: name, element, what: "added", field: null, ours: null, theirs: name },
+  object: name,
+  element,
+  what: "added",
+  field: null,
+  ours: null,
+  theirs: name,
 });
 const went = ({ name }: NetworkDefinition): ConfigurationChange => ({
-  ...{ object: name, element, what: "removed", field: null, ours: name, theirs: null },
+  object: name,
+  element,
+  what: "removed",
+  field: null,
+  ours: name,
+  theirs: null,
 });
 
 function fieldChanges(old: NetworkDefinition, now: NetworkDefinition): ConfigurationChange[] {
@@ -33,7 +43,7 @@ function fieldChanges(old: NetworkDefinition, now: NetworkDefinition): Configura
   return [...new Set([...Object.keys(before), ...Object.keys(after)])].flatMap((field) => {
     const [ours, theirs] = [before[field] ?? null, after[field] ?? null];
     if (ours === theirs) return [];
-    return [{ ...{ object: old.name, element, what: "changed" as const }, field, ours, theirs }];
+    return [{ object: old.name, element, what: "changed" as const, field, ours, theirs }];
   });
 }
 

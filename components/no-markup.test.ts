@@ -31,7 +31,8 @@ it("no name leads a link elsewhere than to this console", () => {
     fc.record({ kind: fc.constantFrom("server" as const, "operation" as const), id: name }),
     fc.record({ kind: fc.constantFrom("group" as const, "node" as const), clusterId: name, name }),
     fc.record({
-      ...{ kind: fc.constant("history" as const), clusterId: name },
+      kind: fc.constant("history" as const),
+      clusterId: name,
       about: fc.record({ kind: fc.constant("resource" as const), name }),
     }),
   );

@@ -12,11 +12,13 @@ test("the audit tells who did what and why, what was refused, and that nobody ch
   const expectedRevision = await revisionOf(stand, webCluster);
   const change = { type: "configuration.change" as const, clusterId: webCluster.id, reason };
   await stand.client.operate({
-    ...{ ...change, expectedRevision },
+    ...change,
+    expectedRevision,
     edits: [{ type: "describe", id: "Web", description: "told" }],
   });
   await stand.client.operate({
-    ...{ ...change, expectedRevision: expectedRevision + 1 },
+    ...change,
+    expectedRevision: expectedRevision + 1,
     edits: [{ type: "describe", id: "Web", description: "" }],
   });
   await fetch(`${stand.console.url}/api/v1/state`);

@@ -245,7 +245,9 @@ test("a bad value in a dialog is refused at its field, and nothing is applied", 
     const ip = webCluster.address;
     expect(
       await change({
-        ...{ type: "set-parameters", resource: "Web-Address", parameters: { ip, cidr_netmask: "nowhere" } },
+        type: "set-parameters",
+        resource: "Web-Address",
+        parameters: { ip, cidr_netmask: "nowhere" },
       }),
     ).toMatchObject({ code: "resource.invalid" });
     expect(

@@ -21,7 +21,9 @@ const ROUNDS = 10;
 export async function benchIdle({ seconds }: { seconds: number }): Promise<void> {
   const say = (line: string) => console.log(line);
   const stand = await openStand({
-    ...{ name: `bench-${process.pid}`, servers: 2, onProgress: say },
+    name: `bench-${process.pid}`,
+    servers: 2,
+    onProgress: say,
     settings: { LOG_LEVEL: "debug" },
   });
   const live = new LiveListener(stand);
@@ -60,8 +62,10 @@ export async function benchIdle({ seconds }: { seconds: number }): Promise<void>
 }
 
 const summary = (values: readonly number[]) => ({
-  ...{ n: values.length, p50Ms: quantile(values, 0.5) },
-  ...{ p95Ms: quantile(values, 0.95), maxMs: quantile(values, 1) },
+  n: values.length,
+  p50Ms: quantile(values, 0.5),
+  p95Ms: quantile(values, 0.95),
+  maxMs: quantile(values, 1),
 });
 
 /** Node → shares of a processor during the next seconds, for each way of reading. */

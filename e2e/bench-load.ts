@@ -25,7 +25,9 @@ const ASK_EVERY_MS = 60_000;
 export async function benchLoad({ minutes }: { minutes: number }): Promise<void> {
   const say = (line: string) => console.log(line);
   const stand = await openStand({
-    ...{ name: `bench-${process.pid}`, servers: 2 * timings.length, onProgress: say },
+    name: `bench-${process.pid}`,
+    servers: 2 * timings.length,
+    onProgress: say,
   });
   try {
     const { hosts } = stand.lab;

@@ -27,7 +27,8 @@ export async function benchScale(options: ScaleBenchOptions): Promise<void> {
   const dataDir = options.data ? resolve(options.data) : await mkdtemp(join(tmpdir(), "understudy-scale-"));
   if (!options.data) await chmod(dataDir, 0o755); // Postgres runs as its own user
   const server = await ConsoleProcess.start({
-    ...{ dataDir, address: "127.0.0.1" },
+    dataDir,
+    address: "127.0.0.1",
     settings: { UNDERSTUDY_AGENT_BIND: "127.0.0.1" },
   });
   const opened: { close(): void }[] = [];

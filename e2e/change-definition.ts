@@ -5,7 +5,9 @@ import type { Edit } from "@/protocol/edit";
 export async function changeDefinition(stand: Stand, cluster: WebCluster, edits: Edit[]): Promise<void> {
   const expectedRevision = await revisionOf(stand, cluster);
   await stand.client.operate({
-    ...{ type: "configuration.change", clusterId: cluster.id },
-    ...{ expectedRevision, edits },
+    type: "configuration.change",
+    clusterId: cluster.id,
+    expectedRevision,
+    edits,
   });
 }

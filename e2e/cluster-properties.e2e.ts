@@ -39,7 +39,9 @@ test("a cluster's options and descriptions are edited, and what Pacemaker would 
     const revision = (await stand.client.state()).clusters[clusterId]?.revision ?? 0;
     const ask = (set: Record<string, string>) =>
       stand.client.operate({
-        ...{ type: "configuration.change", clusterId, expectedRevision: revision },
+        type: "configuration.change",
+        clusterId,
+        expectedRevision: revision,
         edits: [{ type: "set-cluster-options", options: set }],
       });
     await expect(ask({ "cluster-recheck-interval": "whenever" })).rejects.toThrow(/options are not valid/);

@@ -135,7 +135,10 @@ test("a dead process is noticed at once, counted once, and what is watched only 
   await test.step("in maintenance no failure is reported", async () => {
     const maintenance = (on: boolean) =>
       stand.client.operate({
-        ...{ type: "resource.maintenance", clusterId: webCluster.id, resource: "Web-Server", on },
+        type: "resource.maintenance",
+        clusterId: webCluster.id,
+        resource: "Web-Server",
+        on,
       });
     await maintenance(true);
     await stand.client.waitForState("its process is not watched", 20, (state) =>

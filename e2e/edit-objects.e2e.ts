@@ -4,7 +4,10 @@ import { seen } from "@/e2e/seen";
 import { expect, locate, test } from "@/e2e/stand";
 
 const dummy = (name: string, dependsOn: string[] = []) => ({
-  ...{ name, type: "ocf:pacemaker:Dummy", dependsOn, monitorSeconds: 30 },
+  name,
+  type: "ocf:pacemaker:Dummy",
+  dependsOn,
+  monitorSeconds: 30,
 });
 
 test("groups and resources are renamed, regrouped, made to depend and deleted, each shown before it is done", async ({
@@ -39,10 +42,14 @@ test("groups and resources are renamed, regrouped, made to depend and deleted, e
 
   const resources = [dummy("Depot-Data"), dummy("Depot-App", ["Depot-Data"])];
   await stand.client.operate({
-    ...{ type: "group.create", clusterId, group: { name: "Depot", preferredOwners: ["alpha"], resources } },
+    type: "group.create",
+    clusterId,
+    group: { name: "Depot", preferredOwners: ["alpha"], resources },
   });
   await stand.client.operate({
-    ...{ type: "group.create", clusterId, group: { name: "Base", resources: [dummy("Base-One")] } },
+    type: "group.create",
+    clusterId,
+    group: { name: "Base", resources: [dummy("Base-One")] },
   });
 
   await test.step("a name that is none, taken, or known to the cluster alone is refused at the field", async () => {

@@ -24,7 +24,8 @@ test("a file that failed before its tests is reported too, and one that passed i
 
 test("a failed browser test is reported from any depth of suites, with its first error", () => {
   const spec = (ok: boolean, message: string) => ({
-    ...{ ok, title: "moves" },
+    ok,
+    title: "moves",
     tests: [{ results: [{}, { error: { message } }] }],
   });
   const inner = { file: "move.e2e.ts", specs: [spec(false, "not found"), spec(true, "")] };

@@ -63,12 +63,15 @@ test("a group that fails over too often is left stopped by the nodes themselves,
     await dialog.getByRole("button", { name: "Close" }).last().click();
     await changeDefinition(stand, webCluster, [
       {
-        ...{ type: "set-restarts", resource: "Web-Server" },
+        type: "set-restarts",
+        resource: "Web-Server",
         restarts: { on: "same-node-first", threshold: 0, periodSeconds: 900 },
       },
       {
-        ...{ type: "set-health-checks", resource: "Web-Server" },
-        ...{ looksAlive: { seconds: 2, timeoutSeconds: 20 }, isAlive: null },
+        type: "set-health-checks",
+        resource: "Web-Server",
+        looksAlive: { seconds: 2, timeoutSeconds: 20 },
+        isAlive: null,
       },
     ]);
   });

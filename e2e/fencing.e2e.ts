@@ -39,7 +39,9 @@ test("fence devices are added, tested and removed; of one that cannot fence, the
     const params = { id: clusterId, name: "power-switch" };
     const { levels: _levels, ...asItIs } = (await stand.client.call("getFenceDevice", { params })).properties;
     await stand.client.operate({
-      ...{ type: "configuration.change", clusterId, expectedRevision: first },
+      type: "configuration.change",
+      clusterId,
+      expectedRevision: first,
       edits: [{ type: "set-fence-device", device: "power-switch", ...asItIs }],
       secrets: { "power-switch": { password: stand.lab.powerSwitch.password } },
     });
@@ -127,7 +129,9 @@ test("fence devices are added, tested and removed; of one that cannot fence, the
 
   await test.step("a delay in milliseconds wraps the device's agent, and its test stays valid", async () => {
     await stand.client.operate({
-      ...{ type: "configuration.change", clusterId, expectedRevision: await revisionOf(stand, webCluster) },
+      type: "configuration.change",
+      clusterId,
+      expectedRevision: await revisionOf(stand, webCluster),
       edits: [{ type: "set-fence-delay", device: "second", delay: delayOfMilliseconds("bravo", 2500) }],
     });
     await action("fence-devices/second", "Properties");
@@ -173,7 +177,9 @@ test("fence devices are added, tested and removed; of one that cannot fence, the
     await seen(page, "remove-last-fence-device");
     await dialog.getByRole("button", { name: "Cancel" }).click();
     const refused = stand.client.operate({
-      ...{ type: "configuration.change", clusterId, expectedRevision: await revisionOf(stand, webCluster) },
+      type: "configuration.change",
+      clusterId,
+      expectedRevision: await revisionOf(stand, webCluster),
       edits: [{ type: "remove-fence-device", device: "power-switch", confirmNoFencing: null }],
     });
     await expect(refused).rejects.toThrow();
@@ -221,7 +227,11 @@ test("fence devices are added, tested and removed; of one that cannot fence, the
       (await locate(stand, other, "Web-Server")).includes(other),
     );
     const said = stand.client.operate({
-      ...{ type: "node.confirm-off", clusterId, node: other, confirmName: other, reason: "No" },
+      type: "node.confirm-off",
+      clusterId,
+      node: other,
+      confirmName: other,
+      reason: "No",
     });
     await expect(said).rejects.toThrow();
   });

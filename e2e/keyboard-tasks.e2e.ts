@@ -70,7 +70,9 @@ test("groups, resources and nodes are administered by keyboard alone", async ({
     expect(properties.failback.when).toBe("at-once");
     const { revision } = await client.call("getDefinition", { params: { id: clusterId } });
     await client.operate({
-      ...{ type: "configuration.change", clusterId, expectedRevision: revision },
+      type: "configuration.change",
+      clusterId,
+      expectedRevision: revision,
       edits: [{ type: "set-failback", group: "Web", failback: { when: "never" } }],
     });
   });

@@ -27,7 +27,9 @@ test("among many clusters the broken one is first, and search and labels find th
       Object.values(clusters).find(({ name, state }) => name === "site3" && state === "up"),
     );
     await client.operate({
-      ...{ type: "configuration.change", clusterId: id, expectedRevision: revision },
+      type: "configuration.change",
+      clusterId: id,
+      expectedRevision: revision,
       edits: [{ type: "describe-cluster", description: "Web shop #production" }],
     });
     await page.request.post(`${server.url}/api/auth/sign-in/username`, {

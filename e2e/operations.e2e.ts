@@ -13,8 +13,11 @@ test("operations that are no longer at hand are shown when asked for, and by the
   const serverIds = servers.filter(({ hostname }) => hostname === "alpha").map(({ id }) => id);
   for (let made = 0; made <= OPERATIONS_AT_HAND; made++)
     await client.operate({
-      ...{ type: "fencing.check", clusterId: webCluster.id, serverIds },
-      ...{ devices: [], secrets: {} },
+      type: "fencing.check",
+      clusterId: webCluster.id,
+      serverIds,
+      devices: [],
+      secrets: {},
     });
   let oldest: Operation | undefined;
   for (let page = await client.call("listOperations", { query: {} }); page.length > 0; ) {

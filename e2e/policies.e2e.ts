@@ -42,7 +42,8 @@ test("health checks of two depths, possible owners and whether a failure affects
   for (const host of [alpha, stand.lab.host("bravo")]) await host.writeFile("/run/web-is-well", "yes\n");
   await changeDefinition(stand, webCluster, [
     {
-      ...{ type: "set-parameters", resource: "Web-Server" },
+      type: "set-parameters",
+      resource: "Web-Server",
       parameters: { external_monitor30_cmd: "/usr/local/bin/web-is-well" },
     },
   ]);
@@ -103,7 +104,9 @@ test("health checks of two depths, possible owners and whether a failure affects
     const before = await cib();
     const bad: Edit[] = [
       {
-        ...{ type: "set-health-checks", resource: "Web-Server", looksAlive: null },
+        type: "set-health-checks",
+        resource: "Web-Server",
+        looksAlive: null,
         isAlive: { seconds: 60, timeoutSeconds: 30, depth: 11 },
       },
       { type: "set-possible-owners", id: "Web", owners: [] },

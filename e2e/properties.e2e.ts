@@ -48,7 +48,9 @@ test("a group's properties are edited, show their effect before, collide honestl
 
   await test.step("back between hours: only then would it go back", async () => {
     await stand.client.operate({
-      ...{ type: "configuration.change", clusterId, expectedRevision: await revision() },
+      type: "configuration.change",
+      clusterId,
+      expectedRevision: await revision(),
       edits: [
         { type: "set-preferred-owners", group: "Web", owners: [from] },
         { type: "set-failback", group: "Web", failback: { when: "between", fromHour: 2, toHour: 4 } },
@@ -63,10 +65,13 @@ test("a group's properties are edited, show their effect before, collide honestl
   await test.step("between hours that hold now: it goes back by itself", async () => {
     const hour = new Date().getUTCHours();
     await stand.client.operate({
-      ...{ type: "configuration.change", clusterId, expectedRevision: await revision() },
+      type: "configuration.change",
+      clusterId,
+      expectedRevision: await revision(),
       edits: [
         {
-          ...{ type: "set-failback", group: "Web" },
+          type: "set-failback",
+          group: "Web",
           failback: { when: "between", fromHour: hour, toHour: (hour + 2) % 24 },
         },
       ],
@@ -82,8 +87,11 @@ test("a group's properties are edited, show their effect before, collide honestl
     await expect(dialog.getByRole("button", { name: "Apply" })).toBeEnabled();
     const seenRevision = await revision();
     await stand.client.operate({
-      ...{ type: "configuration.change", clusterId, expectedRevision: seenRevision },
-      ...{ edits: [{ type: "describe", id: "Web", description: "theirs" }], reason: "they were first" },
+      type: "configuration.change",
+      clusterId,
+      expectedRevision: seenRevision,
+      edits: [{ type: "describe", id: "Web", description: "theirs" }],
+      reason: "they were first",
     });
     const conflict = dialog.locator("[data-conflict]");
     await expect(conflict).toContainText("they were first", { timeout: 15_000 });
@@ -92,7 +100,9 @@ test("a group's properties are edited, show their effect before, collide honestl
     await expect(dialog.getByRole("button", { name: "Apply" })).toBeDisabled();
     await seen(page, "conflict");
     const late = stand.client.operate({
-      ...{ type: "configuration.change", clusterId, expectedRevision: seenRevision },
+      type: "configuration.change",
+      clusterId,
+      expectedRevision: seenRevision,
       edits: [{ type: "describe", id: "Web", description: "late" }],
     });
     await expect(late).rejects.toThrow(/Another person changed the configuration/);

@@ -63,8 +63,12 @@ test("a witness gets a vote, is lost and comes back, lets a lone node go on, and
   await test.step("a disk is refused as witness on servers without a watchdog, and nothing is changed", async () => {
     const { revision = 0 } = (await client.state()).clusters[webCluster.id] ?? {};
     const asked = client.operate({
-      ...{ type: "configuration.change", clusterId: webCluster.id, expectedRevision: revision },
-      ...{ edits: [{ type: "set-disk-witness", diskWitness: { disk: "wwn-0x1" } }], secrets: {}, reason: "" },
+      type: "configuration.change",
+      clusterId: webCluster.id,
+      expectedRevision: revision,
+      edits: [{ type: "set-disk-witness", diskWitness: { disk: "wwn-0x1" } }],
+      secrets: {},
+      reason: "",
     });
     await expect(asked).rejects.toMatchObject({ problem: { code: "disk-witness.no-watchdog" } });
     expect((await client.state()).clusters[webCluster.id]?.revision).toBe(revision);
@@ -140,7 +144,8 @@ test("a witness gets a vote, is lost and comes back, lets a lone node go on, and
 
   await test.step("a third node comes and goes, and the witness's votes follow", async () => {
     await client.operate({
-      ...{ type: "cluster.add-node", clusterId: webCluster.id },
+      type: "cluster.add-node",
+      clusterId: webCluster.id,
       serverId: (await servers()).get(third.name) ?? "",
       interfaces: {
         private: { adapter: "eth1", address: third.addresses.private },
@@ -151,8 +156,11 @@ test("a witness gets a vote, is lost and comes back, lets a lone node go on, and
     for (const host of [...nodes, third.name])
       expect(await quorumOf(host)).toMatch(/Total votes:\s+5\s+Quorum:\s+3[\s\S]*A,V,NMW \S+ \(local\)/);
     await client.operate({
-      ...{ type: "node.evict", clusterId: webCluster.id },
-      ...{ node: third.name, confirmName: third.name, reason: "no longer needed" },
+      type: "node.evict",
+      clusterId: webCluster.id,
+      node: third.name,
+      confirmName: third.name,
+      reason: "no longer needed",
     });
     for (const host of nodes)
       expect(await quorumOf(host)).toMatch(/Total votes:\s+3\s+Quorum:\s+2[\s\S]*A,V,NMW \S+ \(local\)/);

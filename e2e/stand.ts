@@ -120,7 +120,9 @@ export const revisionOf = async (stand: Stand, { id }: WebCluster): Promise<numb
 /** What was decided is as it was then: what a test changed is gone. */
 export async function goBack(stand: Stand, cluster: WebCluster, revision: number): Promise<void> {
   await stand.client.operate({
-    ...{ type: "configuration.revert", clusterId: cluster.id, revision },
+    type: "configuration.revert",
+    clusterId: cluster.id,
+    revision,
     expectedRevision: await revisionOf(stand, cluster),
   });
 }

@@ -83,7 +83,9 @@ test("Why tells what holds a group, node by node, and its button releases it", a
   await test.step("a rule made here is named, with a preview of its removal", async () => {
     const { revision } = (await stand.client.state()).clusters[clusterId] ?? { revision: 0 };
     await stand.client.operate({
-      ...{ type: "configuration.change", clusterId, expectedRevision: revision },
+      type: "configuration.change",
+      clusterId,
+      expectedRevision: revision,
       edits: [{ type: "set-possible-owners", id: "Web", owners: [owner] }],
     });
     await expect(row(other)).toHaveAttribute("data-verdict", "cannot", { timeout: 30_000 });
@@ -101,10 +103,13 @@ test("Why tells what holds a group, node by node, and its button releases it", a
   await test.step("a failure at the threshold keeps it away until it is cleaned up there", async () => {
     const { revision } = (await stand.client.state()).clusters[clusterId] ?? { revision: 0 };
     await stand.client.operate({
-      ...{ type: "configuration.change", clusterId, expectedRevision: revision },
+      type: "configuration.change",
+      clusterId,
+      expectedRevision: revision,
       edits: [
         {
-          ...{ type: "set-restarts", resource: "Web-Server" },
+          type: "set-restarts",
+          resource: "Web-Server",
           restarts: { on: "same-node-first", threshold: 0, periodSeconds: 0 },
         },
       ],
@@ -128,7 +133,10 @@ test("Why tells what holds a group, node by node, and its button releases it", a
     );
     const now = (await stand.client.state()).clusters[clusterId]?.revision ?? 0;
     await stand.client.operate({
-      ...{ type: "configuration.revert", clusterId, expectedRevision: now, revision },
+      type: "configuration.revert",
+      clusterId,
+      expectedRevision: now,
+      revision,
     });
   });
 

@@ -110,8 +110,12 @@ export class LabHost {
       ? this.cache.cluster
       : this.cache.base;
     const child = await startProcessOne({
-      ...{ name: this.name, folder: this.folder, index: this.lab.index, controlGroup: group.path },
-      ...{ lower, packages: this.cache.packages },
+      name: this.name,
+      folder: this.folder,
+      index: this.lab.index,
+      controlGroup: group.path,
+      lower,
+      packages: this.cache.packages,
       sharedDisks: record.sharedDisks.map((disk) => disk.number),
     });
     for (const deadline = performance.now() + 15_000; !(await this.running()); await pause(10)) {

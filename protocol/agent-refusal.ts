@@ -3,8 +3,12 @@ import type { Problem } from "@/protocol/problem";
 
 /** Names of programs by their resource agent or command, where people use another one. */
 const names: Record<string, string> = {
-  ...{ apache: "Apache", pgsql: "PostgreSQL", mysql: "MySQL" },
-  ...{ "mariadbd-safe": "MariaDB", mariadb: "MariaDB", exportfs: "nfs-kernel-server" },
+  apache: "Apache",
+  pgsql: "PostgreSQL",
+  mysql: "MySQL",
+  "mariadbd-safe": "MariaDB",
+  mariadb: "MariaDB",
+  exportfs: "nfs-kernel-server",
 };
 
 /** Messages of Debian's resource-agents 4.12. The first match counts. */

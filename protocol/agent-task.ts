@@ -1,4 +1,3 @@
-// Long because it is the one table of every task: splitting it would hide that each is there once.
 import { z } from "zod";
 import { featureTasks } from "@/features/protocol";
 import { agentMetadataSchema, resourceTypeSchema } from "@/protocol/agent-metadata";
@@ -154,7 +153,9 @@ export const agentTasks = {
     isParallel: true,
     input: z.strictObject({ type: resourceTypeNameSchema, parameters: parametersSchema }),
     result: z.strictObject({
-      ...{ valid: z.boolean(), supported: z.boolean(), output: z.string() },
+      valid: z.boolean(),
+      supported: z.boolean(),
+      output: z.string(),
       /** A process runs there that the agent would take for this resource; null: not asked. */
       running: z.boolean().nullable().default(null),
     }),
@@ -258,8 +259,10 @@ export const agentTasks = {
       connected: z
         .array(
           z.strictObject({
-            ...{ link: linkNumberSchema, network: objectNameSchema },
-            ...{ nodeId: z.number().int(), node: nodeNameSchema },
+            link: linkNumberSchema,
+            network: objectNameSchema,
+            nodeId: z.number().int(),
+            node: nodeNameSchema,
           }),
         )
         .max(128),

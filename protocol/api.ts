@@ -1,5 +1,3 @@
-// Long because it is the one table of every endpoint: splitting it would hide that each is there once.
-
 import { z } from "zod";
 import { featureApi } from "@/features/protocol";
 import { adoptionApi } from "@/protocol/adoption";
@@ -218,7 +216,10 @@ export const api = {
     answer: z.strictObject({
       nodes: z.array(
         z.strictObject({
-          ...{ node: z.string(), valid: z.boolean(), supported: z.boolean(), output: z.string() },
+          node: z.string(),
+          valid: z.boolean(),
+          supported: z.boolean(),
+          output: z.string(),
           /** A process runs there that the agent would take for this resource; null: not asked. */
           running: z.boolean().nullable().default(null),
         }),

@@ -15,7 +15,8 @@ export const attentionApi = {
   acknowledgeAttention: {
     method: "post",
     path: "/api/v1/clusters/{id}/acknowledgements",
-    ...{ params, query: none },
+    params,
+    query: none,
     body: z.strictObject({
       item,
       reason: textSchema.max(500).default(""),
@@ -28,7 +29,8 @@ export const attentionApi = {
   withdrawAcknowledgement: {
     method: "post",
     path: "/api/v1/clusters/{id}/acknowledgements/withdrawal",
-    ...{ params, query: none },
+    params,
+    query: none,
     body: z.strictObject({ item }),
     answer: none,
   },

@@ -3,8 +3,16 @@ import { type DiskContent, diskContent } from "@/protocol/disk-content";
 import type { HostDisk } from "@/protocol/host-report";
 
 const empty: HostDisk = {
-  ...{ name: "sdb", path: "/dev/sdb", size: 10e9, type: "disk", fileSystem: null, mountPoint: null },
-  ...{ ids: [], partitionTable: null, readOnly: false, parts: 0 },
+  name: "sdb",
+  path: "/dev/sdb",
+  size: 10e9,
+  type: "disk",
+  fileSystem: null,
+  mountPoint: null,
+  ids: [],
+  partitionTable: null,
+  readOnly: false,
+  parts: 0,
 };
 
 it.each<[string, Partial<HostDisk>, DiskContent | null]>([

@@ -4,9 +4,14 @@ import type { FenceTest } from "@/protocol/fencing";
 import { delayOfMilliseconds, hastyDevices, headStartNeeded } from "@/protocol/head-start";
 
 const tested = (...times: (number | null)[]): FenceTest => ({
-  ...{ at: 1, by: "admin" },
+  at: 1,
+  by: "admin",
   answers: times.map((tookMs) => ({
-    ...{ from: "alpha", target: "bravo", power: tookMs === null ? null : "on", text: "", tookMs },
+    from: "alpha",
+    target: "bravo",
+    power: tookMs === null ? null : "on",
+    text: "",
+    tookMs,
   })),
 });
 const cluster = (seconds: number, tookMs: number, change: object = {}) => ({
@@ -15,7 +20,8 @@ const cluster = (seconds: number, tookMs: number, change: object = {}) => ({
   fencing: {
     devices: {
       power: {
-        ...{ name: "power", delay: { node: "alpha", seconds } },
+        name: "power",
+        delay: { node: "alpha", seconds },
         test: { ...tested(tookMs), current: true },
         ...change,
       },

@@ -36,7 +36,8 @@ export function headStartNeeded(test: Timed): number | null {
 export const isFastDevice = (neededMs: number): boolean => neededMs <= FAST_DEVICE_MS + LATEST_REQUEST_MS;
 
 export const delayOfMilliseconds = (node: string, milliseconds: number): FenceDelay => ({
-  ...{ node, milliseconds },
+  node,
+  milliseconds,
   seconds: Math.ceil(milliseconds / 1000),
 });
 

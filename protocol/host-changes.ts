@@ -9,7 +9,11 @@ export const sameFacts = (a: HostReport, b: HostReport): boolean => factsOf(a) =
 
 const factsOf = (host: HostReport): string =>
   JSON.stringify({
-    ...{ ...host, at: null, clock: null, load: null, memory: host.memory.total },
+    ...host,
+    at: null,
+    clock: null,
+    load: null,
+    memory: host.memory.total,
     fileSystems: host.fileSystems.map(({ mountPoint, size }) => [mountPoint, size]),
   });
 

@@ -42,7 +42,9 @@ export const networkSchema = z.strictObject({
   links: z
     .array(
       z.strictObject({
-        ...{ from: z.string(), to: z.string(), state: linkStateSchema },
+        from: z.string(),
+        to: z.string(),
+        state: linkStateSchema,
         /** Slowest knet ping of the last hour; null: not reported. */
         roundTrip: worstSchema.nullable().default(null),
       }),

@@ -102,7 +102,9 @@ function fileSystemClaims(parameters: Readonly<Record<string, string>>): Resourc
 }
 
 const service = (unit: string): ResourceClaim => ({
-  ...{ what: "service", value: unit, parameter: null },
+  what: "service",
+  value: unit,
+  parameter: null,
   sharedInGroup: false,
 });
 

@@ -3,7 +3,9 @@ import { type Measured, unfitFor } from "@/protocol/timing-fitness";
 
 const at = 1_000_000;
 const link = (from: string, to: string, ms: number | null, state = "connected") => ({
-  ...{ from, to, state },
+  from,
+  to,
+  state,
   roundTrip: ms === null ? null : { ms, at },
 });
 const network = (name: string, ...links: ReturnType<typeof link>[]) => ({ name, links });

@@ -18,8 +18,12 @@ export function profileTiming(profile: ProfileName, nodes: number): Timing {
   switch (profile) {
     case "lan-fast":
       return values({
-        ...{ tokenMs: 300, consensusMs: nodes > 2 ? null : 150, coefficientMs: 0 },
-        ...{ pingIntervalMs: 200, pingTimeoutMs: 600, linkMode: "active" },
+        tokenMs: 300,
+        consensusMs: nodes > 2 ? null : 150,
+        coefficientMs: 0,
+        pingIntervalMs: 200,
+        pingTimeoutMs: 600,
+        linkMode: "active",
       });
     case "lan-safe":
       return values({ tokenMs: 1000, linkMode: "active" });

@@ -35,10 +35,15 @@ describe("a timing", () => {
   it("runs as Corosync computes it", () => {
     // corosync-cmapctl runtime.config.totem of hosts with these files.
     expect(runningTiming(timingSchema.parse({ tokenMs: 1000 }), 2)).toEqual({
-      ...{ tokenMs: 1000, consensusMs: 1200, pingIntervalMs: 250, pingTimeoutMs: 500, linkMode: "passive" },
+      tokenMs: 1000,
+      consensusMs: 1200,
+      pingIntervalMs: 250,
+      pingTimeoutMs: 500,
+      linkMode: "passive",
     });
     expect(runningTiming(timingSchema.parse({ tokenMs: 3000 }), 3)).toMatchObject({
-      ...{ tokenMs: 3650, consensusMs: 4380 },
+      tokenMs: 3650,
+      consensusMs: 4380,
     });
   });
 
@@ -59,7 +64,8 @@ describe("a timing", () => {
   it("of old definitions, which had a token alone, is read as the file says it", () => {
     expect(timingSchema.parse({ tokenMs: 300 })).toMatchObject({ consensusMs: null, linkMode: "passive" });
     expect(runningTiming(timingSchema.parse({ tokenMs: 300 }), 2)).toMatchObject({
-      ...{ pingIntervalMs: 200, pingTimeoutMs: 600 },
+      pingIntervalMs: 200,
+      pingTimeoutMs: 600,
     });
   });
 });

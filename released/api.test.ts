@@ -105,7 +105,8 @@ describe.each(releases)("what a client of %s relies on", (release) => {
 
 const bodyOf = ({ requestBody }: Described) => requestBody?.content["application/json"]?.schema ?? {};
 const parametersOf = ({ parameters = [] }: Described): JsonSchema => ({
-  ...{ type: "object", additionalProperties: false },
+  type: "object",
+  additionalProperties: false,
   properties: Object.fromEntries(parameters.map(({ name, schema }) => [name, schema])),
   required: parameters.filter(({ required }) => required).map(({ name }) => name),
 });

@@ -63,7 +63,8 @@ describe("a wrong value", () => {
 
 describe("a port that cannot be used", () => {
   const on = (port: number, bind = "127.0.0.1", name = "UNDERSTUDY") => ({
-    ...{ port, bind },
+    port,
+    bind,
     settings: { port: `${name}_PORT`, bind: `${name}_BIND` },
   });
 

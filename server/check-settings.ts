@@ -8,11 +8,13 @@ import { StartFault } from "@/server/start-fault";
 /** Where browsers and agents connect. */
 export const portsOf = (config: Pick<Config, "port" | "bind" | "agentPort" | "agentBind">) => ({
   browsers: {
-    ...{ port: config.port, bind: config.bind },
+    port: config.port,
+    bind: config.bind,
     settings: { port: "UNDERSTUDY_PORT", bind: "UNDERSTUDY_BIND" },
   } satisfies ListenOn,
   agents: {
-    ...{ port: config.agentPort, bind: config.agentBind },
+    port: config.agentPort,
+    bind: config.agentBind,
     settings: { port: "UNDERSTUDY_AGENT_PORT", bind: "UNDERSTUDY_AGENT_BIND" },
   } satisfies ListenOn,
 });

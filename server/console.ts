@@ -159,15 +159,22 @@ export async function startConsole(
   agentPort.serve(
     createJoinRoutes(
       {
-        ...{ authority, tokens, servers, audit, isHeard: hub.isReachable, replaced: agents.cut },
-        ...{ root: options.root, package: agentPackages },
+        authority,
+        tokens,
+        servers,
+        audit,
+        isHeard: hub.isReachable,
+        replaced: agents.cut,
+        root: options.root,
+        package: agentPackages,
       },
       log,
     ),
   );
 
   const live = new LiveState({
-    ...{ database: database.state, disk: "ok" },
+    database: database.state,
+    disk: "ok",
     agent: null,
     servers: {},
     clusters: {},
@@ -217,7 +224,10 @@ export async function startConsole(
   const journals = new Journals(config.dataDir, secretsKey, log);
   toEnd("operations' journals", () => journals.close());
   const operations = await createOperations({
-    ...{ database, hub, live, log },
+    database,
+    hub,
+    live,
+    log,
     kinds: {
       ...operationKinds,
       ...featureOperations({ ...common, settings: config, disconnectFor: agents.disconnectFor }),
@@ -260,7 +270,10 @@ export async function startConsole(
   toEnd(checks, () => void endChecks());
   const passwords = createPasswords(database, directory);
   const approvals = createApprovals({
-    ...{ operations, access, people, tokens: apiTokens },
+    operations,
+    access,
+    people,
+    tokens: apiTokens,
     settingsOf: (id) => clusters.all().find((each) => each.id === id),
     report: reportEmergency({ audit: auditLog, database, live, log }),
   });
@@ -300,7 +313,7 @@ export async function startConsole(
   );
   const waysIn = { signIn, database, guard, audit, ended };
   const signInRoutes = new Hono()
-    .route("/", createProviderRoutes({ ...waysIn, ...{ provider, links, invitations, secure, log } }))
+    .route("/", createProviderRoutes({ ...waysIn, provider, links, invitations, secure, log }))
     .route("/", createSignInRoutes(signIn, { ...waysIn, directory }));
   const web = createWebServer(
     {
@@ -326,7 +339,11 @@ export async function startConsole(
   const sockets = createLiveSocket(
     web,
     {
-      ...{ state: live, guard, audit, hub, behindProxy: config.tls.mode === "proxy" },
+      state: live,
+      guard,
+      audit,
+      hub,
+      behindProxy: config.tls.mode === "proxy",
       standing: async (ids) => (database.state === "up" ? sessions.find(ids) : null),
       used: (signedIn) => sessions.used(signedIn),
     },
@@ -341,7 +358,12 @@ export async function startConsole(
   const seconds = (Date.now() - started) / 1000;
   log.info({ web: addressOf(web), agents: addressOf(agentPort.server), seconds }, "console ready");
   return {
-    ...{ web, agentPort: agentPort.server, database, authority, clusters, live },
+    web,
+    agentPort: agentPort.server,
+    database,
+    authority,
+    clusters,
+    live,
     featureParts: parts,
     hub,
     routes: [...routes.routes, ...signInRoutes.routes].map(({ method, path }) => ({ method, path })),

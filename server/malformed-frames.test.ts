@@ -105,8 +105,11 @@ describe(`frames that are malformed, oversized, out of order or sent again (FUZZ
     joinAs(tested.agentPort, ca, (await tested.joinSecret(cookie)).secret, name);
   const openBrowser = () =>
     io(tested.url, {
-      ...{ path: "/live", extraHeaders: { cookie }, transports: ["websocket"] },
-      ...{ reconnection: false, forceNew: true },
+      path: "/live",
+      extraHeaders: { cookie },
+      transports: ["websocket"],
+      reconnection: false,
+      forceNew: true,
     });
   /** Past socket.io, straight into the websocket. */
   const throwAt = (socket: Socket, frame: string | Buffer) => {

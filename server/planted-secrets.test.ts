@@ -1,4 +1,3 @@
-// Long because one console is given every kind of secret, and then asked for everything it has.
 import { generateKeyPairSync, randomBytes, randomUUID } from "node:crypto";
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -72,8 +71,12 @@ describe("secrets in API objects (Rancher CVE-2021-36782): planted ones are nowh
     search.plant("a fence device's secret", kept);
     const secrets = { [DEVICE]: { password: kept } };
     await tested.parts.clusters.save(clusterId, {
-      ...{ definition: tested.parts.clusters.require(clusterId).definition, secrets, author: "root" },
-      ...{ reason: "test", expectedRevision: 1, creationOperationId: null },
+      definition: tested.parts.clusters.require(clusterId).definition,
+      secrets,
+      author: "root",
+      reason: "test",
+      expectedRevision: 1,
+      creationOperationId: null,
     });
     for (const file of ["session-key", "secrets-key", "audit-key"]) {
       const key = await readFile(join(tested.dataDir, file), "utf8");
@@ -196,11 +199,19 @@ describe("secrets in API objects (Rancher CVE-2021-36782): planted ones are nowh
     const secret = marked();
     search.plant("a fence device's secret in a request", secret);
     const edit = {
-      ...{ type: "set-fence-device", device: null, name: "New", fenceType: "fence_x", delay: null },
-      ...{ parameters: {}, secretParameters: ["password"], plugs: { alpha: "1" } },
+      type: "set-fence-device",
+      device: null,
+      name: "New",
+      fenceType: "fence_x",
+      delay: null,
+      parameters: {},
+      secretParameters: ["password"],
+      plugs: { alpha: "1" },
     };
     const element = (value: string) => ({
-      ...{ type: "set-element", section: "resources", id: null },
+      type: "set-element",
+      section: "resources",
+      id: null,
       xml: `<primitive id="F" class="stonith" type="fence_x"><instance_attributes id="a"><nvpair id="p" name="passwd" value="${value}"/></instance_attributes></primitive>`,
     });
     const escaped = inXml(secret);

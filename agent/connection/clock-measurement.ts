@@ -33,7 +33,11 @@ export class ClockMeasurement {
     if (moved === null) return;
     log.warn({ byMs: moved }, "this server's clock was set");
     events.record({
-      ...{ at: Date.now(), kind: "clock-set", node: os.hostname(), resource: null, durationMs: null },
+      at: Date.now(),
+      kind: "clock-set",
+      node: os.hostname(),
+      resource: null,
+      durationMs: null,
       text: `${moved > 0 ? "+" : ""}${(moved / 1000).toFixed(1)} s`,
     });
     host.trigger();

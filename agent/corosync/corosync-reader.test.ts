@@ -53,7 +53,9 @@ test("where it cannot run, nothing is known by it", async () => {
 test("a witness is read from the flags: registered, alive, casting its vote", () => {
   expect(quorumOf([1, 1, 1, 3, 3, 3, 2, 2, 0]).device).toBeNull();
   expect(quorumOf([1, 1, 1, 3, 3, 3, 2, 2 + 64 + 128 + 256, 1]).device).toEqual({
-    ...{ alive: true, casts: true, votes: 1 },
+    alive: true,
+    casts: true,
+    votes: 1,
   });
   expect(quorumOf([1, 1, 1, 3, 3, 2, 2, 2 + 64, 1]).device).toEqual({ alive: false, casts: false, votes: 1 });
 });

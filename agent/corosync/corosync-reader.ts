@@ -99,7 +99,9 @@ export function quorumOf(info: readonly number[]): Quorum {
   const has = (flag: number) => (flags & flag) !== 0;
   return {
     quorate: has(QUORATE),
-    ...{ expectedVotes, totalVotes, needed },
+    expectedVotes,
+    totalVotes,
+    needed,
     device: has(DEVICE.registered) ? { alive: has(DEVICE.alive), casts: has(DEVICE.casts), votes } : null,
   };
 }

@@ -4,8 +4,16 @@ import { alertEvent } from "@/agent/events/alert-event";
 const resource = (task: string, more: Record<string, string> = {}) =>
   alertEvent(
     {
-      ...{ kind: "resource", node: "alpha", rsc: "vm", task, interval: "0", timestamp_epoch: "5" },
-      ...{ rc: "0", target_rc: "0", status: "0", ...more },
+      kind: "resource",
+      node: "alpha",
+      rsc: "vm",
+      task,
+      interval: "0",
+      timestamp_epoch: "5",
+      rc: "0",
+      target_rc: "0",
+      status: "0",
+      ...more,
     },
     0,
   );

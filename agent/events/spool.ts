@@ -72,7 +72,9 @@ export class EventSpool {
     const clockOffsetMs = this.#clockOffsetMs() ?? undefined;
     const whole = agentEventSchema.parse({
       ...event,
-      ...{ boot: this.#boot, sequence: this.#last + 1, clockOffsetMs },
+      boot: this.#boot,
+      sequence: this.#last + 1,
+      clockOffsetMs,
     });
     const line = `${JSON.stringify(whole)}\n`;
     this.#write(line);

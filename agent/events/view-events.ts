@@ -68,6 +68,12 @@ export function pathEvent({ subnet, state, targets, patienceSeconds }: PathView,
   }[kind];
   const params = { subnet, targets: from, seconds: patienceSeconds };
   return {
-    ...{ at, kind, node, resource: null, durationMs: null, params, text: `${subnet}: ${text}` },
+    at,
+    kind,
+    node,
+    resource: null,
+    durationMs: null,
+    params,
+    text: `${subnet}: ${text}`,
   } satisfies NewEvent;
 }

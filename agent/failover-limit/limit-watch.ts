@@ -21,8 +21,12 @@ export function limitWatch({ reporter, events }: Parts): Pick<DebouncedJob, "tri
     await keepFailoverLimits(seen, ({ group, threshold }) => {
       log.warn({ group, threshold }, "failed over too often, kept stopped");
       events.record({
-        ...{ at: Date.now(), kind: "failed-over-too-often", node: os.hostname(), resource: group },
-        ...{ durationMs: null, params: { group, threshold } },
+        at: Date.now(),
+        kind: "failed-over-too-often",
+        node: os.hostname(),
+        resource: group,
+        durationMs: null,
+        params: { group, threshold },
       });
     });
     judged = seen;

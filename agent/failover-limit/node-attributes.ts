@@ -33,7 +33,9 @@ export const attributeNames = (cib: XmlElement, prefix: string): string[] => [
 /** `<nodes>` for `cibadmin --modify --allow-create`: these attributes on every node, all at once or none. */
 export function onEveryNode(cib: XmlElement, values: Values): string {
   const element = (name: string, attributes: Values, children: XmlElement[] = []): XmlElement => ({
-    ...{ name, attributes, children },
+    name,
+    attributes,
+    children,
     text: "",
   });
   const nodes = nodesOf(cib).map((node) => {

@@ -15,8 +15,15 @@ const descriptions = {
 
 /** Cluster options that the agent reads and Pacemaker ignores. The form of cluster options shows them with Pacemaker's own. */
 export const fencingOptions: AgentParameter[] = Object.entries(descriptions).map(([name, description]) => ({
-  ...{ name, type: "boolean", default: "true", options: [] },
-  ...{ required: false, unique: false, advanced: false, secret: false, deprecated: false },
+  name,
+  type: "boolean",
+  default: "true",
+  options: [],
+  required: false,
+  unique: false,
+  advanced: false,
+  secret: false,
+  deprecated: false,
   shortDescription: description,
   longDescription: description,
 }));

@@ -10,16 +10,31 @@ import type { ClusterView } from "@/protocol/cluster-view";
 const status = parseCrmMon(readFileSync("agent/pacemaker/recorded/crm-mon-running.xml", "utf8"));
 type Request = (typeof status.fencing)[number];
 const byPacemaker: Request = {
-  ...{ target: "bravo", action: "reboot", status: "pending", client: "pacemaker-controld.379" },
-  ...{ delegate: null, at: null, reason: null },
+  target: "bravo",
+  action: "reboot",
+  status: "pending",
+  client: "pacemaker-controld.379",
+  delegate: null,
+  at: null,
+  reason: null,
 };
 const byPerson: Request = { ...byPacemaker, action: "off", client: "stonith_admin.812" };
 
 const view = (quorate: boolean, fencing: Request[], members = [1]): ClusterView => ({
-  ...{ at: 0, engine: "running", clusterName: "pair", nodeName: "alpha", confDigest: null },
+  at: 0,
+  engine: "running",
+  clusterName: "pair",
+  nodeName: "alpha",
+  confDigest: null,
   membership: {
-    ...{ nodeId: 1, quorate, expectedVotes: 2, totalVotes: members.length, members },
-    ...{ tokenMs: null, consensusMs: null, links: [] },
+    nodeId: 1,
+    quorate,
+    expectedVotes: 2,
+    totalVotes: members.length,
+    members,
+    tokenMs: null,
+    consensusMs: null,
+    links: [],
   },
   pacemaker: { ...status, epoch: null, fencing },
 });

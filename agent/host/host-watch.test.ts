@@ -34,7 +34,9 @@ function watched() {
     failed: (what) => () => failed(what),
   });
   return {
-    ...{ watch, taken, failed },
+    watch,
+    taken,
+    failed,
     pull: () => {
       carrier = false;
       watch.triggerInterfaces();

@@ -71,7 +71,9 @@ export function failureRecord(
     `/lrm_resource[@id=${quoted(resource)}]${stands(last)}${stands(check)}`,
   ].join("");
   const element = (name: string, attributes: Record<string, string>, children: XmlElement[] = []) => ({
-    ...{ name, attributes, children },
+    name,
+    attributes,
+    children,
     text: "",
   });
   return {

@@ -120,7 +120,8 @@ describe("what real hosts answered", () => {
     const web = { resource: "Web", from: "alpha", to: "bravo" };
     expect(told('<rsc_action action="recover" resource="Web" node="alpha"/>')).toEqual({
       ...web,
-      ...{ action: "recover", to: "alpha" },
+      action: "recover",
+      to: "alpha",
     });
     expect(told('<rsc_action action="recover" resource="Web" source="alpha" dest="bravo"/>')).toEqual({
       ...web,
@@ -132,7 +133,8 @@ describe("what real hosts answered", () => {
     });
     expect(told('<rsc_action action="restart" resource="Web" source="alpha" reason="r"/>')).toEqual({
       ...web,
-      ...{ action: "restart", to: "alpha" },
+      action: "restart",
+      to: "alpha",
     });
     expect(told('<rsc_action action="start" resource="Web" node="alpha" blocked="true"/>')).toMatchObject({
       action: "blocked",
@@ -141,7 +143,7 @@ describe("what real hosts answered", () => {
       told(
         '<rsc_action action="promote" resource="Web" role="Unpromoted" next-role="Promoted" source="alpha"/>',
       ),
-    ).toEqual({ ...web, ...{ action: "promote", from: null, to: "alpha" } });
+    ).toEqual({ ...web, action: "promote", from: null, to: "alpha" });
     expect(told('<node_action task="Fence (reboot)" node="alpha" reason="r"/>')).toMatchObject({
       action: "fence",
       from: "alpha",

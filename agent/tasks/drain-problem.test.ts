@@ -2,14 +2,29 @@ import { expect, test } from "vitest";
 import { drainProblem } from "@/agent/tasks/drain-problem";
 
 const resource = (name: string, state: { blocked?: boolean; managed?: boolean; pending?: string } = {}) => ({
-  ...{ name, type: "ocf:heartbeat:nginx", group: null, role: "started" as const, targetRole: null },
-  ...{ active: true, managed: true, failed: false, failureIgnored: false, blocked: false, orphaned: false },
-  ...{ pending: null, nodes: ["alpha"] },
+  name,
+  type: "ocf:heartbeat:nginx",
+  group: null,
+  role: "started" as const,
+  targetRole: null,
+  active: true,
+  managed: true,
+  failed: false,
+  failureIgnored: false,
+  blocked: false,
+  orphaned: false,
+  pending: null,
+  nodes: ["alpha"],
   ...state,
 });
 const stop = {
-  ...{ resource: "Web", node: "alpha", operation: "stop", exitCode: 1, exitText: "error" },
-  ...{ reason: "the process does not end", at: 1 },
+  resource: "Web",
+  node: "alpha",
+  operation: "stop",
+  exitCode: 1,
+  exitText: "error",
+  reason: "the process does not end",
+  at: 1,
 };
 const problemOf = (resources: ReturnType<typeof resource>[], isIdle = false) => {
   const left = resources.map(({ name }) => name);

@@ -3,7 +3,13 @@ import { ClusterIdle } from "@/agent/pacemaker/cluster-idle";
 import { failureOf } from "@/agent/tasks/given-up";
 
 const failed = (node: string, at: number, reason = "") => ({
-  ...{ resource: "Web-Server", node, operation: "start", exitCode: 5, exitText: "not installed", reason, at },
+  resource: "Web-Server",
+  node,
+  operation: "start",
+  exitCode: 5,
+  exitText: "not installed",
+  reason,
+  at,
 });
 
 test("what failed is named with all its nodes and the newest reason; without a failure nothing is made up", () => {

@@ -119,7 +119,9 @@ export const validateResource: Executor<"resource.validate"> = async ({ type, pa
       ? await run("monitor", { ...(configfile ? { configfile } : {}), CRM_meta_interval: "0" })
       : null;
   return {
-    ...{ valid, supported: !unsupported, output: said },
+    valid,
+    supported: !unsupported,
+    output: said,
     running: probe && probe.exitCode !== OCF_NOT_RUNNING,
   };
 };

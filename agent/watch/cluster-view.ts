@@ -70,7 +70,9 @@ async function readPacemaker({
   if (!cib) return { ...status, epoch };
   waker.follow(cib);
   return {
-    ...{ ...status, epoch, failoverCounts: failoverCounts(cib, Date.now()) },
+    ...status,
+    epoch,
+    failoverCounts: failoverCounts(cib, Date.now()),
     promotionScores: promotionScores(cib),
     paths: networks.follow(cib, ownName.now),
     watches: await processes.follow(cib, ownName.now, status.resources),

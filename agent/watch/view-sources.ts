@@ -40,8 +40,13 @@ export function startViewSources({ events, reporter, changed }: Parts): ViewSour
     told: ({ resource, pid, at }) => {
       log.warn({ resource, pid }, "a resource's process ended; reported to Pacemaker");
       events.record({
-        ...{ at, kind: "resource-failed", node: os.hostname(), resource, durationMs: null },
-        ...{ params: { task: "watch", rc: 7, pid }, text: `process ${pid} ended` },
+        at,
+        kind: "resource-failed",
+        node: os.hostname(),
+        resource,
+        durationMs: null,
+        params: { task: "watch", rc: 7, pid },
+        text: `process ${pid} ended`,
       });
       changed();
     },
@@ -61,7 +66,11 @@ export function startViewSources({ events, reporter, changed }: Parts): ViewSour
   const pacemaker = new PacemakerReader(paths.pacemakerReader);
   shareReader(pacemaker);
   return {
-    ...{ processes, networks, fitness, corosync, pacemaker },
+    processes,
+    networks,
+    fitness,
+    corosync,
+    pacemaker,
     waker: new ControllerWaker(),
     services: () => reporter.host?.services ?? null,
   };

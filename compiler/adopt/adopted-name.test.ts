@@ -15,8 +15,11 @@ import { type Definition, definitionSchema } from "@/protocol/definition";
 const confOf = (definition: Definition) => compile(definition, "masked").corosyncConf;
 const charlie = {
   node: {
-    ...{ name: "charlie", nodeId: 3, serverId: "6f6f4a62-6a0c-4f0f-8b35-4f9a4b1f0003" },
-    ...{ description: "", paused: null },
+    name: "charlie",
+    nodeId: 3,
+    serverId: "6f6f4a62-6a0c-4f0f-8b35-4f9a4b1f0003",
+    description: "",
+    paused: null,
   },
   interfaces: { link0: { adapter: "eth0", address: "192.0.2.13" } },
   plugs: {},

@@ -19,7 +19,9 @@ import type { Edit } from "@/protocol/edit";
 import { fencingEdits } from "@/protocol/fencing";
 
 const servers = ["alpha", "bravo"].map((hostname, place) => ({
-  ...{ serverId: `6f6f4a62-6a0c-4f0f-8b35-4f9a4b1f000${place + 1}`, hostname, resolved: {} },
+  serverId: `6f6f4a62-6a0c-4f0f-8b35-4f9a4b1f000${place + 1}`,
+  hostname,
+  resolved: {},
   interfaces: [{ name: "eth0", addresses: [{ address: `192.0.2.${11 + place}`, prefix: 24 }] }],
 }));
 
@@ -95,8 +97,13 @@ describe("a corosync.conf of others is understood as Corosync does", () => {
     }));
     const edits: Edit[] = [
       {
-        ...{ type: "add-network", name: "Second", description: "", enabled: true, role: "private" },
-        ...{ subnet: "10.9.0.0/24", interfaces: second },
+        type: "add-network",
+        name: "Second",
+        description: "",
+        enabled: true,
+        role: "private",
+        subnet: "10.9.0.0/24",
+        interfaces: second,
       },
       { type: "set-network-order", networks: ["Second", "link0"] },
     ];
@@ -161,8 +168,14 @@ describe("a CIB of others", () => {
     const found = adopted({ cib: "fence-device-in-clone.xml" });
     expect(groupsIn(found)).toEqual([]);
     const changed = applyFencingEdit(found, {
-      ...{ type: "set-fence-device", device: "power", name: "power", fenceType: "fence_ipmilan" },
-      ...{ parameters: { ip: "192.0.2.99" }, secretParameters: [], plugs: { alpha: "1" }, delay: null },
+      type: "set-fence-device",
+      device: "power",
+      name: "power",
+      fenceType: "fence_ipmilan",
+      parameters: { ip: "192.0.2.99" },
+      secretParameters: [],
+      plugs: { alpha: "1" },
+      delay: null,
     });
     expect(fenceDevicesOf(changed)).toMatchObject([
       { name: "power", parameters: { ip: "192.0.2.99" }, plugs: { alpha: "1" } },
@@ -184,8 +197,14 @@ describe("a CIB of others", () => {
     for (const { name } of fenceDevicesOf(found)) {
       const { fenceType, plugs, delay } = fenceDeviceProperties(found, name);
       const edit = fencingEdits[0].parse({
-        ...{ type: "set-fence-device", device: name, name, fenceType, plugs, delay },
-        ...{ parameters: { hostname: "power.example.com" }, secretParameters: [] },
+        type: "set-fence-device",
+        device: name,
+        name,
+        fenceType,
+        plugs,
+        delay,
+        parameters: { hostname: "power.example.com" },
+        secretParameters: [],
       });
       const changed = fenceDeviceProperties(applyFencingEdit(found, edit), name);
       expect(changed).toMatchObject({ fenceType, plugs, parameters: { hostname: "power.example.com" } });
@@ -220,7 +239,8 @@ describe("a CIB of others", () => {
     ];
     for (const own of leftAlone) expect(parametersOf(own)[0]).toEqual(own);
     expect(parametersOf({ pcmk_host_check: "dynamic-list", pcmk_delay_base: "5s" })[1]).toEqual({
-      ...{ pcmk_host_check: "dynamic-list", pcmk_delay_base: "5s" },
+      pcmk_host_check: "dynamic-list",
+      pcmk_delay_base: "5s",
     });
     // The list alone would have the device switch off a machine named charlie.
     expect(parametersOf({ pcmk_host_list: "alpha bravo" }, "3")).toEqual([

@@ -16,7 +16,9 @@ const cib = `<cib><configuration><crm_config/>
   <nodes><node id="1" uname="alpha"/><node id="2" uname="bravo"/></nodes>
   <resources/><constraints/></configuration></cib>`;
 const servers = names.map((hostname, place) => ({
-  ...{ serverId: server(place + 1), hostname, resolved: {} },
+  serverId: server(place + 1),
+  hostname,
+  resolved: {},
   interfaces: ["192.0.2", "198.51.100"].map((subnet, adapter) => ({
     name: `eth${adapter}`,
     addresses: [{ address: `${subnet}.${11 + place}`, prefix: 24 }],

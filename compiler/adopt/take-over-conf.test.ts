@@ -8,7 +8,9 @@ const server = (index: number) => `6f6f4a62-6a0c-4f0f-8b35-4f9a4b1f000${index}`;
 const subnets = ["192.0.2", "198.51.100", "203.0.113"];
 const interfaces = (subnet: number) =>
   ["alpha", "bravo"].map((node, index) => ({
-    ...{ node, adapter: `eth${subnet}`, address: `${subnets[subnet]}.${11 + index}` },
+    node,
+    adapter: `eth${subnet}`,
+    address: `${subnets[subnet]}.${11 + index}`,
   }));
 const ours = definitionSchema.parse({
   name: "shop",
@@ -35,7 +37,9 @@ const ours = definitionSchema.parse({
   configuration: {},
 });
 const servers = [0, 1].map((index) => ({
-  ...{ serverId: server(index), hostname: ["alpha", "bravo"][index] ?? "", resolved: {} },
+  serverId: server(index),
+  hostname: ["alpha", "bravo"][index] ?? "",
+  resolved: {},
   interfaces: subnets.map((subnet, adapter) => ({
     name: `eth${adapter}`,
     addresses: [{ address: `${subnet}.${11 + index}`, prefix: 24 }],

@@ -36,15 +36,23 @@ quorum {
 `;
 const network = (name: string, link: number | null, priority: number, start: string) =>
   networkDefinitionSchema.parse({
-    ...{ name, role: "mixed", priority, link, subnet: `${start}.0/24` },
+    name,
+    role: "mixed",
+    priority,
+    link,
+    subnet: `${start}.0/24`,
     interfaces: ["alpha", "bravo"].map((node, index) => ({
-      ...{ node, adapter: "eth0", address: `${start}.${11 + index}` },
+      node,
+      adapter: "eth0",
+      address: `${start}.${11 + index}`,
     })),
   });
 const adopted = definitionSchema.parse({
   name: "shop",
   nodes: ["alpha", "bravo"].map((name, index) => ({
-    ...{ name, nodeId: index + 1, serverId: `6f6f4a62-6a0c-4f0f-8b35-4f9a4b1f000${index}` },
+    name,
+    nodeId: index + 1,
+    serverId: `6f6f4a62-6a0c-4f0f-8b35-4f9a4b1f000${index}`,
   })),
   networks: [network("link0", 0, 1, "198.51.100"), network("link1", 1, 2, "192.0.2")],
   timing: { tokenMs: 3000 },

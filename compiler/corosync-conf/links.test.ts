@@ -12,7 +12,11 @@ function network(name: string, third: number, more: Partial<NetworkDefinition> =
     address: `192.0.${third}.${11 + index}`,
   }));
   return networkDefinitionSchema.parse({
-    ...{ name, role: "mixed", priority: third, subnet: `192.0.${third}.0/24`, interfaces },
+    name,
+    role: "mixed",
+    priority: third,
+    subnet: `192.0.${third}.0/24`,
+    interfaces,
     ...more,
   });
 }

@@ -16,8 +16,11 @@ const grown = (definition: Definition) =>
   afterCompiling(
     withNode(definition, {
       node: {
-        ...{ name: "charlie", nodeId: 3, serverId: "6f6f4a62-6a0c-4f0f-8b35-4f9a4b1f0003" },
-        ...{ description: "", paused: null },
+        name: "charlie",
+        nodeId: 3,
+        serverId: "6f6f4a62-6a0c-4f0f-8b35-4f9a4b1f0003",
+        description: "",
+        paused: null,
       },
       interfaces: { link0: { adapter: "eth0", address: "192.0.2.13" } },
       plugs: {},

@@ -36,9 +36,12 @@ export function timingStages(from: Timing, to: Timing, nodes: number): Timing[] 
     }
     const coefficientMs = to.coefficientMs ?? DEFAULT_COEFFICIENT_MS;
     const stage: Timing = {
-      ...{ tokenMs: tokenMs - extra * coefficientMs, coefficientMs: to.coefficientMs },
+      tokenMs: tokenMs - extra * coefficientMs,
+      coefficientMs: to.coefficientMs,
       // A short consensus is for a token that is short already.
-      ...{ consensusMs: null, pingTimeoutMs, linkMode: to.linkMode },
+      consensusMs: null,
+      pingTimeoutMs,
+      linkMode: to.linkMode,
       pingIntervalMs: Math.max(PING_MIN_MS, goal.pingIntervalMs),
     };
     stages.push(stage);

@@ -59,8 +59,10 @@ describe("an edit", () => {
     const again = applyEdit(never, { type: "set-restarts", resource: "Server", restarts });
     expect(again.configuration).toEqual(limited.configuration);
     const timed = applyEdit(definition, {
-      ...{ type: "set-timing", resource: "Server" },
-      ...{ monitorSeconds: 7, pendingTimeoutSeconds: 90 },
+      type: "set-timing",
+      resource: "Server",
+      monitorSeconds: 7,
+      pendingTimeoutSeconds: 90,
     });
     expect(resourceProperties(timed, "Server")).toMatchObject({
       monitorSeconds: 7,
@@ -126,9 +128,22 @@ describe("an edit", () => {
 
 it("Pacemaker's durations are read in seconds", () => {
   const read = {
-    ...{ "20": 20, "20s": 20, " 5min": 300, "1h": 3600, "500ms": 0.5, "500msec": 0.5, "30 seconds": 30 },
-    ...{ "2 Minutes": 120, "1.5s": 1, PT30S: 30, PT1H30M: 5400, P1D: 86_400 },
-    ...{ never: null, "": null, P: null, "10 fortnights": null },
+    "20": 20,
+    "20s": 20,
+    " 5min": 300,
+    "1h": 3600,
+    "500ms": 0.5,
+    "500msec": 0.5,
+    "30 seconds": 30,
+    "2 Minutes": 120,
+    "1.5s": 1,
+    PT30S: 30,
+    PT1H30M: 5400,
+    P1D: 86_400,
+    never: null,
+    "": null,
+    P: null,
+    "10 fortnights": null,
   };
   expect(Object.fromEntries(Object.keys(read).map((text) => [text, secondsOf(text)]))).toEqual(read);
   expect(secondsOf(undefined)).toBeNull();

@@ -168,7 +168,10 @@ export function groupProperties(definition: Definition, name: string): GroupProp
   if (!group) throw unknownObject(name);
   const { description, preferredOwners } = group;
   return {
-    ...{ name, description, preferredOwners, failback: failbackOf(definition, name) },
+    name,
+    description,
+    preferredOwners,
+    failback: failbackOf(definition, name),
     possibleOwners: possibleOwnersOf(definition, name),
     failoverLimit: failoverLimitOf(definition, name),
     watchedNetworks: networkWatchOf(definition, name),
@@ -182,7 +185,11 @@ export function resourceProperties(definition: Definition, name: string): Resour
   if (!resource || primitive?.element !== "primitive") throw unknownObject(name);
   const { description, type, parameters } = resource;
   return {
-    ...{ name, description, type, parameters, ...policyOf(definition, primitive) },
+    name,
+    description,
+    type,
+    parameters,
+    ...policyOf(definition, primitive),
     ...healthChecksOf(primitive, operationDefaultsOf(definition).timeout),
     possibleOwners: possibleOwnersOf(definition, name),
     critical: isCritical(definition, primitive),

@@ -76,7 +76,10 @@ function readGroups(definition: Definition): GroupObject[] {
   const full = resources.flatMap((resource) => groupOf(definition, resource) ?? []);
   const empty = definition.notes.emptyGroups.map(
     ({ name, description, preferredOwners, online }): GroupObject => ({
-      ...{ name, description, preferredOwners, online },
+      name,
+      description,
+      preferredOwners,
+      online,
       kind: "group",
       maintenance: false,
       resources: [],

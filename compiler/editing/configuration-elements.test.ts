@@ -49,13 +49,19 @@ describe("the elements of a configuration", () => {
   it("are changed one by one, the rest to the letter", () => {
     const xml = elementXml(definition, "constraints", "by-ticket").replace('ticket="site"', 'ticket="other"');
     const edited = applyElementEdit(definition, {
-      ...{ type: "set-element", section: "constraints", id: "by-ticket" },
+      type: "set-element",
+      section: "constraints",
+      id: "by-ticket",
       xml,
     });
     expect(changesBetween(definition.configuration, edited.configuration)).toEqual([
       {
-        ...{ object: "by-ticket", element: "rsc_ticket", what: "changed", field: "ticket" },
-        ...{ ours: "site", theirs: "other" },
+        object: "by-ticket",
+        element: "rsc_ticket",
+        what: "changed",
+        field: "ticket",
+        ours: "site",
+        theirs: "other",
       },
     ]);
   });
@@ -63,7 +69,9 @@ describe("the elements of a configuration", () => {
   it("come and go", () => {
     const xml = '<rsc_location id="away" rsc="A" node="alpha" score="-INFINITY"/>';
     const added = applyElementEdit(definition, {
-      ...{ type: "set-element", section: "constraints", id: null },
+      type: "set-element",
+      section: "constraints",
+      id: null,
       xml,
     });
     expect(listElements(added).map(({ id }) => id)).toContain("away");
@@ -91,7 +99,9 @@ describe("the elements of a configuration", () => {
         const whatever: Definition = { ...base, configuration };
         for (const { section, id } of listElements(whatever)) {
           const same = applyElementEdit(whatever, {
-            ...{ type: "set-element", section, id },
+            type: "set-element",
+            section,
+            id,
             xml: elementXml(whatever, section, id),
           });
           expect(changesBetween(whatever.configuration, same.configuration)).toEqual([]);

@@ -129,7 +129,11 @@ export function dependencyConstraints(definition: Definition, of: string, on: st
     kind: "Mandatory",
   };
   const together = {
-    ...{ element: "rsc_colocation", id: ids.together, resource: of, withResource: on, score: "INFINITY" },
+    element: "rsc_colocation",
+    id: ids.together,
+    resource: of,
+    withResource: on,
+    score: "INFINITY",
   };
   return [...(said.has("order") ? [] : [order]), ...(said.has("together") ? [] : [together])].map((each) =>
     constraintSchema.parse(each),

@@ -62,7 +62,11 @@ export function withNode(definition: Definition, added: AddedNode): Definition {
     (definition, { name, type, ...device }, index) =>
       inPart(`fenceDevices.${index}`, () =>
         applyFencingEdit(definition, {
-          ...{ type: "set-fence-device", device: null, name, fenceType: type, delay: null },
+          type: "set-fence-device",
+          device: null,
+          name,
+          fenceType: type,
+          delay: null,
           ...device,
         }),
       ),

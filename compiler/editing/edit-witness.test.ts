@@ -11,8 +11,11 @@ const witness = { serverId: "0f6f4a62-6a0c-4f0f-8b35-4f9a4b1f0077", address: "20
 const two = triedDefinition();
 const three = withNode(two, {
   node: {
-    ...{ name: "gamma", nodeId: 9, serverId: "0f6f4a62-6a0c-4f0f-8b35-4f9a4b1f0099" },
-    ...{ description: "", paused: null },
+    name: "gamma",
+    nodeId: 9,
+    serverId: "0f6f4a62-6a0c-4f0f-8b35-4f9a4b1f0099",
+    description: "",
+    paused: null,
   },
   interfaces: {},
   plugs: {},

@@ -12,8 +12,14 @@ import { DELAY_WRAPPER, delayOfMilliseconds } from "@/protocol/head-start";
 const inSeconds = { node: "alpha", seconds: 3 };
 const exact = delayOfMilliseconds("alpha", 1300);
 const device = (delay: FenceDelay | null, changes: object = {}): Edit => ({
-  ...{ type: "set-fence-device", device: null, name: "Switch", fenceType: "fence_apc", delay },
-  ...{ parameters: { ip: "192.0.2.9" }, secretParameters: ["password"], plugs: { alpha: "1", beta: "2" } },
+  type: "set-fence-device",
+  device: null,
+  name: "Switch",
+  fenceType: "fence_apc",
+  delay,
+  parameters: { ip: "192.0.2.9" },
+  secretParameters: ["password"],
+  plugs: { alpha: "1", beta: "2" },
   ...changes,
 });
 const plain = applyEdit(triedDefinition(), device(inSeconds));

@@ -12,9 +12,15 @@ const definition = triedDefinition();
 const xmlOf = (edited: typeof definition) => compile(edited, "masked").configuration.replace(/>\s+</g, "><");
 type DeviceEdit = Extract<Edit, { type: "set-fence-device" }>;
 const device = (changes: Partial<DeviceEdit> = {}): DeviceEdit => ({
-  ...{ type: "set-fence-device", device: null, name: "Switch", fenceType: "fence_ipmilan" },
-  ...{ parameters: { ip: "192.0.2.9" }, secretParameters: ["password"], plugs: { alpha: "1", beta: "2" } },
-  ...{ delay: { node: "alpha", seconds: 3 }, ...changes },
+  type: "set-fence-device",
+  device: null,
+  name: "Switch",
+  fenceType: "fence_ipmilan",
+  parameters: { ip: "192.0.2.9" },
+  secretParameters: ["password"],
+  plugs: { alpha: "1", beta: "2" },
+  delay: { node: "alpha", seconds: 3 },
+  ...changes,
 });
 const fieldsOf = (edit: Edit, on = definition) => {
   try {
@@ -66,7 +72,9 @@ describe("a fence device", () => {
         (changes) => {
           const all = changes.map(([parameters, plugs, secretParameters], i) =>
             device({
-              ...{ parameters, plugs, secretParameters },
+              parameters,
+              plugs,
+              secretParameters,
               delay: null,
               device: i === 0 ? null : "Switch",
             }),

@@ -210,7 +210,9 @@ function withLevels(definition: Definition, node: string, levels: readonly strin
   );
   const made = levels.map((devices, i) => ({
     id: `fencing-level.${node}.${i + 1}`,
-    ...{ target: node, index: i + 1, devices },
+    target: node,
+    index: i + 1,
+    devices,
   }));
   return {
     ...definition,

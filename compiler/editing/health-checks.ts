@@ -85,9 +85,12 @@ export function withHealthChecks(primitive: Primitive, { looksAlive, isAlive }: 
   const used = new Set(kept.map((each) => (isNative(each) ? "" : each.id)));
   const made = (name: string): CibOperation => ({
     id: freeId(`${primitive.id}.${name}`, used),
-    ...{ name: "monitor", interval: "0s" },
+    name: "monitor",
+    interval: "0s",
     ...(onFail === undefined ? {} : { onFail }),
-    ...{ metaAttributes: [], instanceAttributes: [], other: [] },
+    metaAttributes: [],
+    instanceAttributes: [],
+    other: [],
   });
   const added = [
     ...(looksAlive && !shallow ? [timed(made("monitor"), looksAlive)] : []),

@@ -42,7 +42,8 @@ describe("pcmk_host_map", () => {
     const [device] = fenceDevicesOf(found);
     const added = withNode(found, {
       node: { ...(first ?? never()), name: "later", nodeId: 9, serverId: crypto.randomUUID() },
-      ...{ interfaces: {}, plugs: { [device?.name ?? ""]: "VM later" } },
+      interfaces: {},
+      plugs: { [device?.name ?? ""]: "VM later" },
     });
     expect(mapOf(added)).toBe(`${first?.name}:VM\\ one;${second?.name}:VM\\ two;later:VM\\ later`);
     expect(mapOf(withoutNode(added, first?.name ?? ""))).toBe(`${second?.name}:VM\\ two;later:VM\\ later`);

@@ -13,7 +13,10 @@ import { toProblem } from "@/protocol/problem";
 const definition = triedDefinition();
 const xmlOf = (edited: Definition) => compile(edited, "masked").configuration.replace(/>\s+</g, "><");
 const path = (network: string, targets: string[], patienceSeconds = 3): Edit => ({
-  ...{ type: "set-network-path", network, targets, patienceSeconds },
+  type: "set-network-path",
+  network,
+  targets,
+  patienceSeconds,
 });
 const networkOf = (of: Definition, name: string) =>
   of.networks.find((network) => network.name === name) ?? expect.fail(`no network ${name}`);
@@ -66,7 +69,11 @@ it("follows its network to another subnet and name, and goes with it", () => {
   ]);
   const { link: _, priority: __, ...values } = networkOf(before, "Public");
   const moved = applyEdit(before, {
-    ...{ type: "set-network", network: "Public", ...values, name: "Clients", subnet: "203.0.113.0/24" },
+    type: "set-network",
+    network: "Public",
+    ...values,
+    name: "Clients",
+    subnet: "203.0.113.0/24",
     interfaces: values.interfaces.map((each, i) => ({ ...each, address: `203.0.113.${i + 1}` })),
   });
   expect(pathOf(moved, "Clients")).toEqual({ targets: ["192.0.2.1"], patienceSeconds: 7 });
@@ -89,7 +96,9 @@ describe("what would answer without the network", () => {
 
   it("a group's own address, however it is written", () => {
     const address = (ip: string): Edit => ({
-      ...{ type: "set-parameters", resource: "Server", parameters: { ip } },
+      type: "set-parameters",
+      resource: "Server",
+      parameters: { ip },
     });
     const six = applyEdit(definition, address("2001:db8::0:5"));
     const network = { ...networkOf(six, "Public"), subnet: "2001:db8:0:0:0:0:0:0/64" };

@@ -39,7 +39,11 @@ it("follows its network to another subnet and name, and goes with it", () => {
   const network = before.networks.find(({ name }) => name === "Public") ?? expect.fail("no network Public");
   const { link: _, priority: __, ...values } = network;
   const moved = applyEdit(before, {
-    ...{ type: "set-network", network: "Public", ...values, name: "Clients", subnet: "203.0.113.0/24" },
+    type: "set-network",
+    network: "Public",
+    ...values,
+    name: "Clients",
+    subnet: "203.0.113.0/24",
     interfaces: network.interfaces.map((each, i) => ({ ...each, address: `203.0.113.${i + 1}` })),
   });
   expect(watched(moved).sort()).toEqual(["Clients", "Private"]);

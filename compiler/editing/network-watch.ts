@@ -98,7 +98,9 @@ function rule(group: string, subnet: string): Location {
   const id = `network-watch.${group}.${subnet.replace(/[^\w.]/g, "_")}`;
   const attribute = networkAttribute(subnet);
   const expression = (end: string, rest: object) => ({
-    ...{ element: "expression", id: `${id}.${end}`, attribute },
+    element: "expression",
+    id: `${id}.${end}`,
+    attribute,
     ...rest,
   });
   return locationSchema.parse({
@@ -107,7 +109,10 @@ function rule(group: string, subnet: string): Location {
     resource: group,
     rules: [
       {
-        ...{ element: "rule", id: `${id}.rule`, score: SCORE, booleanOperator: "or" },
+        element: "rule",
+        id: `${id}.rule`,
+        score: SCORE,
+        booleanOperator: "or",
         conditions: [
           expression("untold", { operation: "not_defined" }),
           expression("here", { operation: "ne", value: NETWORK_LOST }),

@@ -8,12 +8,17 @@ const plugsOf = (definition: ReturnType<typeof triedDefinition>) =>
   Object.fromEntries(fenceDevicesOf(definition).map(({ name, plugs }) => [name, Object.keys(plugs)]));
 
 const board = {
-  ...{ name: "fence-gamma", type: "fence_idrac", parameters: { ip: "192.0.2.23", lanplus: "1" } },
-  ...{ secretParameters: ["password"], plugs: { gamma: "gamma" } },
+  name: "fence-gamma",
+  type: "fence_idrac",
+  parameters: { ip: "192.0.2.23", lanplus: "1" },
+  secretParameters: ["password"],
+  plugs: { gamma: "gamma" },
 };
 const added = {
   node: { name: "gamma", nodeId: 9, serverId: crypto.randomUUID(), description: "", paused: null },
-  ...{ interfaces: {}, plugs: {}, fenceDevices: [board] },
+  interfaces: {},
+  plugs: {},
+  fenceDevices: [board],
 };
 
 test("a node that joins brings its own management board, which goes with it", () => {

@@ -225,7 +225,8 @@ describe("how a failure is noticed", () => {
   const set = (detection: Detection, pidFile: string | null = null): Edit => ({
     type: "set-detection",
     resource: "Server",
-    ...{ detection, pidFile },
+    detection,
+    pidFile,
   });
   const edited = (...edits: Edit[]) => edits.reduce(applyEdit, definition);
   const shown = (...edits: Edit[]) => {
@@ -269,12 +270,15 @@ describe("how a failure is noticed", () => {
 
 it("values out of range are refused by the schema, from any client", () => {
   const limit = (threshold: unknown, periodHours: unknown) => ({
-    ...{ type: "set-failover-limit", group: "Web" },
+    type: "set-failover-limit",
+    group: "Web",
     limit: { threshold, periodHours },
   });
   const checks = (looksAlive: unknown, isAlive: unknown = null) => ({
-    ...{ type: "set-health-checks", resource: "Server" },
-    ...{ looksAlive, isAlive },
+    type: "set-health-checks",
+    resource: "Server",
+    looksAlive,
+    isAlive,
   });
   const good = [limit(0, 0), limit(1000, 1193), checks({ seconds: 1, timeoutSeconds: 86_400 })];
   for (const edit of good) expect(editSchema.safeParse(edit).success).toBe(true);

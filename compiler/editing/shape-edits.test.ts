@@ -28,7 +28,10 @@ const problemOf = (...edits: Edit[]) => {
   throw new Error("nothing was refused");
 };
 const changeGroup = (resource: string, group: string | null, before: string | null = null): Edit => ({
-  ...{ type: "change-group", resource, group, before },
+  type: "change-group",
+  resource,
+  group,
+  before,
 });
 const depends = (resource: string, on: string): Edit => ({ type: "add-dependency", resource, on });
 
@@ -89,8 +92,13 @@ describe("a dependency", () => {
   it("between groups is an order and a colocation, and is removed without a trace", () => {
     const made = edited(depends("Alone", "Address"));
     expect(dependenciesOf(made, "Alone").on).toContainEqual({
-      ...{ name: "Address", through: null, noted: false, order: "Mandatory", together: "INFINITY" },
-      ...{ constraints: ["depends.Alone.Address.order", "depends.Alone.Address.together"], shared: false },
+      name: "Address",
+      through: null,
+      noted: false,
+      order: "Mandatory",
+      together: "INFINITY",
+      constraints: ["depends.Alone.Address.order", "depends.Alone.Address.together"],
+      shared: false,
     });
     const back = applyEdit(made, { type: "remove-dependency", resource: "Alone", on: "Address" });
     expect(back).toEqual(definition);
@@ -105,7 +113,9 @@ describe("a dependency", () => {
     expect(neededBy.map(({ name }) => name)).toEqual(["Log", "Pool"]);
     const completed = edited(depends("Web", "Database"));
     expect(dependenciesOf(completed, "Server").on.at(-1)).toMatchObject({
-      ...{ order: "Mandatory", together: "INFINITY", constraints: ["near", "depends.Web.Database.order"] },
+      order: "Mandatory",
+      together: "INFINITY",
+      constraints: ["near", "depends.Web.Database.order"],
     });
     expect(dependenciesOf(definition, "Alone").on).toMatchObject([{ name: "Database", shared: true }]);
   });
@@ -135,7 +145,8 @@ describe("a dependency", () => {
       "dependency.unknown",
     );
     expect(problemOf({ type: "remove-dependency", resource: "Alone", on: "Database" })).toMatchObject({
-      ...{ code: "dependency.shared", params: { constraint: "set-order" } },
+      code: "dependency.shared",
+      params: { constraint: "set-order" },
     });
   });
 
@@ -169,7 +180,8 @@ describe("the order of members", () => {
       "Server",
     ]);
     expect(problemOf(order("Address", "Log", "Server"))).toMatchObject({
-      ...{ code: "order.contradicts", params: { resource: "Log", on: "Server" } },
+      code: "order.contradicts",
+      params: { resource: "Log", on: "Server" },
     });
     for (const names of [["Address"], ["Address", "Server", "Alone"], ["Address", "Server", "Server"], []])
       expect(problemOf(order(...names)).detail.fields).toEqual({ members: "order.members-differ" });
@@ -203,7 +215,8 @@ describe("deleting a resource", () => {
 
   it("is refused when other things would go than were confirmed", () => {
     expect(problemOf({ type: "delete-resource", resource: "Server", dependants: [] })).toMatchObject({
-      ...{ code: "delete.dependants-differ", params: { dependants: "Log" } },
+      code: "delete.dependants-differ",
+      params: { dependants: "Log" },
     });
     expect(problemOf({ type: "delete-resource", resource: "Web", dependants: [] }).code).toBe(
       "object.unknown",

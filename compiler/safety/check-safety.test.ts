@@ -48,8 +48,14 @@ describe("a change is refused when it would", () => {
 
   it("take a node's fencing away", () => {
     const edit: Edit = {
-      ...{ type: "set-fence-device", device: "Power", name: "Power", fenceType: "fence_ipmilan" },
-      ...{ parameters: {}, secretParameters: [], plugs: { alpha: "1", bravo: "2" }, delay: null },
+      type: "set-fence-device",
+      device: "Power",
+      name: "Power",
+      fenceType: "fence_ipmilan",
+      parameters: {},
+      secretParameters: [],
+      plugs: { alpha: "1", bravo: "2" },
+      delay: null,
     };
     expect(caused(cluster, applyEdits(cluster, [edit]))).toEqual([
       ["safety.node-unfenceable", { node: "charlie" }],
@@ -60,8 +66,14 @@ describe("a change is refused when it would", () => {
     const cloned = (plugs: Record<string, string>): Definition => {
       const { configuration, ...rest } = applyEdits(cluster, [
         {
-          ...{ type: "set-fence-device", device: "Power", name: "Power", fenceType: "fence_ipmilan" },
-          ...{ parameters: {}, secretParameters: [], plugs, delay: null },
+          type: "set-fence-device",
+          device: "Power",
+          name: "Power",
+          fenceType: "fence_ipmilan",
+          parameters: {},
+          secretParameters: [],
+          plugs,
+          delay: null,
         },
       ]);
       const resources = configuration.resources?.map((resource) =>

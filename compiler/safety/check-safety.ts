@@ -70,7 +70,9 @@ export function requireSafe(
   const { code, params, fallback: message } = first.phrase;
   const others = caused.slice(1).map((danger) => danger.phrase.fallback);
   throw new ProblemError({
-    ...{ code, message, params },
+    code,
+    message,
+    params,
     detail: {
       ...(fields.length > 0 && { fields: Object.fromEntries(fields) }),
       ...(others.length > 0 && { text: others.join("\n") }),

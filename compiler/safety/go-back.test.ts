@@ -43,8 +43,14 @@ describe("going back to a revision from before a node joined", () => {
   it("keeps a device of the node's own, with its password and level", () => {
     const own = applyEdits(rejoined, [
       {
-        ...{ type: "set-fence-device", device: null, name: "Board", fenceType: "fence_ipmilan", delay: null },
-        ...{ parameters: { ip: "198.51.100.93" }, secretParameters: ["password"], plugs: { charlie: "1" } },
+        type: "set-fence-device",
+        device: null,
+        name: "Board",
+        fenceType: "fence_ipmilan",
+        delay: null,
+        parameters: { ip: "198.51.100.93" },
+        secretParameters: ["password"],
+        plugs: { charlie: "1" },
       },
       { type: "set-fencing-levels", node: "charlie", levels: [["Board"], ["Power"]] },
     ]);
@@ -101,8 +107,14 @@ describe("going back among the same nodes", () => {
   it("does not bring back a device whose password was deleted with it", () => {
     const replaced = applyEdits(three, [
       {
-        ...{ type: "set-fence-device", device: null, name: "New", fenceType: "fence_apc", delay: null },
-        ...{ parameters: {}, secretParameters: [], plugs: { alpha: "1", bravo: "2", charlie: "3" } },
+        type: "set-fence-device",
+        device: null,
+        name: "New",
+        fenceType: "fence_apc",
+        delay: null,
+        parameters: {},
+        secretParameters: [],
+        plugs: { alpha: "1", bravo: "2", charlie: "3" },
       },
       { type: "remove-fence-device", device: "Power", confirmNoFencing: null },
     ]);

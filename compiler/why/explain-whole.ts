@@ -26,7 +26,9 @@ function ofCluster({ cluster, configuration }: WhyFacts): Finding[] {
   if (cluster.maintenance)
     found.push(
       against(phrase("why.maintenance.cluster"), {
-        ...{ do: "end-maintenance", kind: "cluster", name: cluster.name },
+        do: "end-maintenance",
+        kind: "cluster",
+        name: cluster.name,
       }),
     );
   if (cluster.quorum?.quorate === false && options["no-quorum-policy"] !== "ignore")

@@ -8,7 +8,13 @@ import type { AllocationScore, Finding } from "@/protocol/why";
 const common = { reason: null, since: null, description: "" };
 const up = (name: string, state: ClusterState["nodes"][string]["state"] = "up") => ({
   ...common,
-  ...{ name, nodeId: 1, serverId: name, state, dc: false, agent: "connected" as const, scheduling: null },
+  name,
+  nodeId: 1,
+  serverId: name,
+  state,
+  dc: false,
+  agent: "connected" as const,
+  scheduling: null,
 });
 const runs = (
   name: string,
@@ -16,20 +22,29 @@ const runs = (
   failCounts: ClusterState["resources"][string]["failCounts"] = [],
 ) => ({
   ...common,
-  ...{
-    name,
-    type: "ocf:heartbeat:nginx",
-    group: "Web",
-    state: "online" as const,
-    parameters: {},
-    maintenance: false,
-  },
-  ...{ owner: nodes[0] ?? null, nodes, promotedOn: [], failCounts, watches: [] },
+  name,
+  type: "ocf:heartbeat:nginx",
+  group: "Web",
+  state: "online" as const,
+  parameters: {},
+  maintenance: false,
+  owner: nodes[0] ?? null,
+  nodes,
+  promotedOn: [],
+  failCounts,
+  watches: [],
 });
 const group = (nodes: string[]) => ({
   ...common,
-  ...{ name: "Web", kind: "group" as const, state: "online" as const, owner: nodes[0] ?? null, nodes },
-  ...{ promotedOn: [], preferredOwners: [], resources: ["Address", "Server"], addresses: [] },
+  name: "Web",
+  kind: "group" as const,
+  state: "online" as const,
+  owner: nodes[0] ?? null,
+  nodes,
+  promotedOn: [],
+  preferredOwners: [],
+  resources: ["Address", "Server"],
+  addresses: [],
   lastFailover: null,
   maintenance: false,
 });
@@ -60,13 +75,11 @@ function told(options: {
     <resources><group id="Web">${meta("Web", cib.group)}${member("Address", cib.address)}${member("Server", cib.server)}</group></resources>
     <constraints>${cib.rules ?? ""}</constraints></configuration><status/></cib>`);
   const cluster = {
-    ...{
-      id: "c",
-      name: "pair",
-      maintenance: false,
-      drift: null,
-      fencing: { enabled: false, devices: [], history: [] },
-    },
+    id: "c",
+    name: "pair",
+    maintenance: false,
+    drift: null,
+    fencing: { enabled: false, devices: [], history: [] },
     quorum: { quorate: true, votes: 2, expected: 2, needed: 1 },
     nodes: { alpha: up("alpha"), bravo: up("bravo") },
     applications: {},

@@ -10,7 +10,9 @@ function stateWith(servers: [hostname: string, cluster: string | null, name: str
     const server = chosenServer(hostname, index, {});
     const existingCluster = { corosyncConf: cluster !== null, cib: cluster !== null, name };
     return {
-      ...{ ...server, id: hostname, ...(cluster !== null && { foundCluster: cluster }) },
+      ...server,
+      id: hostname,
+      ...(cluster !== null && { foundCluster: cluster }),
       report: server.report && { ...server.report, existingCluster },
     };
   });

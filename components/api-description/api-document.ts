@@ -8,7 +8,10 @@ const operationSchema = z.object({
   parameters: z
     .array(
       z.object({
-        ...{ name: z.string(), in: z.string(), required: z.boolean().default(false), schema: z.unknown() },
+        name: z.string(),
+        in: z.string(),
+        required: z.boolean().default(false),
+        schema: z.unknown(),
       }),
     )
     .default([]),
@@ -34,7 +37,9 @@ export function operationsIn(document: unknown): DescribedOperation[] {
   const { paths } = documentSchema.parse(document);
   return Object.entries(paths).flatMap(([path, methods]) =>
     Object.entries(methods).map(([method, operation]) => ({
-      ...{ id: operation.operationId, method: method.toUpperCase(), path },
+      id: operation.operationId,
+      method: method.toUpperCase(),
+      path,
       opensTo: opensTo(operation.security),
       parameters: operation.parameters.map(({ in: place, ...rest }) => ({ ...rest, place })),
       body: Object.values(operation.requestBody?.content ?? {})[0]?.schema,

@@ -64,7 +64,8 @@ export function AttentionLine({
             {acknowledged.until === null
               ? t("acknowledge.by", { user: acknowledged.by, reason: acknowledged.reason })
               : t("acknowledge.byUntil", {
-                  ...{ user: acknowledged.by, reason: acknowledged.reason },
+                  user: acknowledged.by,
+                  reason: acknowledged.reason,
                   until: instant(acknowledged.until),
                 })}
           </p>

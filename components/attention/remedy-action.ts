@@ -29,7 +29,8 @@ export function remedyAction(
       return {
         do: "go",
         place: {
-          ...{ kind: "logs", clusterId },
+          kind: "logs",
+          clusterId,
           ...(remedy.resource === null ? {} : { resource: remedy.resource }),
           ...(remedy.node === null ? {} : { node: remedy.node }),
         },
@@ -51,7 +52,8 @@ export function remedyAction(
     case "show-why":
       return verb("why", {
         kind: Object.hasOwn(groups, remedy.name) ? "group" : "resource",
-        ...{ clusterId, name: remedy.name },
+        clusterId,
+        name: remedy.name,
       });
     case "show":
       return { do: "go", place: { kind: remedy.kind, clusterId, name: remedy.name } };

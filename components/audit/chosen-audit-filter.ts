@@ -11,7 +11,13 @@ export interface ChosenAuditFilter {
   text: string;
 }
 export const anyEntry: ChosenAuditFilter = {
-  ...{ user: "", action: "", outcome: "", clusterId: "", from: "", to: "", text: "" },
+  user: "",
+  action: "",
+  outcome: "",
+  clusterId: "",
+  from: "",
+  to: "",
+  text: "",
 };
 
 /** The filter to ask the console with. */

@@ -26,7 +26,15 @@ export function ConfigurationElements({ clusterId }: { clusterId: string }) {
   );
   if (!stored.data) return <PropertiesPending title={t("title", { name })} error={stored.error} />;
   const reload = () => void stored.refetch();
-  return <Form key={stored.dataUpdatedAt} {...{ clusterId, name, listed: stored.data }} onReload={reload} />;
+  return (
+    <Form
+      key={stored.dataUpdatedAt}
+      clusterId={clusterId}
+      name={name}
+      listed={stored.data}
+      onReload={reload}
+    />
+  );
 }
 
 interface Props {

@@ -6,12 +6,10 @@ const queryKey = ["join-tokens"];
 /** The join tokens that there are, asked for anew when `joined` changes: servers use them up. */
 export const useJoinTokens = (joined: number) =>
   useQuery({
-    ...{
-      queryKey: [...queryKey, joined],
-      queryFn: () => callApi("listJoinTokens"),
-      staleTime: 0,
-      retry: false,
-    },
+    queryKey: [...queryKey, joined],
+    queryFn: () => callApi("listJoinTokens"),
+    staleTime: 0,
+    retry: false,
     placeholderData: (before) => before,
   });
 

@@ -13,7 +13,12 @@ function rowOf(changes: ConfigurationChange[], properties: PropertyChange[] = []
   return [...row.matchAll(/<td[^>]*>(.*?)<\/td>/g)].map(([, text]) => text ?? "");
 }
 const ofNetwork = (field: string, ours: string, theirs: string): ConfigurationChange => ({
-  ...{ object: "public", element: "network", what: "changed", field, ours, theirs },
+  object: "public",
+  element: "network",
+  what: "changed",
+  field,
+  ours,
+  theirs,
 });
 
 test("a network's role is translated, its name is not", () => {

@@ -41,10 +41,14 @@ export function FenceDeviceForm({ title, cluster, revision, before, onReload, ch
   const tested = cluster.fencing.devices[name]?.test;
   const findsOut = Object.keys(before.plugs).length === 0;
   const edit: Extract<Edit, { type: "set-fence-device" }> = {
-    ...{ type: "set-fence-device", device: name, name, fenceType: device.type },
+    type: "set-fence-device",
+    device: name,
+    name,
+    fenceType: device.type,
     parameters: device.parameters,
     secretParameters: [...new Set([...kept, ...Object.keys(secrets)])],
-    ...{ plugs, delay },
+    plugs,
+    delay,
   };
   const unchanged =
     Object.keys(secrets).length === 0 &&

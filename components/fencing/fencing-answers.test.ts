@@ -9,7 +9,10 @@ import {
 } from "@/components/fencing/fencing-answers";
 
 const answers: FencingAnswers = {
-  ...{ maker: "dell", type: "fence_idrac", parameters: {}, plugs: { alpha: "alpha" } },
+  maker: "dell",
+  type: "fence_idrac",
+  parameters: {},
+  plugs: { alpha: "alpha" },
   boards: { alpha: { ip: "192.0.2.21", username: "admin" } },
 };
 const metadata = { name: "fence_example", shortdesc: "", longdesc: "", parameters: [], actions: [] } as never;

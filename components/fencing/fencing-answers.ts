@@ -45,13 +45,19 @@ export function devicesOf(answers: FencingAnswers, secrets: Secrets, name: strin
   if (!isBoard(maker))
     return [
       {
-        ...{ name, type, parameters: answered(answers.parameters) },
-        ...{ secretParameters: secretParameters(name), plugs },
+        name,
+        type,
+        parameters: answered(answers.parameters),
+        secretParameters: secretParameters(name),
+        plugs,
       },
     ];
   return Object.keys(plugs).map((node) => ({
-    ...{ name: boardName(node), type, parameters: answered(answers.boards[node]) },
-    ...{ secretParameters: secretParameters(boardName(node)), plugs: { [node]: node } },
+    name: boardName(node),
+    type,
+    parameters: answered(answers.boards[node]),
+    secretParameters: secretParameters(boardName(node)),
+    plugs: { [node]: node },
   }));
 }
 

@@ -51,7 +51,8 @@ export function FencingFields(props: Props) {
     onSecrets({});
     onChange({
       ...answers,
-      ...{ maker: id, type: (chosen && typeFor(chosen, installed)) ?? "" },
+      maker: id,
+      type: (chosen && typeFor(chosen, installed)) ?? "",
       parameters: isBoard(chosen) ? {} : plainOnly(usualAnswers(chosen?.questions ?? [])),
       boards: {},
     });
@@ -106,9 +107,23 @@ export function FencingFields(props: Props) {
       ) : null}
       {maker && maker.types.length > 0 ? (
         isBoard(maker) ? (
-          <BoardAnswers {...{ maker, answers, secrets, onChange, onSecrets }} />
+          <BoardAnswers
+            maker={maker}
+            answers={answers}
+            secrets={secrets}
+            onChange={onChange}
+            onSecrets={onSecrets}
+          />
         ) : (
-          <SharedAnswers {...{ maker, name, answers, secrets, someNodes, onChange, onSecrets }} />
+          <SharedAnswers
+            maker={maker}
+            name={name}
+            answers={answers}
+            secrets={secrets}
+            someNodes={someNodes}
+            onChange={onChange}
+            onSecrets={onSecrets}
+          />
         )
       ) : null}
       {answers.maker === OTHER ? (

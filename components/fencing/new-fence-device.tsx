@@ -52,7 +52,10 @@ function NewDeviceForm({ cluster, revision, onReload }: Props) {
   const connected = nodes.filter(({ agent }) => agent === "connected").map(({ serverId }) => serverId);
   const [name, setName] = useState("");
   const [answers, setAnswers] = useState<FencingAnswers>({
-    ...{ maker: "", type: "", parameters: {}, boards: {} },
+    maker: "",
+    type: "",
+    parameters: {},
+    boards: {},
     plugs: Object.fromEntries(nodes.map((node) => [node.name, node.name])),
   });
   const [secrets, setSecrets] = useState<Secrets>({});
@@ -74,8 +77,13 @@ function NewDeviceForm({ cluster, revision, onReload }: Props) {
   const own = underFreeNames(answered, secrets, boards ? taken : []);
   const complete = fencingIsAnswered(fenced, secrets, name, metadata.data);
   const edits: Edit[] = own.devices.map(({ name: device, type, parameters, secretParameters, plugs }) => ({
-    ...{ type: "set-fence-device", device: null, name: device, fenceType: type },
-    ...{ parameters, secretParameters, plugs },
+    type: "set-fence-device",
+    device: null,
+    name: device,
+    fenceType: type,
+    parameters,
+    secretParameters,
+    plugs,
     delay: delay && delay.node in plugs ? delay : null,
   }));
   const turnsOn: Edit[] =

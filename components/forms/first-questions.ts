@@ -29,7 +29,9 @@ export const firstQuestions: Readonly<Record<string, readonly Question[]>> = {
   "ocf:heartbeat:apache": [configuration("configfile")],
   "ocf:heartbeat:pgsql": [
     {
-      ...{ parameter: "pgctl", label: "postgresVersion", placeholder: "15" },
+      parameter: "pgctl",
+      label: "postgresVersion",
+      placeholder: "15",
       within: ["/usr/lib/postgresql/", "/bin/pg_ctl"],
     },
     { parameter: "pgdata", label: "dataDirectory" },

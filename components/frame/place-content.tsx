@@ -97,7 +97,7 @@ export function PlaceContent() {
   if (place.kind === "history") {
     const { clusterId, about, incident } = place;
     // A new page for each address: another incident or object begins at its own time and filter.
-    return <HistoryPage key={addressOf(place)} {...{ clusterId, about, incident }} />;
+    return <HistoryPage key={addressOf(place)} clusterId={clusterId} about={about} incident={incident} />;
   }
   if (isOfFeature(place)) {
     const Page = pagesOfFeatures[place.kind];

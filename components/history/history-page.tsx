@@ -114,9 +114,19 @@ function Past({ clusterId, about, incident }: Props) {
         </fieldset>
       </header>
       <section aria-label={t("timeline")} className="border-line border-b bg-surface px-3 py-2">
-        <Timeline {...{ data, entries, window, now, instant }} onWindow={show} onChoose={choose}>
+        <Timeline
+          data={data}
+          entries={entries}
+          window={window}
+          now={now}
+          instant={instant}
+          onWindow={show}
+          onChoose={choose}
+        >
           <TimeSlider
-            {...{ window, instant, changes }}
+            window={window}
+            instant={instant}
+            changes={changes}
             endsNow={end === null}
             onChange={(at) => (at === null ? pastMoment.set(null) : choose(at))}
           />
@@ -133,7 +143,8 @@ function Past({ clusterId, about, incident }: Props) {
       </section>
       {instant === null ? null : (
         <PastView
-          {...{ clusterId, instant }}
+          clusterId={clusterId}
+          instant={instant}
           onChange={(at) => (at === null ? pastMoment.set(null) : choose(at))}
         />
       )}
@@ -159,7 +170,8 @@ function Past({ clusterId, about, incident }: Props) {
               label: t("incidents"),
               content: (
                 <IncidentsPage
-                  {...{ clusterId, incident }}
+                  clusterId={clusterId}
+                  incident={incident}
                   onWindow={(next) => show(within(next, now))}
                   onChoose={choose}
                 />

@@ -4,11 +4,15 @@ import type { HistoryEntry, Incident, Timeline } from "@/protocol/history";
 
 const entry = (at: number, kind: string, node: string, resource: string | null, durationMs = 0) =>
   ({
-    ...{ source: "event", at },
+    source: "event",
+    at,
     event: { kind, node, reporter: "bravo", resource, durationMs },
   }) as unknown as HistoryEntry;
 const incident = {
-  ...{ kind: "node", node: "alpha", subject: "alpha", rejoinedAt: 900 },
+  kind: "node",
+  node: "alpha",
+  subject: "alpha",
+  rejoinedAt: 900,
   phases: [
     { phase: "lost", at: 100, ms: null },
     { phase: "declared", at: 150, ms: 50 },
@@ -51,7 +55,10 @@ test("a crash: the node and what ran on it, by events alone; nothing is claimed 
 
 test("nodes have the states of the timeline above, and those of events where the console did not watch", () => {
   const timeline = {
-    ...{ from: 0, to: 1000, keptFrom: 0, completeFrom: 0 },
+    from: 0,
+    to: 1000,
+    keptFrom: 0,
+    completeFrom: 0,
     lanes: [
       { kind: "node", name: "alpha", parts: [{ from: 0, to: 120, state: "up" }] },
       { kind: "node", name: "bravo", parts: [{ from: 0, to: 1000, state: "up" }] },

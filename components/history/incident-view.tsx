@@ -86,7 +86,9 @@ export function IncidentView({
           {lanes.map((lane) => (
             <TimelineLane
               key={`${lane.kind} ${lane.name}`}
-              {...{ lane, window, onChoose }}
+              lane={lane}
+              window={window}
+              onChoose={onChoose}
               onRead={(shown, part) => setRead({ lane: shown, part })}
             />
           ))}

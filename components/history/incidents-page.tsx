@@ -39,7 +39,13 @@ export function IncidentsPage({
     );
   const found = listed ?? old.data;
   return found ? (
-    <IncidentView key={found.id} clusterId={clusterId} incident={found} {...{ onWindow, onChoose }} />
+    <IncidentView
+      key={found.id}
+      clusterId={clusterId}
+      incident={found}
+      onWindow={onWindow}
+      onChoose={onChoose}
+    />
   ) : (
     <p className="p-4 text-ink-soft">{t("noIncident")}</p>
   );

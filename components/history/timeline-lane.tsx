@@ -43,8 +43,12 @@ export function TimelineLane({
   };
   const told = (part: ShownPart) =>
     t(part.owner ? "partOn" : "part", {
-      ...{ lane: lane.name, state: word(lane.kind, part.state), owner: part.owner ?? "" },
-      ...{ from: moment(part.from), to: moment(part.to), took: seconds(part.to - part.from) },
+      lane: lane.name,
+      state: word(lane.kind, part.state),
+      owner: part.owner ?? "",
+      from: moment(part.from),
+      to: moment(part.to),
+      took: seconds(part.to - part.from),
     });
   return (
     <ul ref={list} aria-label={lane.name} className="relative h-5" onKeyDown={pressed} data-lane={lane.name}>

@@ -29,8 +29,13 @@ export function useExactInstant(): (instant: number) => string {
   return useCallback(
     (instant) =>
       new Intl.DateTimeFormat(locale, {
-        ...{ year: "numeric", month: "short", day: "numeric" },
-        ...{ hour: "2-digit", minute: "2-digit", second: "2-digit", hourCycle: "h23" },
+        year: "numeric",
+        month: "short",
+        day: "numeric",
+        hour: "2-digit",
+        minute: "2-digit",
+        second: "2-digit",
+        hourCycle: "h23",
         fractionalSecondDigits: 1,
       }).format(instant),
     [locale],

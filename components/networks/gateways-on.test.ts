@@ -27,7 +27,8 @@ it("the nodes' default gateways are proposed for the network they lie on", () =>
 
 it("empty fields are no targets, and without any there is nothing to be patient with", () => {
   expect(pathOf({ targets: ["", " 10.0.0.1 ", ""], patienceSeconds: 9 })).toEqual({
-    ...{ targets: ["10.0.0.1"], patienceSeconds: 9 },
+    targets: ["10.0.0.1"],
+    patienceSeconds: 9,
   });
   expect(pathOf({ targets: ["", " "], patienceSeconds: 9 })).toEqual({ targets: [], patienceSeconds: 3 });
 });

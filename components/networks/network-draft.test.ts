@@ -19,7 +19,11 @@ const draft = (
   addresses: NetworkDraft["addresses"],
   role: NetworkDraft["role"] = "private",
 ): NetworkDraft => ({
-  ...{ name: "spare", description: "", enabled: true, role, addresses },
+  name: "spare",
+  description: "",
+  enabled: true,
+  role,
+  addresses,
 });
 
 describe("a network that is being entered", () => {
@@ -44,8 +48,14 @@ describe("a network that is being entered", () => {
 
   it("comes back as it went in", () => {
     const network = {
-      ...{ name: "private", description: "x", enabled: true, role: "private" as const, priority: 1, link: 0 },
-      ...{ subnet: "10.0.0.0/24", interfaces: [{ node: "alpha", adapter: "eth0", address: "10.0.0.1" }] },
+      name: "private",
+      description: "x",
+      enabled: true,
+      role: "private" as const,
+      priority: 1,
+      link: 0,
+      subnet: "10.0.0.0/24",
+      interfaces: [{ node: "alpha", adapter: "eth0", address: "10.0.0.1" }],
     };
     const { priority: _, link: __, ...values } = network;
     expect(valuesOf(draftOf(network))).toEqual(values);

@@ -111,6 +111,8 @@ export const valuesOf = (
   role: draft.role,
   subnet: subnetOfDraft(draft),
   interfaces: Object.entries(draft.addresses).map(([node, { adapter, address }]) => ({
-    ...{ node, adapter, address },
+    node,
+    adapter,
+    address,
   })),
 });

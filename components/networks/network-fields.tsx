@@ -80,7 +80,12 @@ export function NetworkFields({
         </Select>
       </Field>
       <Addresses
-        {...{ draft, nodes, hasZones, own, untouched, onChange }}
+        draft={draft}
+        nodes={nodes}
+        hasZones={hasZones}
+        own={own}
+        untouched={untouched}
+        onChange={onChange}
         refused={said("interfaces") ?? said("subnet")}
       />
     </div>

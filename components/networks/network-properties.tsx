@@ -89,7 +89,10 @@ function Form({
             label: networks("path.title"),
             content: (
               <PathFields
-                {...{ clusterId, network: name, subnet: subnetOfDraft(draft), value: path }}
+                clusterId={clusterId}
+                network={name}
+                subnet={subnetOfDraft(draft)}
+                value={path}
                 onChange={setPath}
               />
             ),

@@ -28,7 +28,10 @@ function Form({ clusterId, onReload }: { clusterId: string; onReload: () => void
     Object.values(cluster?.networks ?? {}).map(({ subnet }) => subnet),
   );
   const [draft, setDraft] = useState<NetworkDraft>({
-    ...{ name: "", description: "", enabled: true, role: "private" },
+    name: "",
+    description: "",
+    enabled: true,
+    role: "private",
     addresses: found[0]?.addresses ?? {},
   });
   const [touched, touch] = useState(false);

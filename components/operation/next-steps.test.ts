@@ -11,15 +11,20 @@ const [node] = Object.keys(cluster.nodes);
 if (!group || !resource || !node) throw new Error("the example has a group, a resource and a node");
 
 const common = {
-  ...{
-    id: "6f6f4a62-6a0c-4f0f-8b35-4f9a4b1f0001",
-    type: "group.bring-online" as const,
-    clusterId: cluster.id,
-  },
-  ...{ subject: group, target: null, requestedBy: "admin", requestedAt: 0, steps: [] },
+  id: "6f6f4a62-6a0c-4f0f-8b35-4f9a4b1f0001",
+  type: "group.bring-online" as const,
+  clusterId: cluster.id,
+  subject: group,
+  target: null,
+  requestedBy: "admin",
+  requestedAt: 0,
+  steps: [],
 };
 const failed = (code: string, params: Record<string, string> = {}): Operation => ({
-  ...{ ...common, state: "failed", startedAt: 0, endedAt: 1 },
+  ...common,
+  state: "failed",
+  startedAt: 0,
+  endedAt: 1,
   problem: { code, message: "", params, detail: {} },
 });
 const after = (code: string, params?: Record<string, string>) => nextSteps(failed(code, params), cluster, 0);

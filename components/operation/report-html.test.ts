@@ -3,7 +3,9 @@ import { expect, it } from "vitest";
 import { reportHtml } from "@/components/operation/report-html";
 
 const report = (text: string) => ({
-  ...{ language: "en", title: text, facts: [[text, text]] as const },
+  language: "en",
+  title: text,
+  facts: [[text, text]] as const,
   sections: [
     {
       title: text,

@@ -48,7 +48,8 @@ export function SaveReport({ operation }: { operation: Operation }) {
   const title = `${t(operationType(operation.type))}: ${operation.subject}`;
   const save = () => {
     const html = reportHtml({
-      ...{ language, title },
+      language,
+      title,
       facts: [
         [t("report.made"), instant(operation.requestedAt)],
         [t("report.by"), operation.requestedBy],

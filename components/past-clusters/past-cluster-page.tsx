@@ -92,7 +92,7 @@ function Incidents({ id }: { id: string }) {
   return (
     <section aria-label={t("incidents")}>
       <h2 className="font-semibold">{t("incidents")}</h2>
-      <Pending {...{ data, error }} />
+      <Pending data={data} error={error} />
       {data?.length === 0 ? <p className="text-ink-soft">{past("noIncidents")}</p> : null}
       {data?.map((incident) => (
         <details key={incident.id}>
@@ -118,7 +118,7 @@ function Entries({ id }: { id: string }) {
   return (
     <section aria-label={t("lines")}>
       <h2 className="font-semibold">{t("lines")}</h2>
-      <Pending {...{ data, error }} />
+      <Pending data={data} error={error} />
       {data && entries.length === 0 ? <p className="text-ink-soft">{past("noLines")}</p> : null}
       {entries.length > 0 ? <HistoryList label={t("lines")} entries={entries} /> : null}
       {hasNextPage ? (

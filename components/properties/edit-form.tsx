@@ -52,7 +52,9 @@ export function EditForm(props: Props) {
   const edited = edits.length > 0 && !invalid;
   const draft = {
     ...({ type: "configuration.change", clusterId, expectedRevision: base } as const),
-    ...{ edits, secrets, reason: reason.trim() },
+    edits,
+    secrets,
+    reason: reason.trim(),
   };
   const sound = edited && Object.keys(draftFaults(draft)).length === 0;
   // Asked beforehand, the console refused a field: it would again.
@@ -75,7 +77,9 @@ export function EditForm(props: Props) {
       otherAction={
         props.otherAction ?? (
           <EditAction
-            {...{ clusterId, title, edits }}
+            clusterId={clusterId}
+            title={title}
+            edits={edits}
             revision={base}
             reason={draft.reason}
             disabled={!sound || Boolean(notAllowed)}

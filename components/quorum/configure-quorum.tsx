@@ -74,7 +74,9 @@ function editsFor(before: Chosen, chosen: Chosen): Edit[] {
   const witnesses: { was: unknown; is: unknown; edit: Edit }[] = [
     { was: before.witness, is: chosen.witness, edit: { type: "set-witness", witness: chosen.witness } },
     ...featureWitnesses.map(([name, { edit }]) => ({
-      ...{ was: before[name], is: chosen[name], edit: edit(chosen[name]) },
+      was: before[name],
+      is: chosen[name],
+      edit: edit(chosen[name]),
     })),
   ];
   return witnesses

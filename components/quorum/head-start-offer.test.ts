@@ -21,7 +21,8 @@ const two = { node: "alpha", seconds: 2 };
 describe("the head start of two nodes", () => {
   it("is offered to go with the witness that comes", () => {
     expect(headStartOffer(cluster(two), alone, witness)).toEqual({
-      ...{ what: "takeOut", ...two },
+      what: "takeOut",
+      ...two,
       changes: [{ device: "switch", delay: null }],
     });
   });
@@ -29,7 +30,9 @@ describe("the head start of two nodes", () => {
   it("is offered to come back when the witness goes, as long as the device was found to need", () => {
     expect(headStartOffer(cluster(null), witness, alone)).toMatchObject({ what: "give", ...two });
     expect(headStartOffer(cluster(null, 3_200), witness, alone)).toEqual({
-      ...{ what: "give", node: "alpha", seconds: 5 },
+      what: "give",
+      node: "alpha",
+      seconds: 5,
       changes: [{ device: "switch", delay: { node: "alpha", seconds: 5 } }],
     });
   });

@@ -57,7 +57,9 @@ export function WitnessFields(props: Props) {
       {!first && witness === null ? <p className="ml-6 text-ink-soft text-xs">{t("noServer")}</p> : null}
       {witness ? (
         <WitnessServerFields
-          {...{ value: witness, servers, addressError }}
+          value={witness}
+          servers={servers}
+          addressError={addressError}
           propose={propose}
           onChange={chooseServer}
         />
@@ -65,7 +67,9 @@ export function WitnessFields(props: Props) {
       {featureWitnesses.map(([name, { Choice }]) => (
         <Choice
           key={name}
-          {...{ clusterId, standing: standing[name], value: value[name] }}
+          clusterId={clusterId}
+          standing={standing[name]}
+          value={value[name]}
           onChange={(decided) => onChange(Object.assign({}, noWitness, { [name]: decided }))}
         />
       ))}

@@ -56,7 +56,8 @@ export function CustomTiming({ value, nodes, links, onChange }: Props) {
       : t("range", { min, max: TOKEN_MAX_MS });
     return (
       <Milliseconds
-        {...{ label, hint }}
+        label={label}
+        hint={hint}
         value={value[field]}
         error={own ?? refused(`timing.${field}`)}
         onChange={(ms) => onChange({ ...value, [field]: ms })}

@@ -58,7 +58,10 @@ function Form({ clusterId, stored: { revision, properties }, onReload }: Cluster
     >
       <TimingFacts cluster={cluster} links={links} />
       <ProfileChoice
-        {...{ nodes, links, chosen, cluster }}
+        nodes={nodes}
+        links={links}
+        chosen={chosen}
+        cluster={cluster}
         choices={[...profileNames, "custom"] as const}
         timingOf={(profile) => (profile === "custom" && wrongTiming(custom, nodes) ? null : of(profile))}
         onChoose={(profile) => {
@@ -67,7 +70,7 @@ function Form({ clusterId, stored: { revision, properties }, onReload }: Cluster
         }}
       />
       {chosen === "custom" ? (
-        <CustomTiming {...{ nodes, links }} value={custom} onChange={setCustom} />
+        <CustomTiming nodes={nodes} links={links} value={custom} onChange={setCustom} />
       ) : null}
       {running ? <UnfitList profile={t(`profile.${chosen}`)} unfit={unfitFor(running, cluster)} /> : null}
       {running && changed ? (

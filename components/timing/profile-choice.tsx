@@ -42,7 +42,8 @@ export function ProfileChoice<C extends Choice>(props: Props<C>) {
           return (
             <Card
               key={profile}
-              {...{ profile, links }}
+              profile={profile}
+              links={links}
               running={timing && runningTiming(timing, nodes)}
               checked={chosen === profile}
               onChoose={() => onChoose(profile)}

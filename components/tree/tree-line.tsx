@@ -70,12 +70,15 @@ export function TreeLine({
     if (item.isFolder() && !(target instanceof Element && target.closest("[data-fold]"))) fold();
   };
   return (
+    // biome-ignore lint/a11y/noStaticElementInteractions: `getProps` sets the role.
+    // biome-ignore lint/a11y/useKeyWithClickEvents: the tree handles the keys.
     <div
       {...item.getProps()}
       {...dragProps(place)}
       {...(place.kind === "node" ? dropGroup(place.clusterId, place.name) : {})}
       {...(place.kind === "group" ? dropResource(place.clusterId, place.name) : {})}
-      {...{ onClick: clicked, onDoubleClick: clickedTwice }}
+      onClick={clicked}
+      onDoubleClick={clickedTwice}
       data-line={item.getId()}
       aria-current={here ? "page" : undefined}
       style={{ paddingLeft: `${item.getItemMeta().level * 14 + 6}px`, height, top }}

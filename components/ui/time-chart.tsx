@@ -54,7 +54,10 @@ export function TimeChart<Sample extends { at: number }>(props: Props<Sample>) {
         return typeof value === "number" ? format(value) : "–";
       };
     const options: uPlot.Options = {
-      ...{ width: holder.clientWidth, height: HEIGHT, ms: 1, cursor: { y: false, drag: { x: false } } },
+      width: holder.clientWidth,
+      height: HEIGHT,
+      ms: 1,
+      cursor: { y: false, drag: { x: false } },
       scales: {
         x: { range: () => [from, to] },
         y: { range: (_self, _min, max) => [0, top ?? 2 ** Math.ceil(Math.log2(Math.max(leastTop, max)))] },
@@ -71,7 +74,10 @@ export function TimeChart<Sample extends { at: number }>(props: Props<Sample>) {
       series: [
         { label: timeLabel, value: legend(time) },
         ...lines.map(({ label }, index) => ({
-          ...{ label, value: legend(text), width: 1.5, points: { show: true, size: 2 } },
+          label,
+          value: legend(text),
+          width: 1.5,
+          points: { show: true, size: 2 },
           stroke: colour(colours[index % colours.length]),
         })),
       ],

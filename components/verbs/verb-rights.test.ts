@@ -10,7 +10,9 @@ import { publishedNeeds } from "@/server/access/access-table";
 
 const clusterId = Object.keys(exampleState.clusters)[0] ?? "";
 const someone = (rights: Rights): You => ({
-  ...{ user: { id: "00000000-0000-4000-8000-0000000000aa", name: "ann" }, rights, needs: publishedNeeds },
+  user: { id: "00000000-0000-4000-8000-0000000000aa", name: "ann" },
+  rights,
+  needs: publishedNeeds,
 });
 const all = (console: Rights["console"]) => someone({ console, clusters: {} });
 const places: Place[] = [

@@ -101,8 +101,15 @@ test("agents can be updated if all report their version, and one differs from th
       ids.map((id, i) => [
         id,
         {
-          ...{ id, hostname: id, clusterId, heardAt: 0, joinedAt: 0, connection: "connected" as const },
-          ...{ reason: null, greeting: null, joinedFor: null },
+          id,
+          hostname: id,
+          clusterId,
+          heardAt: 0,
+          joinedAt: 0,
+          connection: "connected" as const,
+          reason: null,
+          greeting: null,
+          joinedFor: null,
           report: report && { ...report, agentDigest: digests[i] ?? null },
         },
       ]),
@@ -138,7 +145,8 @@ test("agents that are not understood can be updated and nothing else, by what th
     servers: Object.fromEntries(entries.map(([, server]) => server as [string, ServerState])),
     clusters: {
       [clusterId]: {
-        ...{ ...known, state: "unknown" },
+        ...known,
+        state: "unknown",
         nodes: Object.fromEntries(entries.map(([node]) => node as [string, NodeState])),
       },
     },

@@ -46,7 +46,8 @@ const lose = (state: State, networks: string[], nodes: string[] = []) =>
 describe("without a network", () => {
   it("the heartbeat goes on over the next, and nothing is parted", () => {
     expect(lose(cluster(["a", "b"]), ["private"])).toMatchObject({
-      ...{ carriers: ["public"], parts: [["a", "b"]] },
+      carriers: ["public"],
+      parts: [["a", "b"]],
     });
     expect(lose(cluster(["a", "b"]), []).carriers).toEqual(["private"]);
   });

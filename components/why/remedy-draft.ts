@@ -21,7 +21,9 @@ export function draftOf(remedy: Remedy, clusterId: string, revision: number): Re
       return { type: "node.start-service", clusterId, node: remedy.node };
     case "remove-rule":
       return {
-        ...{ type: "configuration.change", clusterId, expectedRevision: revision },
+        type: "configuration.change",
+        clusterId,
+        expectedRevision: revision,
         edits: [withoutRule(remedy.id)],
       };
     case "put-back":

@@ -106,7 +106,9 @@ test("of servers with management boards each is fenced by its own", () => {
   const plan = clusterPlanSchema.parse(toPlan({ ...chosen, fencing }, [alpha, bravo], secrets));
   expect(plan.fencing.devices).toEqual(
     ["alpha", "bravo"].map((node, index) => ({
-      ...{ name: `fence-${node}`, type: "fence_idrac", secretParameters: ["password"] },
+      name: `fence-${node}`,
+      type: "fence_idrac",
+      secretParameters: ["password"],
       parameters: { lanplus: "1", ip: `192.0.2.2${index + 1}`, username: "admin" },
       plugs: { [node]: node },
     })),

@@ -26,7 +26,9 @@ export function useFencingTest({ serverIds, fencing }: Draft, secrets: Secrets) 
     check.request({ type: "fencing.check", clusterId: null, serverIds, devices, secrets: own });
   };
   return {
-    ...{ run, waived, waive },
+    run,
+    waived,
+    waive,
     operation: current ? check.operation : null,
     problem: current ? check.problem : null,
     passed: current && check.operation?.state === "succeeded",

@@ -128,7 +128,9 @@ export function NewClusterWizard() {
     ),
     page("priority", <PriorityPage draft={draft} onChange={change} />, null),
     ...featureQuestions.map(([id, { title, intro, blocked, Page }]) => ({
-      ...{ id, title: title(texts), intro: intro(texts) },
+      id,
+      title: title(texts),
+      intro: intro(texts),
       content: (
         <Page
           answer={draft[id]}
@@ -142,7 +144,13 @@ export function NewClusterWizard() {
       ? page(
           "hosting",
           <>
-            <HostingPage {...{ draft, secrets, servers }} onChange={change} onSecrets={setSecrets} />
+            <HostingPage
+              draft={draft}
+              secrets={secrets}
+              servers={servers}
+              onChange={change}
+              onSecrets={setSecrets}
+            />
             <FencingTestView test={fencingTest} complete={fencingComplete} required />
           </>,
           fencingTest.passed ? null : t(fencingComplete ? "blocked.hostingTest" : "blocked.hosting"),
@@ -150,7 +158,8 @@ export function NewClusterWizard() {
       : page(
           "fencing",
           <FencingPage
-            {...{ draft, secrets }}
+            draft={draft}
+            secrets={secrets}
             onChange={change}
             onSecrets={setSecrets}
             test={fencingTest}

@@ -33,7 +33,10 @@ export function useOwnDevice(cluster: ClusterState | null, server: ServerState |
   // Several makers can use `fence_ipmilan`; the last of them is the general one.
   const maker = allMakers.findLast((each) => isBoard(each) && each.types.includes(like?.type ?? ""));
   const answers: FencingAnswers = {
-    ...{ maker: maker?.id ?? OTHER, type: like?.type ?? "", parameters: {}, boards: {} },
+    maker: maker?.id ?? OTHER,
+    type: like?.type ?? "",
+    parameters: {},
+    boards: {},
     ...changed,
     plugs: { [node]: changed?.plugs[node] ?? node },
   };
@@ -41,7 +44,13 @@ export function useOwnDevice(cluster: ClusterState | null, server: ServerState |
   const metadata = useFenceType(server?.id ?? "", needed && answers.maker === OTHER ? answers.type : "").data;
   const devices = needed ? devicesOf(answers, secrets, name) : [];
   return {
-    ...{ needed, name, answers, setAnswers, secrets, setSecrets, devices },
+    needed,
+    name,
+    answers,
+    setAnswers,
+    secrets,
+    setSecrets,
+    devices,
     complete: !needed || fencingIsAnswered(answers, secrets, name, metadata),
     /** What goes into the request: secrets of a server that was chosen before would be refused. */
     ownSecrets: secretsFor(devices, secrets),

@@ -18,8 +18,12 @@ export interface HandMade {
 }
 
 export const stock: HandMade = {
-  ...{ name: "stock, by hand", totem: {}, interfaces: {} },
-  ...{ clusterOptions: {}, fencing: {}, deviceMeta: {} },
+  name: "stock, by hand",
+  totem: {},
+  interfaces: {},
+  clusterOptions: {},
+  fencing: {},
+  deviceMeta: {},
 };
 /** The shortest that two nodes hold on a LAN, with no head start for either when they lose sight of each other. */
 export const handTuned: HandMade = {
@@ -122,7 +126,9 @@ function configuration(
   const names = hosts.map(({ name }) => name);
   const { powerSwitch } = lab;
   const device = {
-    ...{ ip: powerSwitch.address, ipport: String(powerSwitch.port), password: powerSwitch.password },
+    ip: powerSwitch.address,
+    ipport: String(powerSwitch.port),
+    password: powerSwitch.password,
     pcmk_host_list: names.join(" "),
     ...handMade.fencing,
   };
@@ -130,7 +136,8 @@ function configuration(
     crm_config: `<crm_config><cluster_property_set id="cib-bootstrap-options">${pairs(
       "cib-bootstrap-options",
       {
-        ...{ "cluster-name": "byhand", "stonith-enabled": "true" },
+        "cluster-name": "byhand",
+        "stonith-enabled": "true",
         ...handMade.clusterOptions,
       },
     )}</cluster_property_set></crm_config>`,

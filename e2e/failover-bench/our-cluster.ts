@@ -59,8 +59,11 @@ export async function makeOurCluster(
   const witness = hosts[nodes.length];
   if (witness) await Promise.all(nodes.map(withoutRealTime));
   const cluster = await makeWebCluster(stand, {
-    ...{ name: `ours-${addressOffset}`, hosts: nodes.map(({ name }) => name) },
-    ...{ timing: timingOf(kind), addressOffset, fastAgents: true },
+    name: `ours-${addressOffset}`,
+    hosts: nodes.map(({ name }) => name),
+    timing: timingOf(kind),
+    addressOffset,
+    fastAgents: true,
   });
   if (witness) await addWitness(stand, cluster, witness);
   else if (count === 2 && profile === "lan-fast") await delayInMilliseconds(stand.client, cluster.id);

@@ -8,7 +8,9 @@ const recorded = () => readFile(new URL("recorded/crash-of-dc-with-device.journa
 
 test("a crash is read out of the survivor's journal, phase by phase", async () => {
   expect(crashIn(await recorded(), crashedAt)).toEqual({
-    ...{ dc: true, hadFenceDevice: true, hadHeadStart: false },
+    dc: true,
+    hadFenceDevice: true,
+    hadHeadStart: false,
     phases: {
       lost: 477,
       membership: 151,

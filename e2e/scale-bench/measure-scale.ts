@@ -39,14 +39,12 @@ export async function measureLoad(scale: Scale, seconds: number, rates: Rates | 
   const { server, traffic, browsers } = scale;
   const counters = async () => ({
     ...(await usedBy(server)),
-    ...{
-      at: Date.now(),
-      events: produced.events,
-      reports: produced.reports,
-      bytes: browsers.bytes,
-      simulationMs: (process.cpuUsage().user + process.cpuUsage().system) / 1000,
-      stolenMs: await stolenMs(),
-    },
+    at: Date.now(),
+    events: produced.events,
+    reports: produced.reports,
+    bytes: browsers.bytes,
+    simulationMs: (process.cpuUsage().user + process.cpuUsage().system) / 1000,
+    stolenMs: await stolenMs(),
   });
   const before = await counters();
   const delays = new Delays(browsers, scale.probed);

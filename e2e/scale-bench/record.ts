@@ -55,7 +55,9 @@ export async function recordCluster(): Promise<void> {
       };
     });
     await writeRecording({
-      ...{ corosyncConf, cib, start },
+      corosyncConf,
+      cib,
+      start,
       idle: scene(began, began + IDLE_MS),
       failover: scene(crashed, Date.now()),
     });

@@ -42,14 +42,13 @@ export class SimulatedAgent {
     const agent = new Agent({ secureContext: createSecureContext({ key, cert, ca }), maxCachedSessions: 0 });
     const socket = io(`https://127.0.0.1:${port}/agent`, {
       transportOptions: { websocket: { agent } },
-      ...{ transports: ["websocket"], auth: { protocol: PROTOCOL_VERSION } },
-      ...{
-        reconnectionDelay: 250,
-        reconnectionDelayMax: 5000,
-        timeout: ACCEPTED_WITHIN_MS,
-        autoConnect: false,
-        forceNew: true,
-      },
+      transports: ["websocket"],
+      auth: { protocol: PROTOCOL_VERSION },
+      reconnectionDelay: 250,
+      reconnectionDelayMax: 5000,
+      timeout: ACCEPTED_WITHIN_MS,
+      autoConnect: false,
+      forceNew: true,
     });
     this.#socket = socket;
     let pulseEveryMs = PULSE_EVERY_MS;

@@ -19,8 +19,13 @@ export class SimulatedBrowsers {
   constructor({ url, cookie }: ConsoleClient, count: number) {
     const open = () =>
       io(url, {
-        ...{ path: "/live", transports: ["websocket"], extraHeaders: { cookie, origin: url } },
-        ...{ auth: { compact: true }, reconnectionDelay: 300, reconnectionDelayMax: 2000, forceNew: true },
+        path: "/live",
+        transports: ["websocket"],
+        extraHeaders: { cookie, origin: url },
+        auth: { compact: true },
+        reconnectionDelay: 300,
+        reconnectionDelayMax: 2000,
+        forceNew: true,
       });
     const others = Array.from({ length: count - 1 }, open);
     for (const socket of others) socket.on("connect", () => socket.io.engine.off("data"));

@@ -36,14 +36,16 @@ const targetRole = ({ owner }: Hosts, role: "Started" | "Stopped") =>
 
 export const happenings: Happening[] = [
   {
-    ...{ name: "the standby node is paused with Pacemaker's tool", list: "nodes" },
+    name: "the standby node is paused with Pacemaker's tool",
+    list: "nodes",
     wanted: (on) => ({ row: on.standby.name, is: ["paused", "draining"] }),
     act: (on) => onReturn(standby(on, "on")),
     undo: (on) => standby(on, "off"),
     after: (on) => ({ row: on.standby.name, is: ["up"] }),
   },
   {
-    ...{ name: "the service's processes are killed, fast detection", list: "resources" },
+    name: "the service's processes are killed, fast detection",
+    list: "resources",
     wanted: () => ({ row: "Web-Server", isNot: "online" }),
     act: ({ owner }) => killNginxAt(owner),
     // So many failures as here would be one too many for both nodes; in the midst of the recovery it would be upset.
@@ -54,21 +56,24 @@ export const happenings: Happening[] = [
     after: () => ({ row: "Web-Server", is: ["online"] }),
   },
   {
-    ...{ name: "the group is stopped with Pacemaker's tool", list: "groups" },
+    name: "the group is stopped with Pacemaker's tool",
+    list: "groups",
     wanted: () => ({ row: "Web", isNot: "online" }),
     act: (on) => onReturn(targetRole(on, "Stopped")),
     undo: (on) => targetRole(on, "Started"),
     after: () => ({ row: "Web", is: ["online"] }),
   },
   {
-    ...{ name: "the standby's heartbeat cable is pulled", list: "networks" },
+    name: "the standby's heartbeat cable is pulled",
+    list: "networks",
     wanted: () => ({ row: "private", isNot: "up" }),
     act: (on) => onReturn(on.standby.unplug("private")),
     undo: (on) => on.standby.plug("private"),
     after: () => ({ row: "private", is: ["up"] }),
   },
   {
-    ...{ name: "the standby's client cable is pulled", list: "networks" },
+    name: "the standby's client cable is pulled",
+    list: "networks",
     wanted: () => ({ row: "public", isNot: "up" }),
     async act(on) {
       const begun = Date.now();

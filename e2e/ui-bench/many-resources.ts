@@ -56,8 +56,12 @@ export function manyResources(resources: number, groups: number): ConsoleState {
     fencing: { enabled: true, devices: {}, history: [] },
     survives: 7,
     timing: {
-      ...{ tokenMs: 1000, consensusMs: 1200, pingIntervalMs: 250, pingTimeoutMs: 500 },
-      ...{ linkMode: "passive", differs: [] },
+      tokenMs: 1000,
+      consensusMs: 1200,
+      pingIntervalMs: 250,
+      pingTimeoutMs: 500,
+      linkMode: "passive",
+      differs: [],
     },
     address: null,
     nodes: table(NODES, (index) => ({
@@ -112,7 +116,8 @@ export function manyResources(resources: number, groups: number): ConsoleState {
     attention: [],
   };
   return {
-    ...{ database: "up", disk: "ok" },
+    database: "up",
+    disk: "ok",
     agent: null,
     servers: Object.fromEntries(
       Array.from({ length: NODES }, (_, index) => [
@@ -122,7 +127,9 @@ export function manyResources(resources: number, groups: number): ConsoleState {
           hostname: nodeName(index),
           clusterId: CLUSTER_ID,
           connection: "connected",
-          ...{ reason: null, greeting: null, joinedFor: null },
+          reason: null,
+          greeting: null,
+          joinedFor: null,
           heardAt: BEGAN,
           joinedAt: BEGAN,
           report: null,

@@ -24,7 +24,9 @@ it("a service that starts at boot on one node stops the wizard until it is disab
   const next = screen.dialog.getByRole("button", { name: "Next" });
   await stand.lab.host("bravo").run(["systemctl", "enable", "nginx"]);
   await fillWizard(scene, {
-    ...{ template: "service", name: "Shop", addresses: { Address: groupAddress(stand.lab, 20) } },
+    template: "service",
+    name: "Shop",
+    addresses: { Address: groupAddress(stand.lab, 20) },
     settings: { Service: "nginx", "Where is its data": "nowhere" },
   });
   await screen.shows(
@@ -41,7 +43,9 @@ it("a service that starts at boot on one node stops the wizard until it is disab
 it("a disk that the nodes do not have stops the wizard", async () => {
   const { screen, stand } = scene;
   await fillWizard(scene, {
-    ...{ template: "nginx", name: "Shop", addresses: { Address: groupAddress(stand.lab, 20) } },
+    template: "nginx",
+    name: "Shop",
+    addresses: { Address: groupAddress(stand.lab, 20) },
     settings: { "Where is its data": "disk", Device: "/dev/shared9" },
   });
   await screen.shows("/dev/shared9 does not exist on bravo", "application-no-device");
@@ -73,7 +77,8 @@ it("Apache and Tomcat answer on port 80 of one node after a crash, and move apar
   await install(scene, ["tomcat10"]);
   await install(scene, ["curl"], ["charlie"]);
   await fillWizard(scene, {
-    ...{ template: "apacheAndTomcat", name: "Shop" },
+    template: "apacheAndTomcat",
+    name: "Shop",
     addresses: { "Address of Apache": apache, "Address of Tomcat": tomcat },
     settings: { "Where is its data": "nowhere" },
   });

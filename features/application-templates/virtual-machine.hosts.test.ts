@@ -52,7 +52,9 @@ async function allowSsh(from: string, to: string): Promise<void> {
 
 const openWizard = (template: TemplateId, settings: Fields) =>
   fillWizard(scene, {
-    ...{ template, name: "Guest", addresses: { Address: guest() } },
+    template,
+    name: "Guest",
+    addresses: { Address: guest() },
     settings: { Port: "80", ...settings },
   });
 
@@ -98,7 +100,9 @@ it(
     await install(scene, ["psmisc", "kmod"]);
     await openWizard("virtualMachine", {
       "Configuration file": "/srv/guest/image.xml",
-      ...{ "Where is its data": "disk", Device: DISK, "Mounted at": "/srv/images" },
+      "Where is its data": "disk",
+      Device: DISK,
+      "Mounted at": "/srv/images",
     });
     await followAdvice(scene);
     await copyToDisk(scene, "/srv/images");

@@ -47,7 +47,9 @@ it("an NFS share joins a replicated disk, and its client stays mounted when it m
   });
   await (await findOwner(stand, "/srv/nfs")).owner.run(["chmod", "777", "/srv/nfs"]);
   await fillWizard(scene, {
-    ...{ template: "nfs", name: "Pages", addresses: { Address: address("files") } },
+    template: "nfs",
+    name: "Pages",
+    addresses: { Address: address("files") },
     settings: { Clients: stand.lab.gateway.replace(/\d+$/, "0/24"), "Where is its data": "group:Files" },
   });
   await followAdvice(scene);
@@ -74,7 +76,9 @@ it(
     const rows = `pg_query(pg_connect("host=${address("orders")} user=postgres"), "select item from orders")`;
     await store("index.php", `<?php echo pg_fetch_result(${rows}, 0, 0), " from ", gethostname();`);
     await fillWizard(scene, {
-      ...{ template: "webFarm", name: "Shop", addresses: { Address: address("shop") } },
+      template: "webFarm",
+      name: "Shop",
+      addresses: { Address: address("shop") },
       settings: { Database: "Orders", "Where are its pages": `${address("files")}:/srv/nfs` },
     });
     await followAdvice(scene);

@@ -106,7 +106,8 @@ export const availabilityApi = {
   getAvailability: {
     method: "get",
     path: "/api/v1/clusters/{id}/availability",
-    ...{ params, body: none },
+    params,
+    body: none,
     query: z.strictObject({ period: periodSchema.optional(), timeZone: timeZoneSchema.default("UTC") }),
     answer: availabilitySchema,
   },

@@ -70,7 +70,9 @@ export const backupsApi = {
   startBackup: {
     method: "post",
     path: "/api/v1/backups",
-    ...{ params: none, query: none, body: none },
+    params: none,
+    query: none,
+    body: none,
     answer: backupSchema,
   },
   /** Secrets that are not given stay, unless the place changes. The place is tried first. */
@@ -78,7 +80,8 @@ export const backupsApi = {
     inPerson: true,
     method: "put",
     path: "/api/v1/backup-plan",
-    ...{ params: none, query: none },
+    params: none,
+    query: none,
     body: writtenPlanSchema,
     answer: backupPlanSchema,
   },

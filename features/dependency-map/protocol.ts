@@ -9,7 +9,9 @@ export const dependencyMapApi = {
   listGroupRules: {
     method: "get",
     path: "/api/v1/clusters/{id}/group-rules",
-    ...{ params: z.strictObject({ id: idSchema }), query: none, body: none },
+    params: z.strictObject({ id: idSchema }),
+    query: none,
+    body: none,
     answer: z.array(groupRuleSchema),
   },
 } as const;

@@ -3,9 +3,16 @@ import { diskUse, sharedDisks, stableIds } from "@/features/disk-witness/disk-us
 import type { HostDisk } from "@/protocol/host-report";
 
 const free: HostDisk = {
-  ...{ name: "sdb", path: "/dev/sdb", size: 64 * 1024 * 1024, type: "disk" },
-  ...{ fileSystem: null, mountPoint: null, ids: ["scsi-SLIO_a", "wwn-0x6001405a"] },
-  ...{ partitionTable: null, readOnly: false, parts: 0 },
+  name: "sdb",
+  path: "/dev/sdb",
+  size: 64 * 1024 * 1024,
+  type: "disk",
+  fileSystem: null,
+  mountPoint: null,
+  ids: ["scsi-SLIO_a", "wwn-0x6001405a"],
+  partitionTable: null,
+  readOnly: false,
+  parts: 0,
 };
 
 describe("a disk may be a witness", () => {

@@ -50,7 +50,7 @@ describe("a cluster of hosts with a kernel of their own, whose clocks follow a c
       },
     );
     const id = randomUUID();
-    const body = { ...{ id, type: "drill.run" as const, clusterId: cluster.id }, plan: plan() };
+    const body = { id, type: "drill.run" as const, clusterId: cluster.id, plan: plan() };
     await stand.client.call("requestOperation", { body: { ...body, confirmName: null } });
     return id;
   };
@@ -108,7 +108,9 @@ describe("a cluster of hosts with a kernel of their own, whose clocks follow a c
     const expectedRevision = (await client.state()).clusters[cluster.id]?.revision ?? 0;
     await client.operate(
       {
-        ...{ type: "configuration.change", clusterId: cluster.id, expectedRevision },
+        type: "configuration.change",
+        clusterId: cluster.id,
+        expectedRevision,
         edits: [{ type: "set-time", time: { sources: [address] } }],
       },
       { seconds: 240 },

@@ -19,7 +19,9 @@ test("the cable of the owner comes back by itself at its time, though its agent 
   const id = crypto.randomUUID();
   await stand.client.call("requestOperation", {
     body: {
-      ...{ id, type: "drill.run", clusterId },
+      id,
+      type: "drill.run",
+      clusterId,
       plan: {
         failure: { kind: "cable-pulled", node: owner, network: "public", seconds: 8 },
         probes: [{ group: "Web", address: webCluster.address, port: 80 }],
@@ -90,7 +92,9 @@ test("a node crashes in a drill while a client downloads: the other takes over, 
   );
   const drilled = await stand.client.operate(
     {
-      ...{ type: "drill.run", clusterId, confirmName: owner },
+      type: "drill.run",
+      clusterId,
+      confirmName: owner,
       plan: {
         failure: { kind: "node-crash", node: owner },
         probes: [{ group: "Web", address: webCluster.address, port: 80 }],

@@ -39,7 +39,8 @@ export const drillApi = <Operation extends z.ZodType, Incident extends z.ZodType
       method: "get",
       path: "/api/v1/clusters/{id}/drills/{drill}",
       params: params.extend({ drill: idSchema }),
-      ...{ query, body },
+      query,
+      body,
       answer: z.strictObject({
         drill: drillSchema,
         operation: z.nullable(operation),
@@ -50,14 +51,17 @@ export const drillApi = <Operation extends z.ZodType, Incident extends z.ZodType
     checkDrill: {
       method: "post",
       path: "/api/v1/clusters/{id}/drill-checks",
-      ...{ params, query },
+      params,
+      query,
       body: z.strictObject({ plan: drillPlanSchema }),
       answer: drillCheckSchema,
     },
     listDrillSchedules: {
       method: "get",
       path: "/api/v1/clusters/{id}/drill-schedules",
-      ...{ params, query, body },
+      params,
+      query,
+      body,
       answer: z.array(drillScheduleSchema),
     },
     /** Problem `drill-schedule.too-many`. */
@@ -66,7 +70,8 @@ export const drillApi = <Operation extends z.ZodType, Incident extends z.ZodType
       inPerson: true,
       method: "post",
       path: "/api/v1/clusters/{id}/drill-schedules",
-      ...{ params, query },
+      params,
+      query,
       body: z.strictObject({
         plan: drillPlanSchema,
         at: instantSchema.max(253_402_300_799_999),
@@ -81,7 +86,8 @@ export const drillApi = <Operation extends z.ZodType, Incident extends z.ZodType
       method: "delete",
       path: "/api/v1/clusters/{id}/drill-schedules/{schedule}",
       params: params.extend({ schedule: idSchema }),
-      ...{ query, body },
+      query,
+      body,
       answer: z.strictObject({}),
     },
   }) as const;

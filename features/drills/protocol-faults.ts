@@ -32,7 +32,11 @@ export type FaultOf<K extends FaultKind> = Extract<Fault, { kind: K }>;
 
 /** The first agent protocol with each fault. Older agents do not know it. */
 export const faultSince: Record<FaultKind, number> = {
-  ...{ kill: 1, hang: 1, "link-down": 1, partition: 1, crash: 1 },
+  kill: 1,
+  hang: 1,
+  "link-down": 1,
+  partition: 1,
+  crash: 1,
   "clock-ahead": 3,
   "replication-cut": 6,
   "disk-failed": 6,

@@ -2,8 +2,18 @@ import { describe, expect, it } from "vitest";
 import { type Drill, type ProbeMeasure, verdictOf, worstOutage } from "@/features/drills/protocol";
 
 const probe = (measured: Partial<ProbeMeasure>): ProbeMeasure => ({
-  ...{ group: "Web", address: "192.0.2.1", port: 80, speaks: "http", asked: 100, answered: 90 },
-  ...{ lateMs: 250, outageMs: 500, back: true, blindMs: 0, gaps: [], ...measured },
+  group: "Web",
+  address: "192.0.2.1",
+  port: 80,
+  speaks: "http",
+  asked: 100,
+  answered: 90,
+  lateMs: 250,
+  outageMs: 500,
+  back: true,
+  blindMs: 0,
+  gaps: [],
+  ...measured,
 });
 const drill = (
   probes: ProbeMeasure[],
@@ -11,7 +21,8 @@ const drill = (
 ): Pick<Drill, "state" | "plan" | "measure"> => ({
   state: "ended",
   plan: {
-    ...{ failure: { kind: "console-off", seconds: 5 }, promisedMs: 1000 },
+    failure: { kind: "console-off", seconds: 5 },
+    promisedMs: 1000,
     probes: [{ group: "Web", address: "192.0.2.1", port: 80 }],
   },
   measure: { failedAt: 1, undoneAt: 5, recoveredAt, probes },

@@ -21,7 +21,8 @@ export const commandApi = <Request extends z.ZodType>(request: Request) =>
     previewCommands: {
       method: "post",
       path: "/api/v1/clusters/{id}/commands",
-      ...{ params, query: none },
+      params,
+      query: none,
       body: request,
       answer: scriptsSchema,
     },
@@ -29,7 +30,9 @@ export const commandApi = <Request extends z.ZodType>(request: Request) =>
     getOperationCommands: {
       method: "get",
       path: "/api/v1/operations/{id}/commands",
-      ...{ params, query: none, body: none },
+      params,
+      query: none,
+      body: none,
       answer: scriptsSchema,
     },
   }) as const;

@@ -49,7 +49,9 @@ export const maintenanceWindowApi = {
   /** Problems `maintenance-window.overlaps`, `maintenance-window.too-many`. `unmanaged` is refused for tokens: it needs a person's rights later. */
   addMaintenanceWindow: {
     method: "post",
-    ...{ path, params, query: none },
+    path,
+    params,
+    query: none,
     body: windowRequestSchema,
     answer: maintenanceWindowSchema,
   },
@@ -58,7 +60,8 @@ export const maintenanceWindowApi = {
     method: "delete",
     path: "/api/v1/clusters/{id}/maintenance-windows/{window}",
     params: params.extend({ window: idSchema }),
-    ...{ query: none, body: none },
+    query: none,
+    body: none,
     answer: none,
   },
 } as const;

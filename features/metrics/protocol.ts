@@ -9,7 +9,9 @@ export const metricsApi = {
     file: true,
     method: "get",
     path: "/metrics",
-    ...{ params: none, query: none, body: none },
+    params: none,
+    query: none,
+    body: none,
     answer: z.strictObject({
       name: z.literal("metrics.txt"),
       type: z.literal("text/plain; version=0.0.4; charset=utf-8"),

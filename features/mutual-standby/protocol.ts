@@ -73,7 +73,9 @@ export const standbyApi = {
   getMutualStandby: {
     method: "get",
     path: "/api/v1/clusters/{id}/mutual-standby",
-    ...{ params: z.strictObject({ id: idSchema }), query: none, body: none },
+    params: z.strictObject({ id: idSchema }),
+    query: none,
+    body: none,
     answer: z.strictObject({
       measured: z.strictObject({ from: instantSchema, to: instantSchema }).nullable(),
       groups: z.array(groupUseSchema),

@@ -23,7 +23,8 @@ test("a maintenance window silences a failover, and ends by itself", async ({
   const notice = page.locator('[data-attention^="maintenance-window"]');
   const { id } = await stand.client.call("createNotificationChannel", {
     body: {
-      ...{ name: "Windows", enabled: true },
+      name: "Windows",
+      enabled: true,
       rule: {
         clusters: null,
         level: "at-risk",

@@ -129,13 +129,16 @@ export const notificationsApi = {
   listNotificationChannels: {
     method: "get",
     path: "/api/v1/notification-channels",
-    ...{ params: none, query: none, body: none },
+    params: none,
+    query: none,
+    body: none,
     answer: z.array(notificationChannelSchema),
   },
   createNotificationChannel: {
     method: "post",
     path: "/api/v1/notification-channels",
-    ...{ params: none, query: none },
+    params: none,
+    query: none,
     body: writtenSchema,
     answer: notificationChannelSchema,
   },
@@ -143,7 +146,8 @@ export const notificationsApi = {
   changeNotificationChannel: {
     method: "put",
     path: "/api/v1/notification-channels/{id}",
-    ...{ params, query: none },
+    params,
+    query: none,
     body: writtenSchema,
     answer: notificationChannelSchema,
   },
@@ -151,14 +155,18 @@ export const notificationsApi = {
   removeNotificationChannel: {
     method: "delete",
     path: "/api/v1/notification-channels/{id}",
-    ...{ params, query: none, body: none },
+    params,
+    query: none,
+    body: none,
     answer: none,
   },
   /** Sends a test message at once and answers what became of it. */
   testNotificationChannel: {
     method: "post",
     path: "/api/v1/notification-channels/{id}/tests",
-    ...{ params, query: none, body: none },
+    params,
+    query: none,
+    body: none,
     answer: z.strictObject({
       sent: z.boolean(),
       /** What the service answered, in short. */

@@ -63,7 +63,8 @@ it("a failed installation stops the update: the node stays drained, and the othe
   );
   await expect(run).rejects.toMatchObject({
     problem: {
-      ...{ code: "patching.not-installed", detail: { node: standby } },
+      code: "patching.not-installed",
+      detail: { node: standby },
       params: { said: "dpkg: error processing package xsltproc (--configure):" },
     },
   });
@@ -74,7 +75,9 @@ it("a failed installation stops the update: the node stays drained, and the othe
   expect(await installedVersion(stand.lab.host(owner), "xsltproc")).not.toContain("+newer");
 
   const again = stand.client.operate({
-    ...{ type: "cluster.update-servers", clusterId: cluster.id, updates: "all" },
+    type: "cluster.update-servers",
+    clusterId: cluster.id,
+    updates: "all",
   });
   await expect(again).rejects.toMatchObject({ problem: { code: "patching.node-paused" } });
 }, 180_000);

@@ -88,7 +88,10 @@ export const patchingApi = {
   /** The time for which updates are scheduled; null: none. */
   getUpdateWindow: {
     method: "get",
-    ...{ path, params, query: none, body: none },
+    path,
+    params,
+    query: none,
+    body: none,
     answer: z.strictObject({ window: updateWindowSchema.nullable() }),
   },
   /** Replaces the scheduled time, if there is one. */
@@ -96,20 +99,27 @@ export const patchingApi = {
     // It runs later by the rights of a person.
     inPerson: true,
     method: "put",
-    ...{ path, params, query: none },
+    path,
+    params,
+    query: none,
     body: updateWindowSchema.omit({ by: true }),
     answer: none,
   },
   removeUpdateWindow: {
     method: "delete",
-    ...{ path, params, query: none, body: none },
+    path,
+    params,
+    query: none,
+    body: none,
     answer: none,
   },
   /** Reads the package lists of every node again, and answers what would be updated. Installs nothing. */
   checkUpdates: {
     method: "post",
     path: "/api/v1/clusters/{id}/update-checks",
-    ...{ params, query: none, body: none },
+    params,
+    query: none,
+    body: none,
     answer: z.strictObject({ nodes: z.array(nodeUpdatesSchema) }),
   },
 } as const;

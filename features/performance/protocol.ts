@@ -13,8 +13,12 @@ const rate = bytes.nullable().describe("bytes per second; null: unknown");
 const loadSchema = z.strictObject({
   at: instantSchema,
   cpuPercent: z.number().min(0).max(100).nullable(),
-  ...{ memoryUsed: bytes, memoryTotal: bytes },
-  ...{ diskRead: rate, diskWritten: rate, received: rate, sent: rate },
+  memoryUsed: bytes,
+  memoryTotal: bytes,
+  diskRead: rate,
+  diskWritten: rate,
+  received: rate,
+  sent: rate,
 });
 export type Load = z.infer<typeof loadSchema>;
 
@@ -34,7 +38,8 @@ export const performanceApi = {
     method: "get",
     path: "/api/v1/clusters/{id}/nodes/{name}/performance",
     params: z.strictObject({ id: idSchema, name: nodeNameSchema }),
-    ...{ query: none, body: none },
+    query: none,
+    body: none,
     answer: z.strictObject({ at: instantSchema, samples: z.array(loadSampleSchema) }),
   },
 } as const;

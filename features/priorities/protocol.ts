@@ -55,7 +55,9 @@ export const priorityApi = {
   getPriorities: {
     method: "get",
     path: "/api/v1/clusters/{id}/priorities",
-    ...{ params: z.strictObject({ id: idSchema }), query: none, body: none },
+    params: z.strictObject({ id: idSchema }),
+    query: none,
+    body: none,
     answer: z.strictObject({
       revision: z.number(),
       groups: z.array(z.strictObject({ name: z.string(), priority: z.number(), needs: amountsSchema })),

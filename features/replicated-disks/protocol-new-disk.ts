@@ -90,7 +90,9 @@ export const newDiskTasks = {
   /** Writes DRBD's configuration and makes this server's copy. */
   "drbd.make-copy": {
     input: z.strictObject({
-      ...{ ...named, minor: z.number().int().min(0).max(255), port: z.number().int().min(1).max(65_535) },
+      ...named,
+      minor: z.number().int().min(0).max(255),
+      port: z.number().int().min(1).max(65_535),
       copies: z.array(copySchema).length(COPIES),
       hasData,
       secret: peerSecretSchema.optional(),

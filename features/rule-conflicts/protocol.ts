@@ -9,7 +9,9 @@ export const conflictApi = {
   listRuleConflicts: {
     method: "get",
     path: "/api/v1/clusters/{id}/rule-conflicts",
-    ...{ params: z.strictObject({ id: idSchema }), query: none, body: none },
+    params: z.strictObject({ id: idSchema }),
+    query: none,
+    body: none,
     answer: z.array(phraseSchema),
   },
 } as const;

@@ -28,14 +28,19 @@ export const scheduledMoveApi = {
   /** Planned moves, and those of the last 30 days; the earliest first. */
   listScheduledMoves: {
     method: "get",
-    ...{ path, params, query: none, body: none },
+    path,
+    params,
+    query: none,
+    body: none,
     answer: z.array(scheduledMoveSchema),
   },
   /** It runs with the rights that the person has at that time. */
   scheduleMove: {
     inPerson: true,
     method: "post",
-    ...{ path, params, query: none },
+    path,
+    params,
+    query: none,
     body: moveRequestSchema,
     answer: z.strictObject({ id: idSchema }),
   },
@@ -44,7 +49,8 @@ export const scheduledMoveApi = {
     method: "delete",
     path: "/api/v1/clusters/{id}/scheduled-moves/{move}",
     params: params.extend({ move: idSchema }),
-    ...{ query: none, body: none },
+    query: none,
+    body: none,
     answer: none,
   },
 } as const;

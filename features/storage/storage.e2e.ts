@@ -9,7 +9,10 @@ const COLUMNS = "NAME,PATH,SIZE,TYPE,MOUNTPOINT";
 const listedSchema = z.object({
   blockdevices: z.array(
     z.object({
-      ...{ name: z.string(), path: z.string(), size: z.coerce.number(), type: z.string() },
+      name: z.string(),
+      path: z.string(),
+      size: z.coerce.number(),
+      type: z.string(),
       mountpoint: z.string().nullable(),
     }),
   ),

@@ -100,7 +100,11 @@ async function addAndRemoveWitness({ cluster, hosts, serverId }: Scene): Promise
 async function addNetwork({ cluster, lab, hosts, names }: Scene): Promise<void> {
   await lab.addSpareNetwork();
   const edit: Edit = {
-    ...{ type: "add-network", name: "spare", description: "", enabled: true, role: "private" },
+    type: "add-network",
+    name: "spare",
+    description: "",
+    enabled: true,
+    role: "private",
     subnet: hosts[0].addresses.spare.replace(/\d+$/, "0/24"),
     interfaces: names.map((node, place) => ({
       node,

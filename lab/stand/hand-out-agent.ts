@@ -26,8 +26,10 @@ export async function handOutAgent(
     const packed = await readFile(deb);
     const built = JSON.parse(await readFile(join(from, "understudy-agent.json"), "utf8")) as AgentPackage;
     const is: AgentPackage = {
-      ...{ version: built.version, digest: sha256(changed) },
-      ...{ packageDigest: sha256(packed), packageBytes: packed.length },
+      version: built.version,
+      digest: sha256(changed),
+      packageDigest: sha256(packed),
+      packageBytes: packed.length,
     };
     await cp(deb, join(folder, "understudy-agent.deb"));
     await tell(folder, JSON.stringify(is));

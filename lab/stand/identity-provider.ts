@@ -50,8 +50,10 @@ export class LabIdentityProvider {
     const provider = new Provider(this.issuer, {
       clients: [
         {
-          ...{ client_id: this.clientId, client_secret: this.clientSecret, response_types: ["code"] },
-          ...{ grant_types: ["authorization_code"] },
+          client_id: this.clientId,
+          client_secret: this.clientSecret,
+          response_types: ["code"],
+          grant_types: ["authorization_code"],
           redirect_uris: [`${consoleUrl}/api/auth/provider/callback`],
         },
       ],

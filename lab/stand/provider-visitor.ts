@@ -13,7 +13,8 @@ export class ProviderVisitor {
     const cookie = [...kept].map(([name, value]) => `${name}=${value}`).join("; ");
     const answer = await fetch(url, {
       ...options,
-      ...{ redirect: "manual", headers: { ...options.headers, cookie } },
+      redirect: "manual",
+      headers: { ...options.headers, cookie },
     });
     for (const set of answer.headers.getSetCookie()) {
       const [pair = "", ...attributes] = set.split(";");

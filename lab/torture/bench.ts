@@ -17,13 +17,19 @@ export interface Bench {
 export async function openBench(options: StageOptions): Promise<Bench> {
   const stage = await openStage(options);
   const hosts = new HostSampler({
-    ...{ address: stage.address, folder: LEDGER_FOLDER, device: stage.ledgerDisk.number },
+    address: stage.address,
+    folder: LEDGER_FOLDER,
+    device: stage.ledgerDisk.number,
     processes: await processFiles(stage.stand.lab),
   });
   const writer = new LedgerWriter(stage.address);
   const views = new ViewSampler(stage);
   return {
-    ...{ stage, hosts, writer, views, power: new SwitchControl(stage.stand.lab) },
+    stage,
+    hosts,
+    writer,
+    views,
+    power: new SwitchControl(stage.stand.lab),
     close: async () => {
       hosts.end();
       try {

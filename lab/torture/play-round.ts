@@ -51,7 +51,15 @@ export async function playRound(
   // As it is now: what is acknowledged while the ledger is read may not be in what was read.
   const writes = bench.writer.since(from).map((write) => ({ ...write }));
   const seen = {
-    ...{ from, began, undone, healthy, to, faults, holdings, stalls, writes },
+    from,
+    began,
+    undone,
+    healthy,
+    to,
+    faults,
+    holdings,
+    stalls,
+    writes,
     lives: await readServiceLives(stage.tokenDisk, stage.hosts.length, from),
     views: bench.views.since(from),
     switched: await bench.power.doneSince(from),
@@ -152,7 +160,8 @@ async function operationsSince({ stage }: Bench, began: number): Promise<EndedOp
   return operations
     .filter(({ requestedAt }) => requestedAt >= began)
     .map((operation) => ({
-      ...{ type: operation.type, state: operation.state },
+      type: operation.type,
+      state: operation.state,
       problem: "problem" in operation ? operation.problem.code : null,
     }));
 }

@@ -3,13 +3,25 @@ import type { Report, RoundResult } from "@/lab/torture/report";
 import { summary } from "@/lab/torture/report";
 
 const round = (number: number, result: Partial<RoundResult> = {}): RoundResult => ({
-  ...{ number, outageMs: 4200, healthyAfterMs: 3000, durationMs: 12_000, worstStallMs: 0, notes: [] },
+  number,
+  outageMs: 4200,
+  healthyAfterMs: 3000,
+  durationMs: 12_000,
+  worstStallMs: 0,
+  notes: [],
   faults: [{ fault: "crash", target: "owner", atMs: 0 }],
-  ...{ violations: [], inconclusive: [], outside: [] },
+  violations: [],
+  inconclusive: [],
+  outside: [],
   ...result,
 });
 const report = (rounds: RoundResult[], fencing = true): Report => ({
-  ...{ seed: 7, fencing, startedAt: "2026-11-27T03:00:00.000Z", planned: 3, rounds, broken: [] },
+  seed: 7,
+  fencing,
+  startedAt: "2026-11-27T03:00:00.000Z",
+  planned: 3,
+  rounds,
+  broken: [],
 });
 
 it("a report names what was violated, in which rounds, and how to play one of them again", () => {

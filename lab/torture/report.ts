@@ -41,7 +41,9 @@ export function resultOf(
   const { verdict, notes, durationMs, worstStallMs } = told;
   return {
     ...verdict,
-    ...{ number, faults, notes },
+    number,
+    faults,
+    notes,
     outageMs: Math.round(Math.max(0, ...longest)),
     healthyAfterMs: record.healthy === null ? null : Math.round(record.healthy - record.undone),
     durationMs: Math.round(durationMs),

@@ -63,7 +63,9 @@ async function setStage(stand: Stand, { fencing, fast, onProgress: say }: StageO
     fencing
       ? { type: "cluster.create", plan: planned, secrets: labClusterSecrets(lab) }
       : {
-          ...{ type: "cluster.create", plan: { ...planned, fencing: { enabled: false } }, secrets: {} },
+          type: "cluster.create",
+          plan: { ...planned, fencing: { enabled: false } },
+          secrets: {},
           confirmNoFencing: planned.name,
         },
     { seconds: 180 },
@@ -77,7 +79,9 @@ async function setStage(stand: Stand, { fencing, fast, onProgress: say }: StageO
   await change(stand, clusterId, [
     { type: "set-detection", resource: "Ledger", detection: "fast", pidFile: "/run/lab-ledger.pid" },
     {
-      ...{ type: "set-health-checks", resource: "Ledger", isAlive: null },
+      type: "set-health-checks",
+      resource: "Ledger",
+      isAlive: null,
       looksAlive: { seconds: 2, timeoutSeconds: 5 },
     },
     { type: "set-network-watch", group: LEDGER_GROUP, networks: ["public"] },
@@ -86,7 +90,13 @@ async function setStage(stand: Stand, { fencing, fast, onProgress: say }: StageO
     return state.clusters[clusterId]?.groups[LEDGER_GROUP]?.state === "online";
   });
   return {
-    ...{ stand, clusterId, group: LEDGER_GROUP, service: "Ledger", address, tokenDisk, fencing },
+    stand,
+    clusterId,
+    group: LEDGER_GROUP,
+    service: "Ledger",
+    address,
+    tokenDisk,
+    fencing,
     hosts: lab.hosts.map((host) => host.name),
     ledgerDisk: { device: ledgerDisk, number: (await stat(ledgerDisk)).rdev },
   };
@@ -116,10 +126,15 @@ const resource = {
 
 function ledgerGroup(address: string, fast?: boolean): GroupDefinition {
   return {
-    ...{ name: LEDGER_GROUP, description: "", online: true, preferredOwners: [] },
+    name: LEDGER_GROUP,
+    description: "",
+    online: true,
+    preferredOwners: [],
     resources: [
       {
-        ...{ ...resource, name: "Ledger-Disk", type: "ocf:heartbeat:Filesystem" },
+        ...resource,
+        name: "Ledger-Disk",
+        type: "ocf:heartbeat:Filesystem",
         parameters: {
           device: "/dev/shared1",
           directory: LEDGER_FOLDER,
@@ -136,9 +151,13 @@ function ledgerGroup(address: string, fast?: boolean): GroupDefinition {
 const ledgerResources = (address: string, tokens: string, fast = false): GroupDefinition["resources"] => [
   { ...resource, name: "Ledger-Address", ...addressResource(address, fast) },
   {
-    ...{ ...resource, name: "Ledger", type: "ocf:lab:ledger" },
+    ...resource,
+    name: "Ledger",
+    type: "ocf:lab:ledger",
     parameters: {
-      ...{ address, port: String(LEDGER_PORT), tokens },
+      address,
+      port: String(LEDGER_PORT),
+      tokens,
       ledger: `${LEDGER_FOLDER}/ledger`,
     },
   },

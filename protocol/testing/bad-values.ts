@@ -128,7 +128,10 @@ function put(into: unknown, [name = "", ...rest]: string[], value: unknown): str
     const key = String(value);
     // As JSON has it: `__proto__` is a key like any other there.
     Object.defineProperty(holder, key, {
-      ...{ value: structuredClone(holder[first]), enumerable: true, configurable: true, writable: true },
+      value: structuredClone(holder[first]),
+      enumerable: true,
+      configurable: true,
+      writable: true,
     });
     return key;
   }

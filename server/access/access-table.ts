@@ -1,4 +1,3 @@
-// Long because it is the one table of who may do what: splitting it would hide that each is there once.
 import type { EndpointName } from "@/protocol/api";
 import type { browserToConsole, consoleToBrowser } from "@/protocol/browser-messages";
 import type { Definition } from "@/protocol/definition";

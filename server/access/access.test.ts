@@ -51,8 +51,10 @@ describe("who may do what", { timeout: 120_000 }, () => {
     let bearer: string;
     beforeAll(async () => {
       const { body } = await call("owner", "POST", "/api/v1/api-tokens", {
-        ...{ name: "walk", rights: { console: "administrator", clusters: {} } },
-        ...{ dangerous: true, validDays: 1 },
+        name: "walk",
+        rights: { console: "administrator", clusters: {} },
+        dangerous: true,
+        validDays: 1,
       });
       bearer = `Bearer ${body.secret}`;
     });
@@ -110,7 +112,8 @@ describe("who may do what", { timeout: 120_000 }, () => {
   it("an address is checked only from servers that one administers", async () => {
     const ask = (who: string, server = "") =>
       call(who, "POST", "/api/v1/drafts/address-checks", {
-        ...{ adapters: { [server]: "eth0" }, address: "192.0.2.1" },
+        adapters: { [server]: "eth0" },
+        address: "192.0.2.1",
       });
     const [member, free] = [scene.known.members[0], scene.known.free[0]];
     expect(outcome(await ask("administrator_here", member))).toBe("let through");
@@ -142,8 +145,10 @@ describe("who may do what", { timeout: 120_000 }, () => {
   it("a change that names a witness takes the role for everything, as any server may be it", async () => {
     const witness = { serverId: scene.known.free[0], address: "203.0.113.7" };
     const change = {
-      ...{ type: "configuration.change", clusterId: scene.known.clusterId, expectedRevision: 1 },
-      ...{ edits: [{ type: "set-witness", witness }] },
+      type: "configuration.change",
+      clusterId: scene.known.clusterId,
+      expectedRevision: 1,
+      edits: [{ type: "set-witness", witness }],
     };
     const ask = (who: string) => call(who, "POST", "/api/v1/operations", { id: taken, ...change });
     expect(outcome(await ask("administrator_here"))).toBe("refused");

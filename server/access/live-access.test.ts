@@ -13,8 +13,11 @@ describe("who may do what", { timeout: 120_000 }, () => {
   describe("the live socket", () => {
     const connect = (who: string) =>
       io(scene.tested.url, {
-        ...{ path: "/live", extraHeaders: { cookie: cookies[who] ?? "" } },
-        ...{ transports: ["websocket"], reconnection: false, forceNew: true },
+        path: "/live",
+        extraHeaders: { cookie: cookies[who] ?? "" },
+        transports: ["websocket"],
+        reconnection: false,
+        forceNew: true,
       });
 
     it("has a line in the table for every message, both ways", () => {

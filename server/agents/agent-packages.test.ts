@@ -121,7 +121,8 @@ describe("the agent that a console hands out", () => {
     await wasFetched;
     before.close();
     const after = await agent({ protocol: PROTOCOL_VERSION, agentDigest: NEW }, () => ({
-      ...{ outcome: "updated", text: "" },
+      outcome: "updated",
+      text: "",
     }));
     const host = { ...sampleHost(1), agentDigest: NEW };
     await after.emitWithAck("report", { sequence: 1, host, view: null });

@@ -154,7 +154,10 @@ describe("the port for agents", () => {
     it("gives a task up once another process of the agent is heard: it goes on with nothing of the one before", async () => {
       const identity = await joinNew("restarted");
       const hello = (instance: string) => ({
-        ...{ hostname: "restarted", agentVersion: "0", bootId: "same", instance },
+        hostname: "restarted",
+        agentVersion: "0",
+        bootId: "same",
+        instance,
       });
       const first = await connect(tested.agentPort, ca, identity);
       await first.emitWithAck("hello", hello(randomUUID()));

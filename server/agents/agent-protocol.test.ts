@@ -67,7 +67,8 @@ describe("an agent and a console of different protocols", { timeout: 30_000 }, (
     "is refused by name where it is %s: nothing it reports is taken, and its node is unknown with that reason",
     async (_name, code, protocol) => {
       const { clusterId, identities } = await joinedCluster(tested, cookie, {
-        ...{ definition: { ...triedDefinition(), name: `Speaks${protocol}` }, hostPrefix: `v${protocol}-` },
+        definition: { ...triedDefinition(), name: `Speaks${protocol}` },
+        hostPrefix: `v${protocol}-`,
       });
       const [identity, peer] = identities;
       if (!identity || !peer) throw new Error("a cluster of too few nodes");
@@ -79,7 +80,8 @@ describe("an agent and a console of different protocols", { timeout: 30_000 }, (
       await isReported(identity, "not-understood");
       const server = await serverOf(identity);
       expect(server).toMatchObject({
-        ...{ report: null, greeting: { protocol, agentVersion: "7", agentDigest } },
+        report: null,
+        greeting: { protocol, agentVersion: "7", agentDigest },
         reason: { code, params: { node: server.hostname, protocol, understood: rangeOf(understood) } },
       });
       const { clusters } = (await tested.call("GET", "/api/v1/state", cookie)).body.state;

@@ -43,7 +43,9 @@ async function connectAgent(protocol: number) {
       }
       if (type === "probe.ask")
         agent.emit("task-end", {
-          ...{ taskId: id, outcome: "succeeded", result: { answered: true, roundTripMs: 1 } },
+          taskId: id,
+          outcome: "succeeded",
+          result: { answered: true, roundTripMs: 1 },
         });
     });
   });

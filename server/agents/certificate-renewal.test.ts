@@ -53,7 +53,9 @@ describe("the console, asked by an agent for its next certificate", { timeout: 3
       },
     });
     const joining = async () => ({
-      ...{ hostname: "twice-joined", machineId: null, joinedForId: null },
+      hostname: "twice-joined",
+      machineId: null,
+      joinedForId: null,
       certificateRequest: (await makeRequest()).requestPem,
     });
     let joinsAgain = false;

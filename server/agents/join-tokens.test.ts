@@ -96,7 +96,10 @@ describe("a join token", { timeout: 30_000 }, () => {
       const witness = { serverId, address: "192.0.2.77" };
       const edits = [{ type: "set-witness", witness }];
       const asWitness = (clusterId: string) => ({
-        ...{ type: "configuration.change", clusterId, expectedRevision: 1, edits },
+        type: "configuration.change",
+        clusterId,
+        expectedRevision: 1,
+        edits,
       });
       const refused = [
         [node(serverId, bank.clusterId), "serverId"],
@@ -163,7 +166,11 @@ describe("a join token", { timeout: 30_000 }, () => {
     const { id, secret } = await tested.joinSecret(cookie, { clusterId: shop });
     await join(secret, "recorded");
     expect((await joinings())[0]).toMatchObject({
-      ...{ user: null, subject: "recorded", clusterId: shop, outcome: "succeeded", problem: null },
+      user: null,
+      subject: "recorded",
+      clusterId: shop,
+      outcome: "succeeded",
+      problem: null,
       values: JSON.stringify({ line: { id, madeBy: "admin" } }),
       address: expect.stringMatching(/127\.0\.0\.1/),
     });

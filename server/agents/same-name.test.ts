@@ -32,7 +32,8 @@ describe("servers with the same host name", { timeout: 60_000 }, () => {
   afterAll(() => tested?.stop());
 
   const report = (machineId: string, changes: Partial<HostReport> = {}) => ({
-    ...{ sequence: 1, view: null },
+    sequence: 1,
+    view: null,
     host: { ...sampleHost(1), machineId, ...changes },
   });
   const join = async (hostname: string, machineId?: string) =>
@@ -71,7 +72,12 @@ describe("servers with the same host name", { timeout: 60_000 }, () => {
       interfaces.filter((each) => each.node === "alpha").map(({ address }) => address),
     );
     const adapter = (address: string, i: number): HostReport["interfaces"][number] => ({
-      ...{ name: `new${i}`, mac: null, mtu: 1500, up: true, carrier: true, loopback: false },
+      name: `new${i}`,
+      mac: null,
+      mtu: 1500,
+      up: true,
+      carrier: true,
+      loopback: false,
       addresses: [{ family: "ipv4", address, prefix: 24, secondary: false, linkLocal: false }],
     });
     let told = report(machine("c"), { interfaces: [] });
@@ -93,7 +99,9 @@ describe("servers with the same host name", { timeout: 60_000 }, () => {
       const id = randomUUID();
       const asked = { id, type: "node.replace-server", clusterId, node: "alpha", serverId: next.serverId };
       const refused = await tested.call("POST", "/api/v1/operations", owner, {
-        ...{ ...asked, confirmName, reason: "broken" },
+        ...asked,
+        confirmName,
+        reason: "broken",
       });
       if (refused.status >= 400) return refused.body.code;
       return eventually(

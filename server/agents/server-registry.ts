@@ -130,8 +130,11 @@ export class ServerRegistry {
     const id = known?.id ?? randomUUID();
     const issued = await this.authority.issue(certificateRequest, id);
     const certificate = {
-      ...{ certificateFingerprint: issued.fingerprint, certificateExpiresAt: issued.expiresAt },
-      ...{ nextFingerprint: null, nextExpiresAt: null, joinedForId },
+      certificateFingerprint: issued.fingerprint,
+      certificateExpiresAt: issued.expiresAt,
+      nextFingerprint: null,
+      nextExpiresAt: null,
+      joinedForId,
       ...(machineId && { machineId }),
     };
     const row = await this.database.prisma.server.upsert({
@@ -190,8 +193,10 @@ export class ServerRegistry {
       await transaction.server.update({
         where: { id: serverId },
         data: {
-          ...{ certificateFingerprint: fingerprint, certificateExpiresAt },
-          ...{ nextFingerprint: null, nextExpiresAt: null },
+          certificateFingerprint: fingerprint,
+          certificateExpiresAt,
+          nextFingerprint: null,
+          nextExpiresAt: null,
         },
       });
     });

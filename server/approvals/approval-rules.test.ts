@@ -37,8 +37,12 @@ describe("the person who decides", () => {
 
 it("what would be kept with a password is refused at its field", () => {
   const change = {
-    ...{ id: "00000000-0000-4000-8000-000000000001", type: "configuration.change" as const },
-    ...{ clusterId: "00000000-0000-4000-8000-000000000002", expectedRevision: 1, edits: [], reason: "Tried" },
+    id: "00000000-0000-4000-8000-000000000001",
+    type: "configuration.change" as const,
+    clusterId: "00000000-0000-4000-8000-000000000002",
+    expectedRevision: 1,
+    edits: [],
+    reason: "Tried",
   };
   expect(() => requireKeepable({ ...change, secrets: {} })).not.toThrow();
   // Recorded, it would be masked: done from the record it would be another.

@@ -52,7 +52,8 @@ describe("a second person's approval", { timeout: 60_000 }, () => {
         body: { code: "approval.not-yours" },
       });
       expect(await test.decide("ann", id, "cancellation")).toMatchObject({
-        ...{ status: 200, body: { state: "failed", problem: { code: "approval.withdrawn" } } },
+        status: 200,
+        body: { state: "failed", problem: { code: "approval.withdrawn" } },
       });
     });
 
@@ -86,7 +87,10 @@ describe("a second person's approval", { timeout: 60_000 }, () => {
       );
       expect(entries).toContainEqual(
         expect.objectContaining({
-          ...{ user: "ann", action: "node.fence", outcome: "failed", problem: "fence.nobody-else" },
+          user: "ann",
+          action: "node.fence",
+          outcome: "failed",
+          problem: "fence.nobody-else",
           values: { approvedBy: "bob" },
         }),
       );
@@ -109,7 +113,8 @@ describe("a second person's approval", { timeout: 60_000 }, () => {
       const id = await test.waits("ann");
       expect((await test.decide("bob", id, "refusal", { reason: "Rather drain it" })).status).toBe(200);
       expect(await test.operation(id)).toMatchObject({
-        ...{ state: "failed", startedAt: null },
+        state: "failed",
+        startedAt: null,
         problem: { code: "approval.refused", params: { user: "bob" }, detail: { text: "Rather drain it" } },
       });
       const entries = await test.entriesOf(id);

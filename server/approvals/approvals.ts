@@ -94,7 +94,8 @@ export function createApprovals(parts: {
       requireKeepable(request);
       await requireAnother(request, person);
       return operations.hold(request, by.user.name, {
-        ...{ person, tokenId: by.via === "token" ? by.tokenId : null },
+        person,
+        tokenId: by.via === "token" ? by.tokenId : null,
         expiresAt: Date.now() + APPROVAL_WAIT_MS,
       });
     },

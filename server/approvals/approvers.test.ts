@@ -55,7 +55,8 @@ describe("an approval", { timeout: 60_000 }, () => {
     await test.disable(["ann"], false);
     await test.call("admin", "PUT", `/api/v1/people/${ann}/rights`, test.rightsOn("operator"));
     expect((await test.decide("bob", id, "approval")).body).toMatchObject({
-      ...{ code: "approval.asker-may-not", params: { user: "ann" } },
+      code: "approval.asker-may-not",
+      params: { user: "ann" },
     });
     expect((await test.operation(id)).state).toBe("waiting");
     await test.call("admin", "PUT", `/api/v1/people/${ann}/rights`, test.rightsOn("administrator"));
@@ -73,8 +74,11 @@ describe("an approval", { timeout: 60_000 }, () => {
     expect((await test.ask("ann", withSecret)).body.code).toBe("approval.no-secrets");
     const id = await test.waits("ann", change);
     await clusters.save(test.clusterId, {
-      ...{ definition: { ...definition, description: "Another" }, author: "root", reason: "meanwhile" },
-      ...{ expectedRevision: revision, creationOperationId: null },
+      definition: { ...definition, description: "Another" },
+      author: "root",
+      reason: "meanwhile",
+      expectedRevision: revision,
+      creationOperationId: null,
     });
     const { status, body } = await test.decide("bob", id, "approval");
     expect([status, body.detail.fields]).toEqual([422, { expectedRevision: "revision.not-newest" }]);

@@ -28,7 +28,8 @@ it("what waits for approval or acknowledgement outlives the console; what expire
     await eventually("it is on", async () => (await operation(on)).state === "succeeded");
     const [kept, late] = [await ask(switchedOff), await ask(switchedOff)];
     await tested.parts.database.prisma.operation.update({
-      ...{ where: { id: late }, data: { expiresAt: new Date(Date.now() - 1) } },
+      where: { id: late },
+      data: { expiresAt: new Date(Date.now() - 1) },
     });
     await tested.call("PUT", `/api/v1/clusters/${clusterId}/emergencies`, admin, { dangers: ["fence-node"] });
     const emergency = await ask(fence());

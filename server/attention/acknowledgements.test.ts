@@ -11,8 +11,15 @@ import { openDatabaseUnderTest } from "@/server/testing/database-under-test";
 const NOW = 1_700_000_000_000;
 const how = { by: "root", reason: "New disk on Monday", at: NOW, until: null };
 const item = (kind: Attention["kind"], name: string, level: Attention["level"] = "at-risk"): Attention => ({
-  ...{ id: `${kind}:${name}`, kind, level, about: { kind: "node", name }, since: null },
-  ...{ phrase: phrase("attention.failed", { name }), causes: [], remedies: [], acknowledged: null },
+  id: `${kind}:${name}`,
+  kind,
+  level,
+  about: { kind: "node", name },
+  since: null,
+  phrase: phrase("attention.failed", { name }),
+  causes: [],
+  remedies: [],
+  acknowledged: null,
 });
 const full = item("disk-full", "alpha");
 const down = item("group-down", "Web", "down");

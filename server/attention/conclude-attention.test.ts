@@ -140,18 +140,17 @@ describe("the attention list", () => {
 
   it("keeps a line for each failure that the cluster answered by itself", () => {
     const incident: Incident = {
-      ...{
-        id: 7,
-        kind: "node",
-        subject: "alpha",
-        node: "alpha",
-        network: null,
-        begin: NOW - 60_000,
-        end: NOW,
-        phases: [],
-      },
+      id: 7,
+      kind: "node",
+      subject: "alpha",
+      node: "alpha",
+      network: null,
+      begin: NOW - 60_000,
+      end: NOW,
+      phases: [],
       groups: [{ name: "Web", from: "alpha", to: "beta", outageMs: 4650, moreMs: 0 }],
-      ...{ outcome: "failed-over", rejoinedAt: null },
+      outcome: "failed-over",
+      rejoinedAt: null,
     };
     const old = { ...incident, id: 3, begin: NOW - 4 * 24 * 3_600_000 };
     const [only, ...others] = attentionWhen(nothing, { incidents: [incident, old] });

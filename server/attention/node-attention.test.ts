@@ -33,8 +33,14 @@ describe("the attention list", () => {
 
   it("asks at once where no device has the node", () => {
     const without = applyEdit(sampleDefinition, {
-      ...{ type: "set-fence-device", device: "Power", name: "Power", fenceType: "fence_ipmilan" },
-      ...{ parameters: {}, secretParameters: [], plugs: { alpha: "1" }, delay: null },
+      type: "set-fence-device",
+      device: "Power",
+      name: "Power",
+      fenceType: "fence_ipmilan",
+      parameters: {},
+      secretParameters: [],
+      plugs: { alpha: "1" },
+      delay: null,
     });
     expect(attentionWhen(nothing, { definition: without }).map(told)).toEqual([
       [
@@ -108,7 +114,11 @@ describe("the attention list", () => {
       fenceType: "fence_ipmilan",
     } as const;
     const definition = applyEdit(sampleDefinition, {
-      ...{ ...second, parameters: {}, secretParameters: [], plugs: { alpha: "1", beta: "2" }, delay: null },
+      ...second,
+      parameters: {},
+      secretParameters: [],
+      plugs: { alpha: "1", beta: "2" },
+      delay: null,
     });
     const [replaced] = attentionWhen(
       (reported) => {

@@ -19,8 +19,14 @@ function chained(
   let last = CHAIN_BEGIN;
   return parts.map((part, index): ChainedEntry => {
     const entry: AuditEntry = {
-      ...{ id: index + 1, at: 1000 + index, address: "::1", action: "group.move", clusterId: null },
-      ...{ operationId: null, outcome: "accepted", problem: null },
+      id: index + 1,
+      at: 1000 + index,
+      address: "::1",
+      action: "group.move",
+      clusterId: null,
+      operationId: null,
+      outcome: "accepted",
+      problem: null,
       ...part,
     };
     last = { id: entry.id, mac: macOf(by, last.mac, entry) };

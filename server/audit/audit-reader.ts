@@ -78,7 +78,10 @@ function conditions(filter: AuditFilter): Prisma.AuditEntryWhereInput {
   const inFields = ["user", "address", "subject", "reason"].map((field) => ({ [field]: contains }));
   const inValues = { values: contains, action: { not: PASSWORD_CHANGE } };
   return {
-    ...{ user, action, outcome, clusterId },
+    user,
+    action,
+    outcome,
+    clusterId,
     at: {
       ...(from === undefined ? {} : { gte: new Date(from) }),
       ...(to === undefined ? {} : { lt: new Date(to) }),

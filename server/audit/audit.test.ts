@@ -74,8 +74,12 @@ describe("the audit", () => {
     const secret = "planted-horse-battery";
     await tested.signIn(secret).catch(() => {});
     await tested.call("POST", "/api/v1/operations", cookie, {
-      ...{ id: randomUUID(), type: "fencing.check", clusterId: null, serverIds: [randomUUID()] },
-      ...{ devices: [], secrets: { switch: { password: secret } } },
+      id: randomUUID(),
+      type: "fencing.check",
+      clusterId: null,
+      serverIds: [randomUUID()],
+      devices: [],
+      secrets: { switch: { password: secret } },
     });
     const [newest] = await list();
     expect(newest?.action).toBe("fencing.check");

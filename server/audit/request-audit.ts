@@ -57,7 +57,8 @@ export class RequestAudit {
     await this.log.record({
       ...whatOf(asked, action, { refused: false, answered: !operation && made ? { made } : {} }),
       ...(operation ? namedBy(operation) : {}),
-      ...{ outcome: outcomeOf(asked.endpoint, operation), problem: null },
+      outcome: outcomeOf(asked.endpoint, operation),
+      problem: null,
     });
   }
 
@@ -105,9 +106,14 @@ export class RequestAudit {
     if (state === "waiting" || state === "accepted" || state === "running") return;
     const problem = "problem" in operation ? operation.problem.code : null;
     await this.log.record({
-      ...{ user: operation.requestedBy, address: "", action: type, reason: "", ...namedBy(operation) },
+      user: operation.requestedBy,
+      address: "",
+      action: type,
+      reason: "",
+      ...namedBy(operation),
       values: JSON.stringify(approvedBy === undefined ? {} : { approvedBy }),
-      ...{ outcome: problem?.startsWith("approval.") ? "refused" : state, problem },
+      outcome: problem?.startsWith("approval.") ? "refused" : state,
+      problem,
     });
   }
 
@@ -122,8 +128,13 @@ export class RequestAudit {
     const stranger = problem === "sign-in.too-many" ? who.address : `${who.address} ${who.tried ?? who.user}`;
     if (problem !== null && this.#strangers.count(stranger, action, problem) > 1) return;
     await this.log.record({
-      ...{ user: who.user, address: who.address, action, values, ...nothingNamed },
-      ...{ outcome: problem === null ? "succeeded" : "refused", problem },
+      user: who.user,
+      address: who.address,
+      action,
+      values,
+      ...nothingNamed,
+      outcome: problem === null ? "succeeded" : "refused",
+      problem,
     });
   }
 
@@ -137,9 +148,15 @@ export class RequestAudit {
     if (problem !== null && this.#strangers.count(who, action, problem) > 1) return;
     const line = token && { id: token.id, madeBy: token.createdBy };
     await this.log.record({
-      ...{ ...nothingNamed, user: null, address, action, subject: hostname, values: maskedValues({ line }) },
-      ...{ clusterId: token?.clusterId ?? null },
-      ...{ outcome: problem === null ? "succeeded" : "refused", problem },
+      ...nothingNamed,
+      user: null,
+      address,
+      action,
+      subject: hostname,
+      values: maskedValues({ line }),
+      clusterId: token?.clusterId ?? null,
+      outcome: problem === null ? "succeeded" : "refused",
+      problem,
     });
   }
 
@@ -163,7 +180,9 @@ const aboutOperation: EndpointName[] = [
 ];
 
 const namedBy = ({ id, clusterId, subject }: Operation) => ({
-  ...{ operationId: id, clusterId, subject: plain(subject) },
+  operationId: id,
+  clusterId,
+  subject: plain(subject),
 });
 
 function outcomeOf(endpoint: EndpointName, operation: Operation | null): AuditEntry["outcome"] {
@@ -191,7 +210,10 @@ function whatOf(
 ): Omit<AuditRecord, "outcome" | "problem"> {
   const { user, address, params, body } = asked;
   return {
-    ...{ user, address, action, operationId: null },
+    user,
+    address,
+    action,
+    operationId: null,
     clusterId: clusterOf(asked),
     subject: plain(params.name) || subjectIn(body),
     values: maskedValues({ ...(typeof body === "object" ? body : {}), ...params, ...answered }, { refused }),

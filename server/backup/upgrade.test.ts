@@ -38,9 +38,14 @@ describe("an upgrade of a released console", { timeout: 180_000 }, () => {
         await holder.query(`BEGIN; LOCK TABLE "Cluster" IN ${lock} MODE`);
         const child = spawn(process.execPath, ["--import", "tsx", "server/main.ts"], {
           env: {
-            ...{ PATH: process.env.PATH, NODE_ENV: "development" as const, UNDERSTUDY_DEV: "1" },
-            ...{ UNDERSTUDY_DATA: released.dataDir, DATABASE_URL: databaseUrl },
-            ...{ UNDERSTUDY_PORT: "0", UNDERSTUDY_AGENT_PORT: "0", UNDERSTUDY_AGENT_BIND: "127.0.0.1" },
+            PATH: process.env.PATH,
+            NODE_ENV: "development" as const,
+            UNDERSTUDY_DEV: "1",
+            UNDERSTUDY_DATA: released.dataDir,
+            DATABASE_URL: databaseUrl,
+            UNDERSTUDY_PORT: "0",
+            UNDERSTUDY_AGENT_PORT: "0",
+            UNDERSTUDY_AGENT_BIND: "127.0.0.1",
           },
           stdio: "ignore",
         });
@@ -70,7 +75,8 @@ describe("an upgrade of a released console", { timeout: 180_000 }, () => {
     const before = await consoleContents(released.dataDir);
     const [earlier] = await backups();
     const tested = await ConsoleUnderTest.start({
-      ...{ UNDERSTUDY_DATA: released.dataDir, UNDERSTUDY_HISTORY_DAYS: "36500" },
+      UNDERSTUDY_DATA: released.dataDir,
+      UNDERSTUDY_HISTORY_DAYS: "36500",
     });
     const { rows } = await tested.parts.database.prisma.upgrade
       .findMany({ select: { version: true } })

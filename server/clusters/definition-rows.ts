@@ -9,7 +9,13 @@ export function definitionRows(
   sealed: (owner: string) => Uint8Array<ArrayBuffer> | null,
 ) {
   const nodes = definition.nodes.map(({ name, nodeId, serverId, description, paused }, position) => ({
-    ...{ id: newId(), clusterId, name, corosyncId: nodeId, serverId, description, position },
+    id: newId(),
+    clusterId,
+    name,
+    corosyncId: nodeId,
+    serverId,
+    description,
+    position,
     paused: paused !== null,
     pausedKeeps: paused?.keeps ?? [],
   }));
@@ -34,18 +40,29 @@ export function definitionRows(
     networks: networks.map(({ row }) => row),
     interfaces: networks.flatMap(({ row, interfaces }) =>
       interfaces.map(({ node, adapter, address }, position) => ({
-        ...{ networkId: row.id, nodeId: required(nodeIds, node), adapter, address, position },
+        networkId: row.id,
+        nodeId: required(nodeIds, node),
+        adapter,
+        address,
+        position,
       })),
     ),
     groups: groups.map(({ row }) => row),
     resources: resources.map(({ row }) => row),
     dependencies: resources.flatMap(({ row, dependsOn }) =>
       dependsOn.map((name, position) => ({
-        ...{ resourceId: row.id, dependsOnId: required(resourceIds, name), position },
+        resourceId: row.id,
+        dependsOnId: required(resourceIds, name),
+        position,
       })),
     ),
     fenceDevices: secretOwners(definition).map(({ name, type, parameters, plugs }, position) => ({
-      ...{ clusterId, name, type, parameters, plugs, position },
+      clusterId,
+      name,
+      type,
+      parameters,
+      plugs,
+      position,
       secretParameters: definition.secretParameters[name] ?? [],
       secrets: sealed(name),
     })),

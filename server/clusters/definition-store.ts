@@ -85,7 +85,9 @@ export class DefinitionStore {
       ),
     );
     const [newest] = await this.database.prisma.definitionRevision.findMany({
-      ...{ where: { clusterId }, orderBy: { revision: "desc" }, take: 1 },
+      where: { clusterId },
+      orderBy: { revision: "desc" },
+      take: 1,
     });
     // What is sealed is newer than what stood in clear text.
     return newest ? mergeSecrets(readKept(newest).secrets, sealed) : sealed;

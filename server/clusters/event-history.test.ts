@@ -18,8 +18,16 @@ async function stored(...changes: Partial<AgentEvent>[]) {
   const from = { serverId: randomUUID(), reporter: "alpha", clusterId: null };
   const events = changes.map(
     (change, sequence): AgentEvent => ({
-      ...{ boot: "b", sequence, at: AT, kind: "node-lost", node: null, resource: null },
-      ...{ durationMs: null, params: {}, text: "", ...change },
+      boot: "b",
+      sequence,
+      at: AT,
+      kind: "node-lost",
+      node: null,
+      resource: null,
+      durationMs: null,
+      params: {},
+      text: "",
+      ...change,
     }),
   );
   await new EventHistory(database).store(events, from, 1000);

@@ -73,7 +73,10 @@ export class EventHistory {
       take: RECENT,
     });
     return rows.map(({ occurredAt, kind, node, resource, durationMs }) => ({
-      ...{ kind, node, resource, durationMs },
+      kind,
+      node,
+      resource,
+      durationMs,
       at: occurredAt.getTime(),
     }));
   }

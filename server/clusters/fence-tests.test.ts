@@ -43,13 +43,14 @@ describe("what came of testing fence devices", () => {
     const tests = new FenceTests(database);
     await tests.record(id, sampleDefinition, "Power", test);
     const changed = applyEdit(sampleDefinition, {
-      ...{ type: "set-fence-device", device: "Power", name: "Power", fenceType: "fence_ipmilan" },
-      ...{
-        parameters: { ip: "192.0.2.9" },
-        secretParameters: [],
-        plugs: { alpha: "1", beta: "3" },
-        delay: null,
-      },
+      type: "set-fence-device",
+      device: "Power",
+      name: "Power",
+      fenceType: "fence_ipmilan",
+      parameters: { ip: "192.0.2.9" },
+      secretParameters: [],
+      plugs: { alpha: "1", beta: "3" },
+      delay: null,
     });
     expect(tests.of(id, changed).Power?.current).toBe(false);
     await tests.record(id, changed, "Power", { ...test, at: test.at + 1 });

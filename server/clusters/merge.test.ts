@@ -90,7 +90,8 @@ describe("mergeCluster", () => {
     seen.nodes = ["alpha", "beta"];
     const twice = merge(reports);
     expect(twice.resources.Address).toMatchObject({
-      ...{ state: "failed", owner: null },
+      state: "failed",
+      owner: null,
       reason: { code: "reason.on-several-nodes", params: { nodes: "alpha, beta" } },
     });
     expect(twice.groups.Web?.state).not.toBe("online");
@@ -112,7 +113,10 @@ describe("mergeCluster", () => {
     const test = { at: NOW, by: "root", answers: [], current: true };
     const { devices } = merge(well()).fencing;
     expect(devices.Power).toMatchObject({
-      ...{ state: "online", owner: "alpha", plugs: { alpha: "1", beta: "2" }, test: null },
+      state: "online",
+      owner: "alpha",
+      plugs: { alpha: "1", beta: "2" },
+      test: null,
       delay: { node: "alpha", seconds: 2 },
     });
     expect(merge(well(), null, NOW, false, { Power: test }).fencing.devices.Power?.test).toEqual(test);

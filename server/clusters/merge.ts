@@ -117,7 +117,12 @@ export function mergeCluster(input: MergeInput): ClusterState {
     const own = networkState(network, judged);
     const { name, description, role, enabled, priority, subnet } = network;
     return {
-      ...{ name, description, role, enabled, priority, subnet },
+      name,
+      description,
+      role,
+      enabled,
+      priority,
+      subnet,
       ...own,
       since: stateSince(own, previous?.networks[name]),
       carriesHeartbeat: carriers.has(name),
@@ -144,7 +149,11 @@ export function mergeCluster(input: MergeInput): ClusterState {
       });
       const { name, description, type, parameters, maintenance } = resource;
       resources[name] = {
-        ...{ name, description, type, parameters, maintenance },
+        name,
+        description,
+        type,
+        parameters,
+        maintenance,
         group: group.name,
         ...(resource.readOnly && { readOnly: true }),
         failCounts: failCountsOf(resource.name, evidence),
@@ -178,7 +187,14 @@ export function mergeCluster(input: MergeInput): ClusterState {
     const { state, reason, owner } = resourceState(name, evidence, { online: true, dependsOn: [] });
     const since = stateSince({ state }, previous?.fencing.devices[name]);
     return {
-      ...{ name, type, state, reason, owner, since, plugs, delay },
+      name,
+      type,
+      state,
+      reason,
+      owner,
+      since,
+      plugs,
+      delay,
       test: input.fenceTests[name] ?? null,
     };
   });
@@ -239,8 +255,12 @@ export function mergeCluster(input: MergeInput): ClusterState {
     ({ host }) => host,
   );
   const situation = {
-    ...{ definition, cluster, hosts, now },
-    ...{ incidents: input.incidents ?? [], takenAddresses: input.takenAddresses ?? {} },
+    definition,
+    cluster,
+    hosts,
+    now,
+    incidents: input.incidents ?? [],
+    takenAddresses: input.takenAddresses ?? {},
   };
   return { ...cluster, attention: concludeAttention(situation, input.features.troubles) };
 }

@@ -8,7 +8,12 @@ import { interfaceState, linkMatrix, networkState, pathState } from "@/server/cl
 const names = ["a", "b", "c"] as const;
 type Name = (typeof names)[number];
 const network = {
-  ...{ name: "private", description: "", enabled: true, role: "private", priority: 1, subnet: "10.0.0.0/24" },
+  name: "private",
+  description: "",
+  enabled: true,
+  role: "private",
+  priority: 1,
+  subnet: "10.0.0.0/24",
   interfaces: names.map((node, i) => ({ node, adapter: "eth0", address: `10.0.0.${i + 1}` })),
 } as NetworkDefinition;
 const definition = {
@@ -48,7 +53,9 @@ function judge({
       host: {
         interfaces: [
           {
-            ...{ name: "eth0", up: true, carrier: !unplugged.includes(name) },
+            name: "eth0",
+            up: true,
+            carrier: !unplugged.includes(name),
             addresses: [{ address: `10.0.0.${i + 1}` }],
           },
         ],
@@ -173,13 +180,20 @@ describe("the matrix of links", () => {
 
   it("shows each node's own report, and nothing without one", () =>
     expect(matrix()).toEqual({
-      ...{ "a-b": "connected", "a-c": "unknown", "b-a": "broken", "b-c": "broken" },
-      ...{ "c-a": "unknown", "c-b": "unknown" },
+      "a-b": "connected",
+      "a-c": "unknown",
+      "b-a": "broken",
+      "b-c": "broken",
+      "c-a": "unknown",
+      "c-b": "unknown",
     }));
 
   it("is unavailable from and to a node that is down", () =>
     expect(matrix({ b: "down" })).toMatchObject({
-      ...{ "a-b": "unavailable", "b-a": "unavailable", "c-b": "unavailable", "a-c": "unknown" },
+      "a-b": "unavailable",
+      "b-a": "unavailable",
+      "c-b": "unavailable",
+      "a-c": "unknown",
     }));
 
   it("is empty where the network carries no heartbeat", () => {

@@ -146,7 +146,9 @@ export function linkMatrix(
         const said =
           peers === "missing" || connected === false ? "broken" : connected ? "connected" : "unknown";
         return {
-          ...{ from, to, state: isOut(from) || isOut(to) ? ("unavailable" as const) : said },
+          from,
+          to,
+          state: isOut(from) || isOut(to) ? ("unavailable" as const) : said,
           roundTrip: own.live ? roundTripOf(own, number, definition, to) : null,
         };
       });

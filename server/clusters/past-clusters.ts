@@ -30,7 +30,11 @@ export function pastClusterHandlers(
       if (!clusterId || !isEnding(type) || live.has(clusterId)) continue;
       const reason = (request as { reason?: string } | null)?.reason ?? "";
       told.push({
-        ...{ id: clusterId, name: subject, ended: endings[type], reason, endedBy: requestedBy },
+        id: clusterId,
+        name: subject,
+        ended: endings[type],
+        reason,
+        endedBy: requestedBy,
         endedAt: (endedAt ?? requestedAt).getTime(),
       });
     }
@@ -54,7 +58,9 @@ export function pastClusterHandlers(
         ...found,
         nodes: nodesOf(last),
         last: compiled && {
-          ...{ revision: last.revision, corosyncConf: compiled.corosyncConf, cib: compiled.configuration },
+          revision: last.revision,
+          corosyncConf: compiled.corosyncConf,
+          cib: compiled.configuration,
         },
       };
     },

@@ -20,8 +20,17 @@ function stateWith(more: Partial<ViewResource>[], { hasDrift = false, xml = "" }
   ).configuration;
   const resources = [sampleDefinition.configuration, added].flatMap((each) => each.resources ?? []);
   return mergeCluster({
-    ...{ id: ALPHA, revision: 1, creation: null, reports, previous: null, now: NOW, approval: false },
-    ...{ lastFailovers: {}, fenceTests: {}, changing: false, features: featureConclusions },
+    id: ALPHA,
+    revision: 1,
+    creation: null,
+    reports,
+    previous: null,
+    now: NOW,
+    approval: false,
+    lastFailovers: {},
+    fenceTests: {},
+    changing: false,
+    features: featureConclusions,
     definition: { ...sampleDefinition, configuration: { ...sampleDefinition.configuration, resources } },
     drift: hasDrift ? { since: NOW, count: 1, changes: [] } : null,
   });

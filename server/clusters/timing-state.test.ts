@@ -18,27 +18,31 @@ const evidence = (...views: (ClusterView | null)[]) =>
   ({
     chosen: views[0],
     nodes: sampleDefinition.nodes.map((definition, index) => ({
-      ...{ definition, live: views[index] !== null, view: views[index] ?? null },
+      definition,
+      live: views[index] !== null,
+      view: views[index] ?? null,
     })),
   }) as unknown as Evidence;
 
 it("the timing that runs is the chosen node's, with those that differ; the mode is what the traffic shows", () => {
   const values = { tokenMs: 1000, consensusMs: 1200, pingIntervalMs: 250, pingTimeoutMs: 500 };
   expect(timingState(evidence(view(1, 1000, null), view(2, 1000, null)))).toEqual({
-    ...{ ...values, linkMode: "active", differs: [] },
+    ...values,
+    linkMode: "active",
+    differs: [],
   });
   // The file says active, but one of them still sends over one network.
   expect(timingState(evidence(view(1, 1000, "active"), view(2, 700, "passive")))).toEqual({
-    ...{ ...values, linkMode: "passive", differs: ["beta"] },
+    ...values,
+    linkMode: "passive",
+    differs: ["beta"],
   });
   expect(timingState(evidence(null, null))).toEqual({
-    ...{
-      tokenMs: null,
-      consensusMs: null,
-      pingIntervalMs: null,
-      pingTimeoutMs: null,
-      linkMode: null,
-      differs: [],
-    },
+    tokenMs: null,
+    consensusMs: null,
+    pingIntervalMs: null,
+    pingTimeoutMs: null,
+    linkMode: null,
+    differs: [],
   });
 });

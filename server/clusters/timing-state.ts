@@ -13,7 +13,11 @@ export function timingState({ chosen, nodes }: Evidence): ClusterState["timing"]
   // One node that sends over one network alone is enough to lose it.
   const observed = modes.includes("passive") ? "passive" : modes.includes("active") ? "active" : null;
   return {
-    ...{ tokenMs, consensusMs, pingIntervalMs, pingTimeoutMs, differs },
+    tokenMs,
+    consensusMs,
+    pingIntervalMs,
+    pingTimeoutMs,
+    differs,
     linkMode: own ? (observed ?? own.linkMode ?? null) : null,
   };
 }

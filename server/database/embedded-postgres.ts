@@ -152,7 +152,9 @@ export class EmbeddedPostgres {
 }
 
 const connectionTo = ({ socketDir }: Pick<PostgresPlace, "socketDir">): PoolConfig => ({
-  ...{ host: socketDir, user: DATABASE_USER, database: "postgres" },
+  host: socketDir,
+  user: DATABASE_USER,
+  database: "postgres",
 });
 
 /** @throws StartFault if Postgres could not open this data directory: it would exit after every start */

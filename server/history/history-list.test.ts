@@ -21,8 +21,15 @@ describe("a cluster's history in the database", () => {
         resource: string | null,
         text = "",
       ) => ({
-        ...{ boot: "b", sequence: ++sequence, at: START + second * 1000 + 500, kind, node, resource, text },
-        ...{ durationMs: null, params: { task: "monitor" } },
+        boot: "b",
+        sequence: ++sequence,
+        at: START + second * 1000 + 500,
+        kind,
+        node,
+        resource,
+        text,
+        durationMs: null,
+        params: { task: "monitor" },
       });
       const events = [
         event(1, "node-lost", "alpha", null, "lost"),
@@ -36,21 +43,17 @@ describe("a cluster's history in the database", () => {
       const requestedAt = new Date(START + 3000);
       await history.database.prisma.operation.create({
         data: {
-          ...{
-            id: randomUUID(),
-            type: "group.move",
-            clusterId: made.clusterId,
-            subject: "Web",
-            target: "beta",
-          },
-          ...{
-            requestedBy: "admin",
-            requestedAt,
-            request: {},
-            state: "failed",
-            steps: [],
-            endedAt: requestedAt,
-          },
+          id: randomUUID(),
+          type: "group.move",
+          clusterId: made.clusterId,
+          subject: "Web",
+          target: "beta",
+          requestedBy: "admin",
+          requestedAt,
+          request: {},
+          state: "failed",
+          steps: [],
+          endedAt: requestedAt,
           problem: { code: "x.y", message: "beta cannot take Web", params: {}, detail: {} },
         },
       });

@@ -133,7 +133,8 @@ function incidentCluster(definition: Definition): IncidentCluster {
   const { networks } = definition;
   return {
     groups: groupsOf(definition).map(({ name, resources }) => ({
-      ...{ name, resources: resources.map((resource) => resource.name) },
+      name,
+      resources: resources.map((resource) => resource.name),
       leavesWithout: networkWatchOf(definition, name),
     })),
     networkOf: ({ node, params }) =>

@@ -92,7 +92,15 @@ export function summaryOf(incident: OpenIncident, between: EventWindow): Inciden
   const phases = incidentPhases(incident, lostAt);
   const known = phases.flatMap(({ at }) => (at === null ? [] : [at]));
   return {
-    ...{ id, kind, subject, node, begin: Math.min(...known, last), end: last, phases, rejoinedAt, network },
+    id,
+    kind,
+    subject,
+    node,
+    begin: Math.min(...known, last),
+    end: last,
+    phases,
+    rejoinedAt,
+    network,
     groups: groups.map(({ outage, ...group }) => ({
       ...group,
       outageMs: outage?.outageMs ?? null,

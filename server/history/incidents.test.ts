@@ -15,7 +15,13 @@ const cluster = {
 };
 let id = 0;
 const event = (at: number, kind: string, node: string, resource: string | null = null, params = {}) => ({
-  ...{ id: ++id, at, kind, node, resource, params, durationMs: kind === "resource-stopped" ? 50 : 10 },
+  id: ++id,
+  at,
+  kind,
+  node,
+  resource,
+  params,
+  durationMs: kind === "resource-stopped" ? 50 : 10,
 });
 const started = (at: number, node: string, resource: string) => event(at, "resource-started", node, resource);
 const stopped = (at: number, node: string, resource: string) => event(at, "resource-stopped", node, resource);
@@ -84,7 +90,11 @@ describe("incidents", () => {
     });
     expect(incidentsOf([...boot, ...crash], cluster)).toMatchObject([
       {
-        ...{ kind: "node", subject: "alpha", begin: T, outcome: "failed-over", rejoinedAt: T + 30_000 },
+        kind: "node",
+        subject: "alpha",
+        begin: T,
+        outcome: "failed-over",
+        rejoinedAt: T + 30_000,
         groups: [{ name: "Web", from: "alpha", to: "bravo", outageMs: 2400 }],
       },
     ]);
@@ -112,7 +122,10 @@ describe("incidents", () => {
     const incidents = incidentsOf(recorded, { groups });
     expect(incidents).toMatchObject([
       {
-        ...{ kind: "node", subject: "bravo", node: "bravo", outcome: "failed-over" },
+        kind: "node",
+        subject: "bravo",
+        node: "bravo",
+        outcome: "failed-over",
         groups: [{ name: "Web", from: "bravo", to: "alpha", outageMs: 4658 }],
         phases: [
           { phase: "lost", ms: null },
@@ -162,7 +175,8 @@ describe("incidents", () => {
     ];
     expect(phasesOf(away)).toEqual({
       lost: [T, null],
-      ...{ declared: [null, null], fenced: [null, null] },
+      declared: [null, null],
+      fenced: [null, null],
       stopped: [T + 200, 200],
       started: [T + 500, 300],
       serving: [T + 900, 400],
@@ -186,7 +200,10 @@ describe("incidents", () => {
     ];
     expect(incidentsOf(events, cluster)).toMatchObject([
       {
-        ...{ kind: "node", subject: "alpha", begin: T - 80, outcome: "failed-over" },
+        kind: "node",
+        subject: "alpha",
+        begin: T - 80,
+        outcome: "failed-over",
         groups: [{ name: "Web", from: "alpha", to: "bravo", outageMs: 2480 }],
       },
     ]);

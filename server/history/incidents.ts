@@ -1,4 +1,3 @@
-// Long because it is one state machine: what opens, feeds and settles an incident must be read together.
 import type { Incident } from "@/protocol/history";
 import { firstReports, type NumberedEvent } from "@/server/history/first-reports";
 import {
@@ -74,9 +73,18 @@ class IncidentTeller {
 
   #begin(kind: Incident["kind"], subject: string, event: NumberedEvent): OpenIncident {
     const incident: OpenIncident = {
-      ...{ kind, subject, node: event.node, id: event.id, groups: new Map(), last: event.at },
-      ...{ sign: event, network: null },
-      ...{ declaredAt: null, fencedAt: null, fencingFailed: false, rejoinedAt: null },
+      kind,
+      subject,
+      node: event.node,
+      id: event.id,
+      groups: new Map(),
+      last: event.at,
+      sign: event,
+      network: null,
+      declaredAt: null,
+      fencedAt: null,
+      fencingFailed: false,
+      rejoinedAt: null,
       stopFailed: false,
     };
     this.#open.push(incident);
@@ -86,8 +94,14 @@ class IncidentTeller {
 
   #affect(incident: OpenIncident, name: string, from: string | null, members: string[]): AffectedGroup {
     const group: AffectedGroup = incident.groups.get(name) ?? {
-      ...{ name, from, to: null, members: new Set(), awaited: new Set() },
-      ...{ stoppedAt: null, startedAt: null, servingAt: null },
+      name,
+      from,
+      to: null,
+      members: new Set(),
+      awaited: new Set(),
+      stoppedAt: null,
+      startedAt: null,
+      servingAt: null,
     };
     incident.groups.set(name, group);
     if (group.servingAt !== null) return group;

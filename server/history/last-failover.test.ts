@@ -5,7 +5,13 @@ import { lastFailover } from "@/server/history/last-failover";
 
 let id = 0;
 const event = (at: number, kind: string, node: string, resource: string | null = null): NumberedEvent => ({
-  ...{ id: ++id, at, kind, node, resource, params: {}, durationMs: kind.startsWith("resource") ? 50 : null },
+  id: ++id,
+  at,
+  kind,
+  node,
+  resource,
+  params: {},
+  durationMs: kind.startsWith("resource") ? 50 : null,
 });
 const started = (at: number, node: string, resource: string) => event(at, "resource-started", node, resource);
 const stopped = (at: number, node: string, resource: string) => event(at, "resource-stopped", node, resource);
@@ -24,11 +30,19 @@ describe("the last failover of a group", () => {
   it("is unknown while it only ever ran on one node", () => expect(of(boot)).toBeNull());
   it("has the outage of its incident", () =>
     expect(of([...boot, ...crash])).toEqual({
-      ...{ at: 1500, from: "alpha", to: "beta", outageMs: 700, moreMs: 0, kind: "failover" },
+      at: 1500,
+      from: "alpha",
+      to: "beta",
+      outageMs: 700,
+      moreMs: 0,
+      kind: "failover",
     }));
   it("is called a move where the group was stopped in order", () =>
     expect(of([...boot, ...crash, ...back])).toMatchObject({
-      ...{ from: "beta", to: "alpha", outageMs: 400, kind: "move" },
+      from: "beta",
+      to: "alpha",
+      outageMs: 400,
+      kind: "move",
     }));
   it("stays as it was when the group is taken offline and online again, there or elsewhere", () => {
     const before = of([...boot, ...crash, ...back]);

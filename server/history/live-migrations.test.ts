@@ -6,7 +6,13 @@ import { withoutMigratedStops } from "@/server/history/live-migrations";
 
 const group = { name: "vm", resources: ["vm"] };
 const event = (at: number, kind: string, node: string, params = {}): NumberedEvent => ({
-  ...{ id: at, at, kind, node, resource: kind.startsWith("resource") ? "vm" : null, params, durationMs: 50 },
+  id: at,
+  at,
+  kind,
+  node,
+  resource: kind.startsWith("resource") ? "vm" : null,
+  params,
+  durationMs: 50,
 });
 /** As Pacemaker reports it: the old node stops its instance after the new one has taken over. */
 const migrated = [
@@ -19,7 +25,10 @@ it("a live migration is a move without an outage", () => {
   const events = withoutMigratedStops(migrated);
   expect(incidentsOf(events, { groups: [group] })).toEqual([]);
   expect(lastFailover(events, group, [])).toMatchObject({
-    ...{ from: "alpha", to: "bravo", kind: "move", outageMs: 0 },
+    from: "alpha",
+    to: "bravo",
+    kind: "move",
+    outageMs: 0,
   });
 });
 

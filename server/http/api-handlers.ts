@@ -55,7 +55,8 @@ export function createHandlers(parts: FeatureParts): Handlers {
   return {
     health: async () => ({
       status: database.state === "up" && live.current.disk === "ok" ? "ok" : "degraded",
-      ...{ database: database.state, disk: live.current.disk },
+      database: database.state,
+      disk: live.current.disk,
       version,
     }),
     whoAmI: async ({ by }) => ({
@@ -65,7 +66,8 @@ export function createHandlers(parts: FeatureParts): Handlers {
       linked: by.via === "session" && by.user.linked,
       directory: by.via === "session" && by.user.directory,
       firstPassword: by.via === "session" && (await people.firstSignIn.isOf(by.user.name)),
-      ...{ provider: parts.provider, version },
+      provider: parts.provider,
+      version,
     }),
     getState: async ({ by }) => ({
       version: live.version,

@@ -99,8 +99,11 @@ describe("bad values sent to the API", { timeout: 120_000 }, () => {
     await simulate(
       { type: "failures", nodes: ["alpha"], resources: [{ resource: "Server", node: "alpha" }] },
       {
-        ...{ nodes: [...notLists, MISSING], "nodes.*": notNodes, resources: [...notLists, MISSING] },
-        ...{ "resources.*.resource": resources, "resources.*.node": notThere },
+        nodes: [...notLists, MISSING],
+        "nodes.*": notNodes,
+        resources: [...notLists, MISSING],
+        "resources.*.resource": resources,
+        "resources.*.node": notThere,
       },
     );
     await refusesAll(
@@ -108,8 +111,10 @@ describe("bad values sent to the API", { timeout: 120_000 }, () => {
       tries(
         { type: "ocf:pacemaker:Dummy", parameters: { state: "/run/x" } },
         {
-          ...{ type: [...notTypes, MISSING], parameters: [...notRecords, MISSING] },
-          ...{ "parameters.{key}": notParameterNames, "parameters.*": notTexts },
+          type: [...notTypes, MISSING],
+          parameters: [...notRecords, MISSING],
+          "parameters.{key}": notParameterNames,
+          "parameters.*": notTexts,
         },
       ),
       ({ sent }) => sent,
@@ -119,8 +124,10 @@ describe("bad values sent to the API", { timeout: 120_000 }, () => {
       tries(
         { adapters: { [free[0] ?? ""]: "eth0" }, address: "192.0.2.1" },
         {
-          ...{ adapters: [...notRecords, MISSING, {}], "adapters.{key}": ["x", "../x", nobody] },
-          ...{ "adapters.*": notAdapters, address: [...notAddresses, MISSING] },
+          adapters: [...notRecords, MISSING, {}],
+          "adapters.{key}": ["x", "../x", nobody],
+          "adapters.*": notAdapters,
+          address: [...notAddresses, MISSING],
         },
       ),
       ({ sent }) => sent,
@@ -138,7 +145,8 @@ describe("bad values sent to the API", { timeout: 120_000 }, () => {
       tries(
         { validMinutes: 15, uses: 1, clusterId: scene.known.clusterId },
         {
-          ...{ validMinutes: notWholeNumbers(1, 7 * 24 * 60), uses: notWholeNumbers(1, JOIN_USES_MAX) },
+          validMinutes: notWholeNumbers(1, 7 * 24 * 60),
+          uses: notWholeNumbers(1, JOIN_USES_MAX),
           clusterId: notNull([...notUuids, nobody]),
         },
       ),
@@ -178,11 +186,10 @@ describe("bad values sent to the API", { timeout: 120_000 }, () => {
       tries(
         { plan: triedDrill, at: Date.now() + 60_000, every: "day", confirmName: "alpha" },
         {
-          ...{
-            at: [...notWholeNumbers(0, 253_402_300_799_999), MISSING, 1],
-            every: [...notChoices, MISSING],
-          },
-          ...{ confirmName: ["", "beta", MISSING], "plan.failure.node": notNodes },
+          at: [...notWholeNumbers(0, 253_402_300_799_999), MISSING, 1],
+          every: [...notChoices, MISSING],
+          confirmName: ["", "beta", MISSING],
+          "plan.failure.node": notNodes,
         },
       ),
       ({ sent }) => sent,

@@ -64,11 +64,9 @@ describe("the way from browsers to the console", () => {
       return fingerprintOf(derOf(made.certificatePem));
     };
     const settings = {
-      ...{
-        UNDERSTUDY_TLS: "files",
-        UNDERSTUDY_TLS_CERTIFICATE: certificateFile,
-        UNDERSTUDY_TLS_KEY: keyFile,
-      },
+      UNDERSTUDY_TLS: "files",
+      UNDERSTUDY_TLS_CERTIFICATE: certificateFile,
+      UNDERSTUDY_TLS_KEY: keyFile,
     };
     return { ca: authority.certificatePem, certificateFile, keyFile, write, settings };
   };
@@ -99,8 +97,12 @@ describe("the way from browsers to the console", () => {
       expect(cookie).toContain(attribute);
     expect(cookie).not.toContain("Domain");
     const socket = io(url, {
-      ...{ path: "/live", ca, extraHeaders: { cookie: cookie.split(";")[0] ?? "" } },
-      ...{ transports: ["websocket"], reconnection: false, forceNew: true },
+      path: "/live",
+      ca,
+      extraHeaders: { cookie: cookie.split(";")[0] ?? "" },
+      transports: ["websocket"],
+      reconnection: false,
+      forceNew: true,
     });
     await new Promise((resolve, reject) => socket.once("snapshot", resolve).once("connect_error", reject));
     socket.close();

@@ -22,7 +22,8 @@ export async function readClusterSecurity(
           where: { disabledAt: null },
           orderBy: { name: "asc" },
           select: {
-            ...{ name: true, username: true },
+            name: true,
+            username: true,
             sessions: { orderBy: { createdAt: "desc" }, take: 1, select: { createdAt: true } },
           },
         }),
@@ -36,7 +37,9 @@ export async function readClusterSecurity(
           .runTask(serverId, "cluster.read-protection", {}, { deadlineSeconds: ANSWER_SECONDS })
           .then(
             ({ protection, keyFingerprint }) => ({
-              ...{ cipher: protection?.cipher ?? null, hash: protection?.hash ?? null, keyFingerprint },
+              cipher: protection?.cipher ?? null,
+              hash: protection?.hash ?? null,
+              keyFingerprint,
             }),
             () => null,
           ),

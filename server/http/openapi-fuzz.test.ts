@@ -27,8 +27,10 @@ describe(`what the API's own description allows (FUZZ_SEED=${seed})`, { timeout:
     await tested.confirmAll();
     ({ clusterId } = await joinedCluster(tested, owner));
     const made = await tested.call("POST", "/api/v1/api-tokens", owner, {
-      ...{ name: "fuzz", rights: { console: "administrator", clusters: {} } },
-      ...{ dangerous: true, validDays: 1 },
+      name: "fuzz",
+      rights: { console: "administrator", clusters: {} },
+      dangerous: true,
+      validDays: 1,
     });
     token = `Bearer ${made.body.secret}`;
   }, 60_000);
@@ -60,7 +62,8 @@ describe(`what the API's own description allows (FUZZ_SEED=${seed})`, { timeout:
           method: method.toUpperCase(),
           headers: {
             ...(as === token ? { authorization: token } : { cookie: owner }),
-            ...{ origin: tested.url, "content-type": "application/json" },
+            origin: tested.url,
+            "content-type": "application/json",
           },
           body: body === undefined ? undefined : JSON.stringify(body),
         });

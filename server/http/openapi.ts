@@ -6,7 +6,9 @@ export function openApiDocument(version: string) {
   const { openAPIRegistry: registry, getOpenAPI31Document } = new OpenAPIHono();
   registry.registerComponent("securitySchemes", "token", { type: "http", scheme: "bearer" });
   registry.registerComponent("securitySchemes", "session", {
-    ...{ type: "apiKey", in: "cookie", name: "understudy.session_token" },
+    type: "apiKey",
+    in: "cookie",
+    name: "understudy.session_token",
     description: "From the sign-in. Where browsers come by TLS its name begins with __Host-.",
   });
   for (const name of Object.keys(api) as EndpointName[]) {
@@ -28,7 +30,9 @@ export function openApiDocument(version: string) {
                 description: "a file",
                 content: {
                   "text/csv": { schema: { type: "string" } },
-                  ...{ "application/json": {}, "text/plain": {}, "application/zip": {} },
+                  "application/json": {},
+                  "text/plain": {},
+                  "application/zip": {},
                 },
               }
             : { description: "done", content: json(endpoint.answer) },

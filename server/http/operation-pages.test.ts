@@ -11,9 +11,18 @@ beforeAll(async () => {
   cookie = await tested.signIn();
   const times = Array.from({ length: 7 }, (_, i) => new Date(1_700_000_000_000 + Math.floor(i / 3)));
   const rows = times.map((at) => ({
-    ...{ id: randomUUID(), type: "cluster.clean", clusterId: null, subject: "Web", target: null },
-    ...{ requestedBy: "root", requestedAt: at, startedAt: at, endedAt: at, request: {} },
-    ...{ state: "succeeded" as const, steps: [] },
+    id: randomUUID(),
+    type: "cluster.clean",
+    clusterId: null,
+    subject: "Web",
+    target: null,
+    requestedBy: "root",
+    requestedAt: at,
+    startedAt: at,
+    endedAt: at,
+    request: {},
+    state: "succeeded" as const,
+    steps: [],
   }));
   await tested.parts.database.prisma.operation.createMany({ data: rows });
   ids = rows.map(({ id }) => id);
@@ -52,8 +61,18 @@ it("one that was stored in another form is this console's fault and not the requ
   const at = new Date(1_600_000_000_000);
   await tested.parts.database.prisma.operation.create({
     data: {
-      ...{ id, type: "cluster.clean", clusterId: null, subject: "Web", target: null, requestedBy: "root" },
-      ...{ requestedAt: at, startedAt: at, endedAt: at, request: {}, state: "succeeded", steps: "none" },
+      id,
+      type: "cluster.clean",
+      clusterId: null,
+      subject: "Web",
+      target: null,
+      requestedBy: "root",
+      requestedAt: at,
+      startedAt: at,
+      endedAt: at,
+      request: {},
+      state: "succeeded",
+      steps: "none",
     },
   });
   const { status, body } = await tested.call("GET", `/api/v1/operations/${id}`, cookie);

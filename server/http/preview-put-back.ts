@@ -39,5 +39,7 @@ const opposite = { added: "removed", removed: "added", changed: "changed", moved
 /** Reverses a difference: from what the cluster has now to what it gets. */
 const turned = ({ ours, theirs, what, ...rest }: ConfigurationChange): ConfigurationChange => ({
   ...rest,
-  ...{ what: opposite[what], ours: theirs, theirs: ours },
+  what: opposite[what],
+  ours: theirs,
+  theirs: ours,
 });

@@ -151,11 +151,17 @@ const holder = (row: Row): TokenHolder => ({
         rights: rightsWithin(rightsOf(row.user), limitOf(row)),
       }
     : { id: row.id, name: `service ${row.name}`, rights: limitOf(row) },
-  ...{ tokenId: row.id, dangerous: row.dangerous, person: row.createdBy },
+  tokenId: row.id,
+  dangerous: row.dangerous,
+  person: row.createdBy,
 });
 
 const shown = (row: Row): ApiToken => ({
-  ...{ id: row.id, name: row.name, rights: limitOf(row), dangerous: row.dangerous, createdBy: row.createdBy },
+  id: row.id,
+  name: row.name,
+  rights: limitOf(row),
+  dangerous: row.dangerous,
+  createdBy: row.createdBy,
   person: row.user ? (row.user.username ?? row.user.name) : null,
   createdAt: row.createdAt.getTime(),
   expiresAt: row.expiresAt.getTime(),

@@ -26,17 +26,23 @@ describe("people", { timeout: 60_000 }, () => {
       [
         "switching fencing off",
         {
-          ...{ type: "configuration.change", expectedRevision: 1, reason: "Broken device" },
+          type: "configuration.change",
+          expectedRevision: 1,
+          reason: "Broken device",
           edits: [{ type: "set-fencing", enabled: false, confirmNoFencing: "Shop" }],
         },
       ],
       [
         "switching fencing off as XML",
         {
-          ...{ type: "configuration.change", expectedRevision: 1, reason: "Broken device" },
+          type: "configuration.change",
+          expectedRevision: 1,
+          reason: "Broken device",
           edits: [
             {
-              ...{ type: "set-element", section: "crm_config", id: null },
+              type: "set-element",
+              section: "crm_config",
+              id: null,
               xml: '<cluster_property_set id="first" score="1000"><nvpair id="off" name="stonith-enabled" value="false"/></cluster_property_set>',
             },
           ],

@@ -172,13 +172,19 @@ async function addPerson(
 
 /** A user as better-auth keeps one. */
 const personOf = (id: string, name: string) => ({
-  ...{ id, name, username: name, displayUsername: name },
+  id,
+  name,
+  username: name,
+  displayUsername: name,
   // better-auth wants one; nothing is ever sent there.
   email: `${name}@console.invalid`,
 });
 
 const credential = (userId: string, password: string) => ({
-  ...{ id: randomUUID(), accountId: userId, providerId: "credential", password },
+  id: randomUUID(),
+  accountId: userId,
+  providerId: "credential",
+  password,
 });
 
 /** A user who signs in with a name and a password. */

@@ -45,8 +45,13 @@ export function createJoinTokens(
       const createdAt = new Date();
       const row = await prisma.joinToken.create({
         data: {
-          ...{ id: randomUUID(), secretHash: hashOf(secret), createdBy: author, createdAt },
-          ...{ uses, usesLeft: uses, clusterId },
+          id: randomUUID(),
+          secretHash: hashOf(secret),
+          createdBy: author,
+          createdAt,
+          uses,
+          usesLeft: uses,
+          clusterId,
           expiresAt: new Date(createdAt.getTime() + validMinutes * 60_000),
         },
       });
@@ -103,7 +108,8 @@ const expired = () => problemError({ code: "join.token-expired" });
 
 const shown = ({ createdAt, expiresAt, secretHash: _never, ...row }: JoinTokenRow): JoinToken => ({
   ...row,
-  ...{ createdAt: createdAt.getTime(), expiresAt: expiresAt.getTime() },
+  createdAt: createdAt.getTime(),
+  expiresAt: expiresAt.getTime(),
 });
 
 /**

@@ -156,7 +156,8 @@ describe("people", { timeout: 60_000 }, () => {
       const id = await idOf(name);
       const clusters = { [people.clusterId]: "viewer", [nobody]: "viewer" };
       const { status, body } = await people.tested.call("PUT", `/api/v1/people/${id}/rights`, people.owner, {
-        ...{ console: null, clusters },
+        console: null,
+        clusters,
       });
       expect([status, body.detail.fields]).toEqual([404, { [`clusters.${nobody}`]: "cluster.unknown" }]);
       const { body: list } = await people.tested.call("GET", "/api/v1/people", people.owner);

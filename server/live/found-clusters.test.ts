@@ -2,7 +2,9 @@ import { expect, test } from "vitest";
 import { type ClusterTrace, clustersOf, traceOf } from "@/server/live/found-clusters";
 
 const trace = (confDigest: string, nodeId: number | null, nodes: string | null): ClusterTrace => ({
-  ...{ confDigest, nodeId, nodes },
+  confDigest,
+  nodeId,
+  nodes,
 });
 const pair = "1 alpha,2 bravo";
 /** The clusters as lists of servers. */
@@ -15,8 +17,10 @@ function clusters(servers: Record<string, ClusterTrace>): string[] {
 
 test("servers with the same corosync.conf are one cluster, running or not", () => {
   const servers = {
-    ...{ a: trace("one", 1, pair), b: trace("one", null, null) },
-    ...{ c: trace("two", 1, "1 charlie,2 delta"), d: trace("two", 2, "1 charlie,2 delta") },
+    a: trace("one", 1, pair),
+    b: trace("one", null, null),
+    c: trace("two", 1, "1 charlie,2 delta"),
+    d: trace("two", 2, "1 charlie,2 delta"),
   };
   expect(clusters(servers)).toEqual(["a b", "c d"]);
 });
@@ -27,8 +31,10 @@ test("a comment in one node's file does not make it another cluster", () => {
 
 test("two sites whose nodes have the same names and numbers are two clusters", () => {
   const servers = {
-    ...{ a: trace("here", 1, pair), c: trace("there", 1, pair) },
-    ...{ d: trace("there", 2, pair), b: trace("here", 2, pair) },
+    a: trace("here", 1, pair),
+    c: trace("there", 1, pair),
+    d: trace("there", 2, pair),
+    b: trace("here", 2, pair),
   };
   expect(clusters(servers)).toEqual(["a b", "c d"]);
   const copied = { a: trace("same", 1, pair), b: trace("same", 1, pair) };

@@ -4,8 +4,14 @@ import { patched } from "@/protocol/state-patch";
 import { LiveState } from "@/server/live/live-state";
 
 const empty: ConsoleState = {
-  ...{ database: "up" as const, disk: "ok" as const, agent: null },
-  ...{ servers: {}, clusters: {}, operations: {}, newestEventId: 0, attention: [] },
+  database: "up" as const,
+  disk: "ok" as const,
+  agent: null,
+  servers: {},
+  clusters: {},
+  operations: {},
+  newestEventId: 0,
+  attention: [],
 };
 
 describe("the live state", () => {
@@ -37,7 +43,9 @@ describe("the live state", () => {
       hostname: "alpha",
       clusterId: null,
       connection: "connected",
-      ...{ reason: null, greeting: null, joinedFor: null },
+      reason: null,
+      greeting: null,
+      joinedFor: null,
       heardAt: 5,
       joinedAt: 1,
       report: null,

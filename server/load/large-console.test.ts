@@ -42,8 +42,11 @@ async function fillUpTo(count: number): Promise<void> {
   const ids = Array.from({ length: count - (await server.count()) }, () => randomUUID());
   await server.createMany({
     data: ids.map((id) => ({
-      ...{ id, hostname: `more-${id}`, joinedAt: new Date() },
-      ...{ certificateFingerprint: id, certificateExpiresAt: new Date() },
+      id,
+      hostname: `more-${id}`,
+      joinedAt: new Date(),
+      certificateFingerprint: id,
+      certificateExpiresAt: new Date(),
     })),
   });
 }
@@ -135,7 +138,10 @@ it("at the limit a new server is refused without using up the join line, and a k
   const { database, authority } = tested.parts;
   await fillUpTo(MAX_SERVERS);
   const parts: JoinParts = {
-    ...{ authority, audit: { join: async () => {} }, isHeard: () => false, replaced: () => {} },
+    authority,
+    audit: { join: async () => {} },
+    isHeard: () => false,
+    replaced: () => {},
     servers: await ServerRegistry.open(database, authority),
     tokens: createJoinTokens(database, authority, () => ({ host: "localhost", port: 0 })),
   };

@@ -48,7 +48,13 @@ export class LoadWatch {
 }
 
 const overloaded = (since: number): Attention => ({
-  ...{ id: "console-overloaded:console", kind: "console-overloaded", level: "at-risk" },
-  ...{ about: { kind: "console", name: "console" }, phrase: phrase("attention.console-overloaded") },
-  ...{ causes: [], since, remedies: [], acknowledged: null },
+  id: "console-overloaded:console",
+  kind: "console-overloaded",
+  level: "at-risk",
+  about: { kind: "console", name: "console" },
+  phrase: phrase("attention.console-overloaded"),
+  causes: [],
+  since,
+  remedies: [],
+  acknowledged: null,
 });

@@ -61,9 +61,18 @@ export const badInAddress: Record<string, string[]> = {
 
 /** A word that is taken for each, where one must be given. */
 export const goodInAddress: Record<string, string> = {
-  ...{ "params.type": "ocf:pacemaker:Dummy", "params.name": "Web", "params.revision": "1" },
-  ...{ "params.session": "x".repeat(32) },
-  ...{ "params.section": "tags", "params.element": "Tagged" },
-  ...{ "params.drill": nobody, "params.schedule": nobody, "params.window": nobody, "params.move": nobody },
-  ...{ "query.at": "1", "query.from": "1", "query.to": "2", "query.format": "csv" },
+  "params.type": "ocf:pacemaker:Dummy",
+  "params.name": "Web",
+  "params.revision": "1",
+  "params.session": "x".repeat(32),
+  "params.section": "tags",
+  "params.element": "Tagged",
+  "params.drill": nobody,
+  "params.schedule": nobody,
+  "params.window": nobody,
+  "params.move": nobody,
+  "query.at": "1",
+  "query.from": "1",
+  "query.to": "2",
+  "query.format": "csv",
 };

@@ -165,16 +165,19 @@ export function badDiskRequests(
     },
     "replicated-disk.create": {
       good: {
-        ...{ clusterId, name: "Data", network: "Private", mountPoint: "/srv/data" },
+        clusterId,
+        name: "Data",
+        network: "Private",
+        mountPoint: "/srv/data",
         failoverLimit,
         disks: ["alpha", "beta"].map((node) => ({ node, device: "/dev/sdb" })),
       },
       bad: {
-        ...{ ...on, name: [...notNames, MISSING], network: [...notNames, MISSING] },
-        ...{
-          disks: [...notLists, MISSING, []],
-          "disks.*.node": [...notNodes.filter((node) => node !== "nowhere"), MISSING],
-        },
+        ...on,
+        name: [...notNames, MISSING],
+        network: [...notNames, MISSING],
+        disks: [...notLists, MISSING, []],
+        "disks.*.node": [...notNodes.filter((node) => node !== "nowhere"), MISSING],
         ...newDisk,
         source: notNull(notAnyNode),
         "disks.*.device": [...notTexts, MISSING, "", "sdb", "/etc/passwd", "/dev/../etc/passwd", "/dev/a b"],

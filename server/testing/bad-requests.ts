@@ -1,5 +1,3 @@
-// Long because it is the one table of bad values for every operation: a test holds it to the schemas.
-
 import { applyEdit } from "@/compiler/editing/apply-edit";
 import { badTiming, triedDefinition } from "@/compiler/editing/testing/bad-edits";
 import { withoutSecrets } from "@/compiler/secret-values";
@@ -42,7 +40,9 @@ export interface TriedRequest {
 }
 
 const fileText = JSON.stringify({
-  ...{ kind: "understudy-cluster-definition", format: 1, version: "0.1.0" },
+  kind: "understudy-cluster-definition",
+  format: 1,
+  version: "0.1.0",
   exportedAt: "2026-01-01T00:00:00.000Z",
   revision: 1,
   definition: withoutSecrets(
@@ -71,8 +71,14 @@ const under = (place: string, bad: Bad): Bad =>
   );
 
 const resource = (name: string, dependsOn: string[] = []) => ({
-  ...{ name, description: "", type: "ocf:pacemaker:Dummy", parameters: { state: "/run/x" }, dependsOn },
-  ...{ online: true, monitorSeconds: 10, pendingTimeoutSeconds: 60 },
+  name,
+  description: "",
+  type: "ocf:pacemaker:Dummy",
+  parameters: { state: "/run/x" },
+  dependsOn,
+  online: true,
+  monitorSeconds: 10,
+  pendingTimeoutSeconds: 60,
 });
 const resourceFields: Bad = {
   name: [...notNames, MISSING, "understudy-alert"],
@@ -91,7 +97,10 @@ const resourceFields: Bad = {
 };
 const newResources: Bad = { resources: [...notLists, MISSING, []], ...under("resources.*", resourceFields) };
 const group = (name: string, owner: string) => ({
-  ...{ name, description: "", preferredOwners: [owner], online: true },
+  name,
+  description: "",
+  preferredOwners: [owner],
+  online: true,
   failoverLimit: { threshold: 10, periodHours: 6 },
   resources: [resource(`${name}-One`, [`${name}-Two`]), resource(`${name}-Two`)],
 });
@@ -108,12 +117,10 @@ const groupFields: Bad = {
 const taken = ["Web", "Server", "near", "Power", "Later", "Cluster-Address"];
 
 const device = (...nodes: string[]) => ({
-  ...{
-    name: "Fence",
-    type: "fence_ipmilan",
-    parameters: { ip: "203.0.113.5" },
-    secretParameters: ["password"],
-  },
+  name: "Fence",
+  type: "fence_ipmilan",
+  parameters: { ip: "203.0.113.5" },
+  secretParameters: ["password"],
   plugs: Object.fromEntries(nodes.map((node, i) => [node, `outlet-${i}`])),
 });
 const deviceFields: Bad = {
@@ -137,16 +144,29 @@ const secretFields: Bad = {
 };
 const secrets = { Fence: { password: "s3cret" } };
 const fenceEdit = {
-  ...{ type: "set-fence-device", device: null, name: "Fence", fenceType: "fence_x", parameters: {} },
-  ...{ secretParameters: ["password"], plugs: { alpha: "1" }, delay: null },
+  type: "set-fence-device",
+  device: null,
+  name: "Fence",
+  fenceType: "fence_x",
+  parameters: {},
+  secretParameters: ["password"],
+  plugs: { alpha: "1" },
+  delay: null,
 };
 
 const network = (name: string, role: string, priority: number, net: string) => ({
-  ...{ name, description: "", enabled: true, role, priority, link: priority - 1, subnet: `${net}.0/24` },
+  name,
+  description: "",
+  enabled: true,
+  role,
+  priority,
+  link: priority - 1,
+  subnet: `${net}.0/24`,
   interfaces: ["gamma", "delta"].map((node, i) => ({ node, adapter: "eth0", address: `${net}.1${i}` })),
 });
 const planOf = ({ free: [one = "", two = ""] }: Known) => ({
-  ...{ name: "Second", description: "" },
+  name: "Second",
+  description: "",
   nodes: [
     { name: "gamma", nodeId: 1, serverId: one, description: "", paused: { keeps: ["Site"] } },
     { name: "delta", nodeId: 2, serverId: two, description: "", paused: null },
@@ -156,8 +176,13 @@ const planOf = ({ free: [one = "", two = ""] }: Known) => ({
   address: { network: "Public", address: "192.0.2.20" },
   groups: [group("Site", "gamma")],
   timing: {
-    ...{ tokenMs: 1000, consensusMs: 400, coefficientMs: 0, pingIntervalMs: 200, pingTimeoutMs: 600 },
-    ...{ linkMode: "active", dcDeadtimeSeconds: 2 },
+    tokenMs: 1000,
+    consensusMs: 400,
+    coefficientMs: 0,
+    pingIntervalMs: 200,
+    pingTimeoutMs: 600,
+    linkMode: "active",
+    dcDeadtimeSeconds: 2,
   },
   time: { sources: ["ntp.example.net", "203.0.113.7"] },
 });
@@ -315,7 +340,9 @@ export function badRequests(known: Known): Record<string, TriedRequest> {
     "configuration.change": {
       good: { clusterId, expectedRevision: 1, edits: [fenceEdit], secrets, reason: "" },
       bad: {
-        ...{ ...on, ...reason, expectedRevision: [...revision, 2] },
+        ...on,
+        ...reason,
+        expectedRevision: [...revision, 2],
         edits: [...notLists, MISSING, [], Array.from({ length: 101 }, () => ({ type: "tell-events" }))],
         ...secretFields,
         secrets: [...notRecords, refusedAt("secrets.Other", { ...secrets, Other: { password: "x" } })],
@@ -346,13 +373,15 @@ export function badRequests(known: Known): Record<string, TriedRequest> {
     "cluster.validate": { good: { clusterId }, bad: on },
     "cluster.add-node": {
       good: {
-        ...{ clusterId, serverId: free[0] },
+        clusterId,
+        serverId: free[0],
         interfaces: {
           Private: { adapter: "eth0", address: "198.51.100.30" },
           Public: { adapter: "eth1", address: "192.0.2.30" },
         },
         plugs: { Power: "outlet-3" },
-        ...{ fenceDevices: [device("gamma")], secrets },
+        fenceDevices: [device("gamma")],
+        secrets,
       },
       bad: {
         ...on,
@@ -372,7 +401,8 @@ export function badRequests(known: Known): Record<string, TriedRequest> {
         "plugs.*": [...texts, " a", "a\\b"],
         fenceDevices: notLists,
         ...under("fenceDevices.*", deviceFields),
-        ...{ ...secretFields, secrets: notRecords },
+        ...secretFields,
+        secrets: notRecords,
       },
     },
     "node.evict": {
@@ -452,7 +482,8 @@ export function badRequests(known: Known): Record<string, TriedRequest> {
     "resource.create": {
       good: { clusterId, ...g, resource: resource("Cache", ["Address"]) },
       bad: {
-        ...{ ...on, group: [...notIds, MISSING, unknown, "Server", "Alone", "Pool"] },
+        ...on,
+        group: [...notIds, MISSING, unknown, "Server", "Alone", "Pool"],
         ...under("resource", resourceFields),
         "resource.name": [...notNames, MISSING, ...taken, "understudy-alert"],
         "resource.dependsOn.*": [...notNames, unknown, "Database"],
@@ -464,7 +495,8 @@ export function badRequests(known: Known): Record<string, TriedRequest> {
     "application.add": {
       good: { clusterId, ...g, resources: [resource("Till", ["Address"]), resource("Ask", ["Address"])] },
       bad: {
-        ...{ ...on, group: [...notIds, MISSING, unknown, "Server", "Alone", "Pool"] },
+        ...on,
+        group: [...notIds, MISSING, unknown, "Server", "Alone", "Pool"],
         ...newResources,
         "resources.*.name": [
           ...[...notNames, MISSING, ...taken, "understudy-alert"],
@@ -475,7 +507,8 @@ export function badRequests(known: Known): Record<string, TriedRequest> {
     },
     "application.create": {
       good: {
-        ...{ clusterId, joins: { ...g, resources: [resource("Joined", ["Address"])] } },
+        clusterId,
+        joins: { ...g, resources: [resource("Joined", ["Address"])] },
         groups: [
           {
             name: "Tills",
@@ -491,18 +524,18 @@ export function badRequests(known: Known): Record<string, TriedRequest> {
         },
       },
       bad: {
-        ...{ ...on, groups: [...notLists, MISSING, []], "joins.group": [...notIds, MISSING, unknown] },
-        ...{
-          ...under("groups.*", { ...newResources, ...badFailoverLimit }),
-          ...under("joins", newResources),
-          ...under("servers", newResources),
-        },
-        ...{
-          "groups.*.name": [...notNames, MISSING, ...taken],
-          "servers.name": [...notNames, MISSING, ...taken],
-        },
-        ...{ "groups.*.preferredOwners": notLists, "groups.*.preferredOwners.*": [...notNodes, unknown] },
-        ...{ "servers.startsAfter": [...notLists, MISSING], "servers.startsAfter.*": [...notIds, unknown] },
+        ...on,
+        groups: [...notLists, MISSING, []],
+        "joins.group": [...notIds, MISSING, unknown],
+        ...under("groups.*", { ...newResources, ...badFailoverLimit }),
+        ...under("joins", newResources),
+        ...under("servers", newResources),
+        "groups.*.name": [...notNames, MISSING, ...taken],
+        "servers.name": [...notNames, MISSING, ...taken],
+        "groups.*.preferredOwners": notLists,
+        "groups.*.preferredOwners.*": [...notNodes, unknown],
+        "servers.startsAfter": [...notLists, MISSING],
+        "servers.startsAfter.*": [...notIds, unknown],
       },
     },
     ...badDiskRequests(clusterId, { on, needed, reason }),
@@ -510,7 +543,8 @@ export function badRequests(known: Known): Record<string, TriedRequest> {
     "drill.run": {
       good: { clusterId, plan: triedDrill, confirmName: "alpha", scheduledAt: null },
       bad: {
-        ...{ ...on, ...under("plan", drillFields) },
+        ...on,
+        ...under("plan", drillFields),
         "plan.failure.node": [...notNodes, MISSING, refusedAt("confirmName", "beta")],
         confirmName: ["", "beta", "alpha ", MISSING, ...notNull(texts)],
         scheduledAt: orNull(notWholeNumbers(0, 1e16)),
@@ -563,7 +597,9 @@ export function badRequests(known: Known): Record<string, TriedRequest> {
     "fencing.check": {
       good: { clusterId: null, serverIds: free, devices: [device("gamma", "delta")], secrets },
       bad: {
-        ...{ ...servers, ...secretFields, clusterId: notNull([...notUuids, nobody]) },
+        ...servers,
+        ...secretFields,
+        clusterId: notNull([...notUuids, nobody]),
         devices: [...notLists, MISSING],
         ...under("devices.*", deviceFields),
       },

@@ -29,7 +29,7 @@ export class ConsoleUnderTest {
     const passwordFile = join(dataDir, "password");
     await writeFile(passwordFile, PASSWORD, { mode: 0o600 });
     const config = readConfig({
-      ...{ NODE_ENV: "test" },
+      NODE_ENV: "test",
       UNDERSTUDY_PORT: "0",
       UNDERSTUDY_AGENT_PORT: "0",
       UNDERSTUDY_AGENT_BIND: "127.0.0.1",
@@ -105,7 +105,8 @@ export class ConsoleUnderTest {
       method,
       headers: {
         ...(as.startsWith("Bearer ") ? { authorization: as } : { cookie: as }),
-        ...{ origin: this.url, "content-type": "application/json" },
+        origin: this.url,
+        "content-type": "application/json",
       },
       body: body === undefined ? undefined : JSON.stringify(body),
     });

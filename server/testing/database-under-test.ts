@@ -16,7 +16,10 @@ export async function openDatabaseUnderTest(
   for (const { name, serverId } of nodes) {
     await database.prisma.server.create({
       data: {
-        ...{ id: serverId, hostname: name, joinedAt: new Date(), certificateExpiresAt: new Date() },
+        id: serverId,
+        hostname: name,
+        joinedAt: new Date(),
+        certificateExpiresAt: new Date(),
         certificateFingerprint: name,
       },
     });

@@ -25,8 +25,11 @@ export async function joinedCluster(
   }
   const clusterId = randomUUID();
   await clusters.save(clusterId, {
-    ...{ definition: { ...definition, nodes }, author: "root", reason: "test" },
-    ...{ expectedRevision: null, creationOperationId: null },
+    definition: { ...definition, nodes },
+    author: "root",
+    reason: "test",
+    expectedRevision: null,
+    creationOperationId: null,
   });
   return { clusterId, servers: nodes.map(({ serverId }) => serverId), identities };
 }

@@ -29,7 +29,9 @@ quorum {
       <primitive id="web" class="ocf" provider="pacemaker" type="Dummy"/>
     </resources></configuration></cib>`,
     servers: nodes.map(({ hostname, index, address }) => ({
-      ...{ serverId: `6f6f4a62-6a0c-4f0f-8b35-4f9a4b1f000${index + 1}`, hostname, resolved: {} },
+      serverId: `6f6f4a62-6a0c-4f0f-8b35-4f9a4b1f000${index + 1}`,
+      hostname,
+      resolved: {},
       interfaces: [{ name: "eth0", addresses: [{ address, prefix: 24 }] }],
     })),
   };

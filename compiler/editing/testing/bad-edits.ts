@@ -1,4 +1,3 @@
-// Long because it is the one table of bad values for every edit: a test holds it to the schema.
 import { shopDefinition } from "@/compiler/editing/testing/shop-definition";
 import { type Definition, definitionSchema } from "@/protocol/definition";
 import {
@@ -27,7 +26,10 @@ import {
 import { CONSENSUS_MIN_MS, PING_MIN_MS, TOKEN_MAX_MS, TOKEN_MIN_MS } from "@/protocol/timing";
 
 const network = (name: string, role: string, priority: number, net: string) => ({
-  ...{ name, role, priority, subnet: `${net}.0/24` },
+  name,
+  role,
+  priority,
+  subnet: `${net}.0/24`,
   interfaces: ["alpha", "beta"].map((node, i) => ({
     node,
     adapter: `${name.toLowerCase()}0`,
@@ -97,7 +99,8 @@ export const badEdits: Record<string, { good: Record<string, unknown>; bad: Bad 
   "set-preferred-owners": {
     good: { group: "Web", owners: ["alpha", "beta"] },
     bad: {
-      ...{ type, group: groups },
+      type,
+      group: groups,
       owners: [...notLists, MISSING, Array.from({ length: 17 }, (_, i) => `n${i}`)],
       "owners.*": [...notNodes, refusedAt("owners.1", "beta")],
     },
@@ -105,7 +108,8 @@ export const badEdits: Record<string, { good: Record<string, unknown>; bad: Bad 
   "set-failback": {
     good: { group: "Web", failback: { when: "between", fromHour: 22, toHour: 5 } },
     bad: {
-      ...{ type, group: [...groups, "Later"] },
+      type,
+      group: [...groups, "Later"],
       "failback.when": [...notChoices, MISSING, refusedAt("failback.fromHour", "never")],
       "failback.fromHour": [
         ...notWholeNumbers(0, 23),
@@ -120,7 +124,8 @@ export const badEdits: Record<string, { good: Record<string, unknown>; bad: Bad 
   "set-parameters": {
     good: { resource: "Server", parameters: { state: "/run/x", op_sleep: null } },
     bad: {
-      ...{ type, resource: primitives },
+      type,
+      resource: primitives,
       parameters: [...notRecords, MISSING],
       "parameters.{key}": notParameterNames,
       "parameters.*": [...notNull(notTexts), "网站 <b>"],
@@ -129,7 +134,8 @@ export const badEdits: Record<string, { good: Record<string, unknown>; bad: Bad 
   "set-restarts": {
     good: { resource: "Server", restarts: { on: "same-node-first", threshold: 3, periodSeconds: 900 } },
     bad: {
-      ...{ type, resource: primitives },
+      type,
+      resource: primitives,
       "restarts.on": [...notChoices, MISSING, refusedAt("restarts.threshold", "never")],
       "restarts.threshold": [...notWholeNumbers(0, 1000), MISSING, null],
       "restarts.periodSeconds": [...notWholeNumbers(0, 604_800), MISSING, null],
@@ -138,7 +144,8 @@ export const badEdits: Record<string, { good: Record<string, unknown>; bad: Bad 
   "set-timing": {
     good: { resource: "Server", monitorSeconds: 20, pendingTimeoutSeconds: 180 },
     bad: {
-      ...{ type, resource: primitives },
+      type,
+      resource: primitives,
       monitorSeconds: [...seconds, null],
       pendingTimeoutSeconds: [...seconds, MISSING, null],
     },
@@ -179,11 +186,13 @@ export const badEdits: Record<string, { good: Record<string, unknown>; bad: Bad 
   },
   "set-health-checks": {
     good: {
-      ...{ resource: "Server", looksAlive: { seconds: 5, timeoutSeconds: 20 } },
+      resource: "Server",
+      looksAlive: { seconds: 5, timeoutSeconds: 20 },
       isAlive: { seconds: 60, timeoutSeconds: 20, depth: 10 },
     },
     bad: {
-      ...{ type, resource: primitives },
+      type,
+      resource: primitives,
       "looksAlive.seconds": [...seconds, MISSING, null, refusedAt("isAlive.seconds", 60)],
       "looksAlive.timeoutSeconds": [...seconds, MISSING, null],
       "isAlive.seconds": [...seconds, MISSING, null, 5],
@@ -194,15 +203,20 @@ export const badEdits: Record<string, { good: Record<string, unknown>; bad: Bad 
   "set-possible-owners": {
     good: { id: "Web", owners: ["alpha", "beta"] },
     bad: {
-      ...{ type, id: [...objects, refusedAt("owners", "Later")] },
+      type,
+      id: [...objects, refusedAt("owners", "Later")],
       owners: [...notLists, MISSING, [], Array.from({ length: 17 }, (_, i) => `n${i}`)],
       "owners.*": [...notNodes, refusedAt("owners.1", "beta")],
     },
   },
   "set-fence-device": {
     good: {
-      ...{ device: null, name: "Switch", fenceType: "fence_x", parameters: { ip: "192.0.2.9" } },
-      ...{ secretParameters: ["password"], plugs: { alpha: "1", beta: "2" } },
+      device: null,
+      name: "Switch",
+      fenceType: "fence_x",
+      parameters: { ip: "192.0.2.9" },
+      secretParameters: ["password"],
+      plugs: { alpha: "1", beta: "2" },
       delay: { node: "alpha", seconds: 2 },
     },
     bad: {
@@ -302,8 +316,13 @@ export const badEdits: Record<string, { good: Record<string, unknown>; bad: Bad 
   },
   "set-network": {
     good: {
-      ...{ network: "Private", name: "Private", description: "", enabled: true, role: "private" },
-      ...{ subnet: "198.51.100.0/24", interfaces },
+      network: "Private",
+      name: "Private",
+      description: "",
+      enabled: true,
+      role: "private",
+      subnet: "198.51.100.0/24",
+      interfaces,
     },
     bad: { ...networkFields, network: [...notNames, MISSING, unknown] },
   },
@@ -402,8 +421,12 @@ export const badEdits: Record<string, { good: Record<string, unknown>; bad: Bad 
   "set-detection-timing": {
     good: {
       timing: {
-        ...{ tokenMs: 500, consensusMs: 200, coefficientMs: 0 },
-        ...{ pingIntervalMs: 200, pingTimeoutMs: 600, linkMode: "active" },
+        tokenMs: 500,
+        consensusMs: 200,
+        coefficientMs: 0,
+        pingIntervalMs: 200,
+        pingTimeoutMs: 600,
+        linkMode: "active",
       },
     },
     bad: { type, ...badTiming("timing") },

@@ -2,7 +2,10 @@ const server = (index: number) => `6f6f4a62-6a0c-4f0f-8b35-4f9a4b1f000${index}`;
 const names = ["alpha", "bravo", "charlie"] as const;
 
 const network = (name: string, role: string, priority: number, net: string) => ({
-  ...{ name, role, priority, subnet: `${net}.0/24` },
+  name,
+  role,
+  priority,
+  subnet: `${net}.0/24`,
   interfaces: names.map((node, i) => ({ node, adapter: name.toLowerCase(), address: `${net}.1${i + 1}` })),
 });
 
@@ -17,7 +20,10 @@ export const threeNodes = {
     enabled: true,
     devices: [
       {
-        ...{ name: "Power", type: "fence_ipmilan", parameters: {}, secretParameters: ["password"] },
+        name: "Power",
+        type: "fence_ipmilan",
+        parameters: {},
+        secretParameters: ["password"],
         plugs: { alpha: "1", bravo: "2", charlie: "3" },
       },
     ],

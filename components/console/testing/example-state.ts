@@ -47,14 +47,17 @@ const server = (hostname: string, n: number) => ({
   hostname,
   clusterId: id(9),
   connection: "connected" as const,
-  ...{ reason: null, greeting: null, joinedFor: null },
+  reason: null,
+  greeting: null,
+  joinedFor: null,
   heardAt: 999_000,
   joinedAt: 1000,
   report: null,
 });
 
 export const exampleState: ConsoleState = {
-  ...{ database: "up", disk: "ok" },
+  database: "up",
+  disk: "ok",
   agent: { version: "0.1.0", digest: "a".repeat(64) },
   servers: {
     [id(1)]: server("alpha", 1),
@@ -98,8 +101,12 @@ export const exampleState: ConsoleState = {
       fencing: { enabled: true, devices: {}, history: [] },
       survives: 1,
       timing: {
-        ...{ tokenMs: 1000, consensusMs: 1200, pingIntervalMs: 250, pingTimeoutMs: 500 },
-        ...{ linkMode: "passive", differs: [] },
+        tokenMs: 1000,
+        consensusMs: 1200,
+        pingIntervalMs: 250,
+        pingTimeoutMs: 500,
+        linkMode: "passive",
+        differs: [],
       },
       address: null,
       nodes: { alpha: node("alpha", 1), bravo: node("bravo", 2) },

@@ -26,8 +26,11 @@ export const fencingVerbs: readonly Verb[] = [
         ? {
             do: "request",
             draft: {
-              ...{ type: "node.fence", clusterId: place.clusterId, node: place.name },
-              ...{ action: "on", confirmName: "" },
+              type: "node.fence",
+              clusterId: place.clusterId,
+              node: place.name,
+              action: "on",
+              confirmName: "",
             },
           }
         : null,

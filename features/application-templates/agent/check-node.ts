@@ -34,7 +34,8 @@ export function parseListeners(output: string): Found["listeners"] {
     const address = (found[1] ?? "").replace(/%.*$/, "").replace(/^\[(.*)\]$/, "$1");
     return [
       {
-        ...{ port: Number(found[2]), protocol },
+        port: Number(found[2]),
+        protocol,
         address: ["0.0.0.0", "::", "*"].includes(address) ? "*" : address,
         program: /\(\("([^"]*)"/.exec(programs)?.[1] ?? "",
       },

@@ -33,7 +33,9 @@ async function act(
   const { exitCode, stdout, stderr } = await runCommand(join(agents, agent), [action], {
     accept: "any",
     environment: {
-      ...{ HA_RSCTMP: folder, OCF_RESOURCE_INSTANCE: "Shop", OCF_RESKEY_CRM_meta_timeout: "7000" },
+      HA_RSCTMP: folder,
+      OCF_RESOURCE_INSTANCE: "Shop",
+      OCF_RESKEY_CRM_meta_timeout: "7000",
       ...Object.fromEntries(given),
     },
   });

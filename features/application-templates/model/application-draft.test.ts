@@ -154,10 +154,14 @@ describe("PostgreSQL's directories", () => {
 describe("what the nodes need", () => {
   it("are stopped services, free ports and equal files", () => {
     expect(nodeNeeds(completeDraft("nginx"), emptySite)).toEqual({
-      ...{ started: [{ unit: "nginx", package: "nginx" }], running: [], programs: [] },
+      started: [{ unit: "nginx", package: "nginx" }],
+      running: [],
+      programs: [],
       address: "192.0.2.50",
-      ...{ freePorts: [{ port: 80, protocol: "tcp" }], servedPorts: [] },
-      ...{ paths: [], sameFiles: ["/etc/nginx/nginx.conf"] },
+      freePorts: [{ port: 80, protocol: "tcp" }],
+      servedPorts: [],
+      paths: [],
+      sameFiles: ["/etc/nginx/nginx.conf"],
     });
     expect(nodeNeeds(completeDraft("postgresql", onDisk), emptySite).programs).toEqual([
       { path: "/usr/lib/ocf/lib/understudy/postgresql-control", package: "understudy-agent" },

@@ -61,8 +61,15 @@ const noAnswers = {
   directory: null,
 } as const;
 export const nothingEntered: Entered = {
-  ...{ template: "nginx", name: "", network: "", address: "", preferredOwners: [] },
-  ...{ diskGroup: "", device: "", fileSystem: "ext4", isEverywhere: true },
+  template: "nginx",
+  name: "",
+  network: "",
+  address: "",
+  preferredOwners: [],
+  diskGroup: "",
+  device: "",
+  fileSystem: "ext4",
+  isEverywhere: true,
   ...noAnswers,
 };
 

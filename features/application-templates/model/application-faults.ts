@@ -95,7 +95,9 @@ function addressFaults(draft: ApplicationDraft, { subnet, inUse }: ApplicationSi
 
 /** The wizard's field for each kind of claim. */
 const fieldOf: Partial<Record<ResourceClaim["what"], keyof ApplicationDraft>> = {
-  ...{ service: "service", device: "device", directory: "directory" },
+  service: "service",
+  device: "device",
+  directory: "directory",
 };
 
 /** What is wrong with the parameters of the first part, except what its agent's metadata says. */

@@ -86,7 +86,8 @@ export function membersOf(draft: ApplicationDraft, site: ApplicationSite): Membe
     return parameters
       ? [
           {
-            ...{ type: "ocf:understudy:answer", parameters },
+            type: "ocf:understudy:answer",
+            parameters,
             ...timeoutOf(draft),
             ...(isQuick ? { monitorSeconds: QUICK_CHECK_SECONDS } : {}),
           },

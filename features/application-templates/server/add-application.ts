@@ -51,7 +51,9 @@ async function addApplication(run: OperationRun, request: Request, parts: Execut
   );
   const started = resources.filter(({ online }) => online).map(({ name }) => name);
   await waitOnline(run, on, requireGroup(stored.definition, group).online ? started : [], {
-    ...{ name: group, stored, stateOf: parts.stateOf },
+    name: group,
+    stored,
+    stateOf: parts.stateOf,
   });
 }
 

@@ -3,25 +3,36 @@ import type { Found, NodeNeeds } from "@/features/application-templates/protocol
 import { faultsOf } from "@/features/application-templates/server/node-faults";
 
 const needs: NodeNeeds = {
-  ...{ started: [{ unit: "nginx", package: "nginx" }], running: [{ unit: "docker", package: "docker.io" }] },
+  started: [{ unit: "nginx", package: "nginx" }],
+  running: [{ unit: "docker", package: "docker.io" }],
   programs: [{ path: "/usr/bin/wget", package: "wget" }],
-  ...{ address: "192.0.2.50", freePorts: [{ port: 80, protocol: "tcp" }], servedPorts: [] },
-  ...{ paths: ["/srv/shop"], sameFiles: ["/etc/shop.conf"] },
+  address: "192.0.2.50",
+  freePorts: [{ port: 80, protocol: "tcp" }],
+  servedPorts: [],
+  paths: ["/srv/shop"],
+  sameFiles: ["/etc/shop.conf"],
 };
 const unit = (name: string, state: Partial<Found["units"][number]> = {}) => ({
-  ...{ unit: name, installed: true, active: false, atBoot: false },
+  unit: name,
+  installed: true,
+  active: false,
+  atBoot: false,
   ...state,
 });
 const ready: Found = {
   units: [unit("nginx"), unit("docker", { active: true, atBoot: true })],
-  ...{ listeners: [], missingPaths: [], digests: { "/etc/shop.conf": "a" } },
+  listeners: [],
+  missingPaths: [],
+  digests: { "/etc/shop.conf": "a" },
 };
 const codesOf = (change: Partial<Found>, needed = needs) => {
   const { faults, warnings } = faultsOf(needed, { ...ready, ...change }, "alpha");
   return [...faults, ...warnings].map(({ code }) => code.replace("application.", ""));
 };
 const listener = (address: string, port = 80) => ({
-  ...{ port, protocol: "tcp" as const, address },
+  port,
+  protocol: "tcp" as const,
+  address,
   program: "httpd",
 });
 

@@ -26,9 +26,30 @@ import { webFarm } from "@/features/application-templates/templates/web-farm";
 
 /** Every template, in the order in which they are offered. */
 const all = {
-  ...{ nginx, apache, tomcat, apacheAndTomcat, postgresql, mariadb, mysql, redis, valkey },
-  ...{ webFarm, nfs, samba, mail, dns, dhcp, podman, docker, virtualMachine, liveMachine },
-  ...{ service, script, program, address, understudy },
+  nginx,
+  apache,
+  tomcat,
+  apacheAndTomcat,
+  postgresql,
+  mariadb,
+  mysql,
+  redis,
+  valkey,
+  webFarm,
+  nfs,
+  samba,
+  mail,
+  dns,
+  dhcp,
+  podman,
+  docker,
+  virtualMachine,
+  liveMachine,
+  service,
+  script,
+  program,
+  address,
+  understudy,
 } as const satisfies Record<string, Template>;
 
 export type TemplateId = keyof typeof all;

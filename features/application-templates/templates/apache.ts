@@ -17,7 +17,8 @@ export const apache: Template = {
   words: "web server website http httpd apache2 php 网站",
   parts: [
     {
-      ...{ suffix: "Server", type: "ocf:heartbeat:apache" },
+      suffix: "Server",
+      type: "ocf:heartbeat:apache",
       parameters: {
         configfile: "/etc/apache2/apache2.conf",
         envfiles: `/etc/apache2/envvars ${check}`,

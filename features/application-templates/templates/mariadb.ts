@@ -20,7 +20,8 @@ export const mariadb: Template = {
       recoversAtStart: true,
       parameters: {
         ...mysqlFiles,
-        ...{ binary: "/usr/bin/mariadbd-safe", client_binary: "/usr/bin/mariadb" },
+        binary: "/usr/bin/mariadbd-safe",
+        client_binary: "/usr/bin/mariadb",
         // The agent's default is in a directory that Debian's package does not create.
         log: "/var/lib/mysql/error.log",
       },

@@ -7,8 +7,11 @@ import {
 
 /** Version of each release's own packages. */
 const versions: Readonly<Record<string, string>> = {
-  ...{ "debian 11": "13", "debian 12": "15", "debian 13": "17" },
-  ...{ "ubuntu 22.04": "14", "ubuntu 24.04": "16" },
+  "debian 11": "13",
+  "debian 12": "15",
+  "debian 13": "17",
+  "ubuntu 22.04": "14",
+  "ubuntu 24.04": "16",
 };
 
 const control = `${HELPER_FOLDER}/postgresql-control`;

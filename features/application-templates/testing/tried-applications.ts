@@ -31,7 +31,10 @@ const smbclient = (address: string, command: string) => [
 const ORDER = "create table orders (item text); insert into orders values ('teapot')";
 
 const keyValueStore = (name: "redis" | "valkey"): TriedApplication => ({
-  ...{ template: name, packages: [`${name}-server`], clients: [`${name}-tools`], data: `/var/lib/${name}` },
+  template: name,
+  packages: [`${name}-server`],
+  clients: [`${name}-tools`],
+  data: `/var/lib/${name}`,
   prepare: (host) =>
     append(
       host,
@@ -44,11 +47,9 @@ const keyValueStore = (name: "redis" | "valkey"): TriedApplication => ({
 
 /** A web server in an image that is made on the node, because lab hosts reach no registry. */
 const container = (engine: "podman" | "docker", packages: string[]): TriedApplication => ({
-  ...{
-    template: engine,
-    packages: [...packages, "busybox-static"],
-    clients: ["curl"],
-  },
+  template: engine,
+  packages: [...packages, "busybox-static"],
+  clients: ["curl"],
   settings: {
     "Container image": "localhost/shop:1",
     // Lab hosts may not raise their limits.
@@ -102,7 +103,9 @@ export const triedApplications: readonly TriedApplication[] = [
     asks: (address) => [page(address)],
   },
   {
-    ...{ template: "postgresql", packages: ["postgresql"], clients: ["postgresql-client"] },
+    template: "postgresql",
+    packages: ["postgresql"],
+    clients: ["postgresql-client"],
     data: "/var/lib/postgresql",
     async prepare(host) {
       const [version] = (await host.run(["ls", "/etc/postgresql"])).trim().split("\n");
@@ -114,7 +117,9 @@ export const triedApplications: readonly TriedApplication[] = [
     asks: (address) => [{ run: psql(address, "select * from orders"), expect: /teapot/ }],
   },
   {
-    ...{ template: "mariadb", packages: ["mariadb-server"], clients: ["mariadb-client"] },
+    template: "mariadb",
+    packages: ["mariadb-server"],
+    clients: ["mariadb-client"],
     data: "/var/lib/mysql",
     async prepare(host) {
       await host.writeFile("/etc/mysql/mariadb.conf.d/99-lab.cnf", "[mysqld]\nbind-address = 0.0.0.0\n");
@@ -135,17 +140,24 @@ export const triedApplications: readonly TriedApplication[] = [
     asks: (address) => [page(`${address}:8080`, /It works/)],
   },
   {
-    ...{ template: "service", packages: [], clients: ["curl"] },
+    template: "service",
+    packages: [],
+    clients: ["curl"],
     settings: { Service: "nginx", Port: "80" },
     asks: (address) => [page(address)],
   },
   {
-    ...{ template: "program", packages: ["busybox-static"], clients: ["curl"] },
+    template: "program",
+    packages: ["busybox-static"],
+    clients: ["curl"],
     settings: { Program: "/bin/busybox", Options: "httpd -f -h /var/www/html", Port: "80" },
     asks: (address) => [page(address)],
   },
   {
-    ...{ template: "samba", packages: ["samba"], clients: ["smbclient"], data: "/srv/samba" },
+    template: "samba",
+    packages: ["samba"],
+    clients: ["smbclient"],
+    data: "/srv/samba",
     async prepare(host) {
       await host.run(["mkdir", "--mode=777", "/srv/samba"]);
       await append(
@@ -158,7 +170,9 @@ export const triedApplications: readonly TriedApplication[] = [
     asks: (address) => [{ run: smbclient(address, "get order -"), expect: /charlie/ }],
   },
   {
-    ...{ template: "mail", packages: ["postfix", "dovecot-imapd"], clients: ["curl"] },
+    template: "mail",
+    packages: ["postfix", "dovecot-imapd"],
+    clients: ["curl"],
     // Both nodes are the same mail server to others.
     prepare: (host) => host.run(["postconf", "-e", "myhostname=mail.example.net", "mydestination=localhost"]),
     asks: (address) => [
@@ -167,12 +181,16 @@ export const triedApplications: readonly TriedApplication[] = [
     ],
   },
   {
-    ...{ template: "dns", packages: ["bind9"], clients: ["bind9-dnsutils"] },
+    template: "dns",
+    packages: ["bind9"],
+    clients: ["bind9-dnsutils"],
     asks: (address) => [{ run: ["dig", `@${address}`, "localhost", "+short"], expect: /127\.0\.0\.1/ }],
   },
   dhcpServer,
   {
-    ...{ template: "script", packages: [], clients: ["curl"] },
+    template: "script",
+    packages: [],
+    clients: ["curl"],
     settings: {
       Port: "80",
       "Start command": "/usr/local/bin/shop start",
@@ -183,7 +201,9 @@ export const triedApplications: readonly TriedApplication[] = [
     asks: (address) => [page(address)],
   },
   {
-    ...{ template: "address", packages: [], clients: ["curl"] },
+    template: "address",
+    packages: [],
+    clients: ["curl"],
     settings: { Port: "80" },
     prepare: (host) => host.run(["systemctl", "enable", "--now", "nginx"]),
     asks: (address) => [page(address)],

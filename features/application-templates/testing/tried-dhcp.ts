@@ -9,7 +9,10 @@ const lease = (client: string, name: string): string[] => [
 ];
 
 export const dhcpServer: TriedApplication = {
-  ...{ template: "dhcp", packages: ["isc-dhcp-server"], clients: ["busybox-static"], data: "/var/lib/dhcp" },
+  template: "dhcp",
+  packages: ["isc-dhcp-server"],
+  clients: ["busybox-static"],
+  data: "/var/lib/dhcp",
   async prepare(host, address) {
     const network = host.addresses.public.replace(/\d+$/, "");
     await host.writeFile("/etc/default/isc-dhcp-server", 'INTERFACESv4="eth0"\nINTERFACESv6=""\n');

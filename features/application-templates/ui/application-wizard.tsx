@@ -78,7 +78,9 @@ function Wizard({ cluster }: { cluster: ClusterState }) {
     faultText(fields.flatMap((field) => faults[field] ?? [])[0]) ?? null;
 
   const page = (id: PageId, content: React.ReactNode, blocked: string | null): WizardPage => ({
-    ...{ id, content, blocked },
+    id,
+    content,
+    blocked,
     title: t(`pages.${id}.title`),
     intro: t(`pages.${id}.intro`),
   });
@@ -86,7 +88,7 @@ function Wizard({ cluster }: { cluster: ClusterState }) {
     page(
       "kind",
       <TemplatePage
-        {...{ draft }}
+        draft={draft}
         faults={told}
         onTemplate={(template) => enter(withTemplate(entered, template))}
         onName={(name) => change({ name })}
@@ -95,7 +97,7 @@ function Wizard({ cluster }: { cluster: ClusterState }) {
     ),
     page(
       "address",
-      <AddressChoice {...{ cluster, draft, checks }} faults={told} onChange={change} />,
+      <AddressChoice cluster={cluster} draft={draft} checks={checks} faults={told} onChange={change} />,
       blockedBy("address", "secondAddress") ??
         (isFree("address") && isFree("secondAddress")
           ? null
@@ -103,7 +105,15 @@ function Wizard({ cluster }: { cluster: ClusterState }) {
     ),
     page(
       "parts",
-      <SettingsPage {...{ cluster, draft, site, part, nodeCheck }} faults={told} onChange={change} />,
+      <SettingsPage
+        cluster={cluster}
+        draft={draft}
+        site={site}
+        part={part}
+        nodeCheck={nodeCheck}
+        faults={told}
+        onChange={change}
+      />,
       blockedBy("service", "port", "hostName", "data", "device", "directory") ??
         part.blocked ??
         (nodeCheck.state === "ready" ? null : t(`fault.${nodeCheck.state}`)),
@@ -113,7 +123,7 @@ function Wizard({ cluster }: { cluster: ClusterState }) {
       operation ? (
         <OperationProgress operation={operation} />
       ) : (
-        <ReviewPage {...{ cluster, draft, plan, problem }} onChange={change} />
+        <ReviewPage cluster={cluster} draft={draft} plan={plan} problem={problem} onChange={change} />
       ),
       sending || operation ? t("fault.running") : null,
     ),
@@ -121,7 +131,8 @@ function Wizard({ cluster }: { cluster: ClusterState }) {
   return (
     <WizardFrame
       title={t("title", { name: cluster.name })}
-      {...{ pages, at }}
+      pages={pages}
+      at={at}
       onGo={go}
       finish={t("create")}
       onFinish={() => request({ ...requestFor(plan), clusterId: cluster.id })}

@@ -58,7 +58,7 @@ export function DataFields({ draft, site, faults, onChange }: Props) {
             ))}
         </Select>
       </Field>
-      {data === "disk" ? <DiskFields {...{ draft, faults, onChange }} /> : null}
+      {data === "disk" ? <DiskFields draft={draft} faults={faults} onChange={onChange} /> : null}
     </>
   );
 }

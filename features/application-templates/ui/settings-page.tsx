@@ -55,7 +55,7 @@ export function SettingsPage({ cluster, draft, site, faults, part, nodeCheck, on
     <>
       {template.advice ? <p className="select-text">{textOf(template.advice)}</p> : null}
       {first?.type === null ? (
-        <ServiceField {...{ cluster, draft }} error={faultText(faults.service)} onChange={onChange} />
+        <ServiceField cluster={cluster} draft={draft} error={faultText(faults.service)} onChange={onChange} />
       ) : null}
       {metadata.isFetching ? <Spinner /> : null}
       {metadata.error ? <ProblemView problem={toProblem(metadata.error)} /> : null}
@@ -84,7 +84,7 @@ export function SettingsPage({ cluster, draft, site, faults, part, nodeCheck, on
           <Input value={draft.hostName} onChange={(event) => onChange({ hostName: event.target.value })} />
         </Field>
       ) : null}
-      {template.data ? <DataFields {...{ draft, site, faults, onChange }} /> : null}
+      {template.data ? <DataFields draft={draft} site={site} faults={faults} onChange={onChange} /> : null}
       {template.data && draft.data === "" ? (
         <p className="flex flex-wrap items-center gap-2 text-ink-soft text-xs">
           <VerbButton id="new-cluster-disk" on={{ kind: "cluster", clusterId: cluster.id }} />
@@ -104,7 +104,9 @@ export function SettingsPage({ cluster, draft, site, faults, part, nodeCheck, on
           </p>
         </div>
       ) : null}
-      {template.farm ? <FarmFields {...{ cluster, draft, site, faults, onChange }} /> : null}
+      {template.farm ? (
+        <FarmFields cluster={cluster} draft={draft} site={site} faults={faults} onChange={onChange} />
+      ) : null}
       {mountPoint && template.data ? <DiskAdvice data={template.data} mountPoint={mountPoint} /> : null}
       {template.data?.canReplicate && !mountPoint ? (
         <p className="flex flex-wrap items-center gap-2 text-ink-soft text-xs">
@@ -115,7 +117,10 @@ export function SettingsPage({ cluster, draft, site, faults, part, nodeCheck, on
       <NodeCheck check={nodeCheck} />
       {isComplete && nodeCheck.state === "ready" ? (
         <AgentCheck
-          {...{ cluster, check, nodeCheck, type }}
+          cluster={cluster}
+          check={check}
+          nodeCheck={nodeCheck}
+          type={type}
           resource={`${draft.name}-${first?.suffix}`}
           mountPoints={mountPoint ? [mountPoint] : []}
         />

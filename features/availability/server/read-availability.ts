@@ -61,7 +61,13 @@ export async function readAvailability(
     if (status === "removed" && total.upMs + total.downMs === 0) continue;
     const own = incidents.filter((incident) => incident.groups.some(({ name }) => name === group));
     services.push({
-      ...{ group, check, status, total, gaps: gaps.items, gapCount: gaps.count, outageCount: outages.count },
+      group,
+      check,
+      status,
+      total,
+      gaps: gaps.items,
+      gapCount: gaps.count,
+      outageCount: outages.count,
       parts: ledger.parts.map(({ period, tally }) => ({ period, ...tally })),
       outages: outages.items.map((outage) => ({ ...outage, incident: incidentOf(outage, own) })),
     });

@@ -16,7 +16,10 @@ export const serviceSilent =
       if (now - Math.max(last.from, onlineSince ?? 0) < SILENT_FOR_MS) return [];
       return [
         {
-          ...{ kind: "service-silent", level: "at-risk", since: last.from, causes: [] },
+          kind: "service-silent",
+          level: "at-risk",
+          since: last.from,
+          causes: [],
           about: { kind: "group", name: group },
           phrase: phrase("attention.service-silent", { group, target: last.target }),
           remedies: [{ do: "availability" }, { do: "move", group }],

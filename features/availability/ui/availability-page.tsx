@@ -38,7 +38,10 @@ function Content({ clusterId, name }: { clusterId: string; name: string }) {
   const { data, error } = useQuery({
     queryKey: ["availability", clusterId, period],
     // Nothing is cached or paused: an old "Answers" would be a wrong green light.
-    ...{ refetchInterval: REFRESH_MS, retry: false, gcTime: 0, networkMode: "always" },
+    refetchInterval: REFRESH_MS,
+    retry: false,
+    gcTime: 0,
+    networkMode: "always",
     queryFn: ({ signal }) =>
       callApi("getAvailability", { params: { id: clusterId }, query: { period, timeZone }, signal }),
   });

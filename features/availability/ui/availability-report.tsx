@@ -28,7 +28,9 @@ export function AvailabilityReport({ name, availability }: { name: string; avail
   const { at, period, timeZone, services, maintenance } = availability;
 
   const tallyLine = (title: string, tally: Tally): ReportLine => ({
-    ...{ title, state: percentText(tally), advice: "" },
+    title,
+    state: percentText(tally),
+    advice: "",
     mark: tally.downMs > 0 ? "warning" : tally.upMs > 0 ? "good" : "other",
     finding: tallyFields
       .filter((field) => tally[field] > 0)
@@ -36,7 +38,10 @@ export function AvailabilityReport({ name, availability }: { name: string; avail
       .join(" · "),
   });
   const intervalLine = ({ from, to }: Interval): ReportLine => ({
-    ...{ state: secondsText(to - from, language), mark: "other", finding: "", advice: "" },
+    state: secondsText(to - from, language),
+    mark: "other",
+    finding: "",
+    advice: "",
     title: `${instant(from)} – ${instant(to)}`,
   });
   const outageLine = ({
@@ -70,7 +75,8 @@ export function AvailabilityReport({ name, availability }: { name: string; avail
   ];
   const isCut = services.some(({ outageCount, gapCount }) => Math.max(outageCount, gapCount) > MOST_LISTED);
   const report = (): Report => ({
-    ...{ language, title: t("title", { name }) },
+    language,
+    title: t("title", { name }),
     facts: [
       [t("report.period"), `${periodText(period, language)} (${timeZone})`],
       [t("report.created"), instant(at)],

@@ -24,8 +24,12 @@ it("a backup that failed minutes ago is a message to the channels for all cluste
     const url = `http://127.0.0.1:${(receiver.address() as AddressInfo).port}/`;
     const { tested, owner, folder: path } = scene;
     const rule = {
-      ...{ clusters: null, level: "at-risk", kinds: ["at-risk", "recovered"], quietHours: null },
-      ...{ timeZone: "UTC", language: "en" },
+      clusters: null,
+      level: "at-risk",
+      kinds: ["at-risk", "recovered"],
+      quietHours: null,
+      timeZone: "UTC",
+      language: "en",
     };
     const target = { kind: "webhook", settings: {}, secrets: { url, signingSecret: "x".repeat(20) } };
     const channel = { name: "Pager", enabled: true, rule, target };
@@ -34,8 +38,14 @@ it("a backup that failed minutes ago is a message to the channels for all cluste
     const place = { kind: "directory", path } as const;
     await tested.parts.database.prisma.backup.create({
       data: {
-        ...{ id: randomUUID(), by: null, requestedAt: failedAt, endedAt: failedAt, state: "failed", place },
-        ...{ name: "understudy-failed.backup", problem: phrase("backup.no-room", { directory: path }) },
+        id: randomUUID(),
+        by: null,
+        requestedAt: failedAt,
+        endedAt: failedAt,
+        state: "failed",
+        place,
+        name: "understudy-failed.backup",
+        problem: phrase("backup.no-room", { directory: path }),
       },
     });
     await scene.plan(place, { enabled: true });

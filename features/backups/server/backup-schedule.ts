@@ -96,7 +96,8 @@ export class BackupSchedule {
       const { signal } = this.#ending;
       const target = this.#open(place, secrets);
       const options = {
-        ...{ passphrase: secrets.passphrase ?? null, version },
+        passphrase: secrets.passphrase ?? null,
+        version,
         onProgress: (part: number) => void this.backups.progress(id, part).catch(() => undefined),
       };
       const bytes = await target.store(

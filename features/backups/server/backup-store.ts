@@ -89,14 +89,18 @@ export class BackupStore {
 const notAhead = () => ({ requestedAt: { lte: new Date() } });
 
 const fileOf = ({ id, name, place }: Row): StoredFile => ({
-  ...{ id, name, place: backupPlaceSchema.parse(place) },
+  id,
+  name,
+  place: backupPlaceSchema.parse(place),
 });
 
 function shown({ place, name, requestedAt, endedAt, deletedAt, bytes, ...row }: Row): Backup {
   return backupSchema.parse({
     ...row,
-    ...{ requestedAt: requestedAt.getTime(), endedAt: endedAt?.getTime() ?? null },
-    ...{ deletedAt: deletedAt?.getTime() ?? null, bytes: bytes === null ? null : Number(bytes) },
+    requestedAt: requestedAt.getTime(),
+    endedAt: endedAt?.getTime() ?? null,
+    deletedAt: deletedAt?.getTime() ?? null,
+    bytes: bytes === null ? null : Number(bytes),
     file: fullName(backupPlaceSchema.parse(place), name),
   });
 }

@@ -31,7 +31,13 @@ export function backupTrouble(
 }
 
 const trouble = (what: Phrase, causes: Phrase[], since: number | null): Attention => ({
-  ...{ id: "backup-overdue:console", kind: "backup-overdue", level: "at-risk" },
-  ...{ about: { kind: "console", name: "console" }, phrase: what, causes, since },
-  ...{ remedies: [{ do: "configure", what: "backups" }], acknowledged: null },
+  id: "backup-overdue:console",
+  kind: "backup-overdue",
+  level: "at-risk",
+  about: { kind: "console", name: "console" },
+  phrase: what,
+  causes,
+  since,
+  remedies: [{ do: "configure", what: "backups" }],
+  acknowledged: null,
 });

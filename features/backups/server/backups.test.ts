@@ -170,7 +170,8 @@ describe("backups of a console", { timeout: 120_000 }, () => {
       await eventually("both have ended", async () => (await stateOf(second)).endedAt);
       expect(await stateOf(first)).toMatchObject({ state: "succeeded", bytes: 8 });
       expect(await stateOf(second)).toMatchObject({
-        ...{ state: "failed", problem: { code: "backup.interrupted" } },
+        state: "failed",
+        problem: { code: "backup.interrupted" },
       });
       expect((await readdir(path)).filter((name) => name.includes("half"))).toEqual([]);
     } finally {

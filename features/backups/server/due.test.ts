@@ -8,8 +8,15 @@ const at = (day: number, hour: number, minute = 0) => new Date(2026, 5, day, hou
 const plan = { enabled: true, time: "03:00", changedAt: at(1, 12) };
 const backup = (requestedAt: number, state: Backup["state"], endedAt: number | null = requestedAt + 60_000) =>
   ({
-    ...{ id: `${requestedAt}`, by: null, requestedAt, endedAt, state, progress: 1, file: "/x" },
-    ...{ bytes: null, deletedAt: null },
+    id: `${requestedAt}`,
+    by: null,
+    requestedAt,
+    endedAt,
+    state,
+    progress: 1,
+    file: "/x",
+    bytes: null,
+    deletedAt: null,
     problem: state === "failed" ? { code: "backup.failed", params: {}, fallback: "no" } : null,
   }) satisfies Backup;
 
@@ -74,7 +81,8 @@ describe("the attention list", () => {
     expect(shown([second, first, good], at(3, 5))).toEqual([["attention.backup-failed", first.endedAt]]);
     const [item] = backupTrouble(plan, [second, first, good], at(3, 5));
     expect(item).toMatchObject({
-      ...{ causes: [second.problem], remedies: [{ do: "configure", what: "backups" }] },
+      causes: [second.problem],
+      remedies: [{ do: "configure", what: "backups" }],
     });
     expect(shown([backup(at(3, 5), "succeeded"), second, first, good], at(3, 6))).toEqual([]);
   });

@@ -50,9 +50,14 @@ export class PlanStore {
     const { enabled, time, keep, place, changedBy, changedAt } = row;
     const secrets = this.#unsealed(row);
     return backupPlanSchema.parse({
-      ...{ enabled, time, keep, place, secrets: Object.keys(secrets ?? {}) },
+      enabled,
+      time,
+      keep,
+      place,
+      secrets: Object.keys(secrets ?? {}),
       ...(secrets ? {} : { unreadable: true }),
-      ...{ changedBy, changedAt: changedAt.getTime() },
+      changedBy,
+      changedAt: changedAt.getTime(),
     });
   }
 }

@@ -81,7 +81,9 @@ export class ObjectStore {
     const ended = new Promise((done) => child.once("close", done));
     const endpoint = `http://127.0.0.1:${s3}`;
     const client = new S3mini({
-      ...{ endpoint: `${endpoint}/${BUCKET}`, accessKeyId: accessKey, secretAccessKey: secretKey },
+      endpoint: `${endpoint}/${BUCKET}`,
+      accessKeyId: accessKey,
+      secretAccessKey: secretKey,
       region: "us-east-1",
     });
     const store = new ObjectStore(endpoint, client, async () => {

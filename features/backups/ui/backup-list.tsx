@@ -18,7 +18,9 @@ export function BackupList({ newest }: { newest: readonly Backup[] }) {
   const instant = useInstant();
   const locale = useLocale();
   const megabytes = new Intl.NumberFormat(locale, {
-    ...{ style: "unit", unit: "megabyte", maximumSignificantDigits: 2 },
+    style: "unit",
+    unit: "megabyte",
+    maximumSignificantDigits: 2,
   });
   const columns = ["at", "by", "result", "size", "file"] as const;
   return (

@@ -11,7 +11,8 @@ export const useBackups = () =>
   useQuery({
     queryKey: [BACKUPS],
     queryFn: () => callApi("getBackups"),
-    ...{ staleTime: 0, retry: false },
+    staleTime: 0,
+    retry: false,
     refetchInterval: ({ state }) =>
       state.data?.backups.some(({ endedAt }) => endedAt === null) ? 1000 : 10_000,
   });

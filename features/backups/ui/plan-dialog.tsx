@@ -75,7 +75,9 @@ export function PlanDialog({ plan, close }: { plan: BackupPlan | null; close: ()
             label={t("keep")}
             hint={t("keepHint")}
             error={t("keepError")}
-            {...{ value: draft.keep, min: 1, max: 365 }}
+            value={draft.keep}
+            min={1}
+            max={365}
             onChange={(keep) => set({ keep })}
           />
           <PlaceFields

@@ -114,7 +114,11 @@ export async function openStandIn(
   const url = `http://${host}:${(server.address() as AddressInfo).port}`;
   const contract = await make(account, url);
   const standIn: StandIn = {
-    ...{ account, url, requests: [], violations: [], caller: "alpha" },
+    account,
+    url,
+    requests: [],
+    violations: [],
+    caller: "alpha",
     settings: { metadata_url: url, api_url: url, ...contract.settings },
     close: () => server.close().closeAllConnections(),
   };

@@ -5,8 +5,13 @@ import type { HostTime } from "@/features/cluster-time/protocol";
 
 const context = { signal: new AbortController().signal } as TaskContext;
 const chrony = {
-  ...{ source: "203.0.113.7", stratum: 3, lastOffsetMs: 0, rootDispersionMs: 1 },
-  ...{ correctingMs: 0, steers: true, sources: [] },
+  source: "203.0.113.7",
+  stratum: 3,
+  lastOffsetMs: 0,
+  rootDispersionMs: 1,
+  correctingMs: 0,
+  steers: true,
+  sources: [],
 };
 const right: HostTime = { service: "chrony", synchronised: true, chrony, settings: null };
 

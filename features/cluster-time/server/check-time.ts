@@ -22,6 +22,8 @@ export function checkTime(
 
 const good = (finding: Phrase): Finding => ({ state: "succeeded", finding });
 const warning = (finding: Phrase): Finding => ({
-  ...{ state: "warning", finding },
-  ...{ why: phrase("check.time.why"), remedy: phrase("check.time.remedy") },
+  state: "warning",
+  finding,
+  why: phrase("check.time.why"),
+  remedy: phrase("check.time.remedy"),
 });

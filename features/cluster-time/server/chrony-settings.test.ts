@@ -64,7 +64,10 @@ describe("settings of chrony on a node", () => {
     const [first, second] = [keeping(["203.0.113.7"]), keeping(["203.0.113.8"])];
     expect(timeChanges(first, second)).toEqual(
       ["alpha", "beta"].map((node) => ({
-        ...{ object: `chrony: ${node}`, element: "chrony.conf", what: "changed", field: "server" },
+        object: `chrony: ${node}`,
+        element: "chrony.conf",
+        what: "changed",
+        field: "server",
         ours: expect.stringMatching(/^203\.0\.113\.7 iburst prefer .*, 198\.51\.100\.1/),
         theirs: expect.stringMatching(/^203\.0\.113\.8 iburst prefer .*, 198\.51\.100\.1/),
       })),

@@ -9,9 +9,16 @@ import { sampleDefinition, sampleReports } from "@/server/clusters/sample-report
 const NOW = 1_000_000;
 const NONE: HostTime = { service: null, synchronised: false, chrony: null, settings: null };
 const chrony = (correctingMs: number, { synchronised = true, steers = true } = {}): HostTime => ({
-  ...{ service: "chrony", synchronised, settings: null },
+  service: "chrony",
+  synchronised,
+  settings: null,
   chrony: {
-    ...{ source: "203.0.113.7", stratum: 3, lastOffsetMs: 0, rootDispersionMs: 1, correctingMs, steers },
+    source: "203.0.113.7",
+    stratum: 3,
+    lastOffsetMs: 0,
+    rootDispersionMs: 1,
+    correctingMs,
+    steers,
     sources: [],
   },
 });

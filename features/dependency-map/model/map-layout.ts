@@ -44,7 +44,8 @@ export function mapLayout(
   layout(graph);
   const { width = 0, height = 0 } = graph.graph();
   return {
-    ...{ width, height },
+    width,
+    height,
     boxes: groups.map(({ name }) => ({ name, area: areaOf(graph.node(idOf(name))) })),
     arrows: graph.edges().map(({ v, w }) => {
       const edge = graph.edge(v, w);

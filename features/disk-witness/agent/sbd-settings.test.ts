@@ -3,7 +3,8 @@ import { expect, it } from "vitest";
 import { disksInSettings, hasSbdSettings, withSbdSettings } from "@/features/disk-witness/agent/sbd-settings";
 
 const wanted = {
-  ...{ disk: "wwn-0x6001405a2b3c4d5e", watchdogSeconds: 5 },
+  disk: "wwn-0x6001405a2b3c4d5e",
+  watchdogSeconds: 5,
   watchdog: { device: "/dev/watchdog1", identity: "Software Watchdog", software: true, unstoppable: false },
 };
 const debian = '#SBD_DEVICE=""\nSBD_PACEMAKER=yes\nSBD_WATCHDOG_DEV=/dev/watchdog\nSBD_OPTS=\n';

@@ -71,7 +71,9 @@ function scene(
   const run = new OperationRun(ALPHA, "root", hub, () => {});
   const [on = { name: "", serverId: "" }] = nodes;
   return {
-    ...{ done, run, headers },
+    done,
+    run,
+    headers,
     first: (task: string) => done.findIndex((each) => each.endsWith(task)),
     last: (task: string) => done.findLastIndex((each) => each.endsWith(task)),
     count: (task: string) => done.filter((each) => each.endsWith(task)).length,

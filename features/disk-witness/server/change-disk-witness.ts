@@ -236,7 +236,10 @@ async function findsOn(run: OperationRun, wanted: Definition, node: Participant,
     { node: node.name, section: phrase("section.disk-witness") },
     async () => {
       const { power } = await run.task(node, "fence-device.check", {
-        ...{ type, parameters: { devices }, secretParameters: {}, plug: target.name },
+        type,
+        parameters: { devices },
+        secretParameters: {},
+        plug: target.name,
       });
       if (power !== "on") throw notOnDisk(target.name);
     },

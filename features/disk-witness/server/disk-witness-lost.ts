@@ -7,7 +7,10 @@ export const diskWitnessLost: FindTrouble = ({ cluster: { name, diskWitness } })
   if (!diskWitness?.decided || diskWitness.state !== "unreachable") return [];
   return [
     {
-      ...{ kind: "disk-witness-lost", level: "at-risk", about: { kind: "cluster", name }, since: null },
+      kind: "disk-witness-lost",
+      level: "at-risk",
+      about: { kind: "cluster", name },
+      since: null,
       phrase: phrase("attention.disk-witness-lost", { nodes: diskWitness.without.join(", ") }),
       causes: [],
       remedies: [{ do: "configure", what: "quorum" }],

@@ -4,9 +4,16 @@ import type { HostReport } from "@/protocol/host-report";
 
 type Reported = Partial<Pick<HostReport, "watchdogs" | "sbd" | "disks">>;
 const disk = {
-  ...{ name: "sdb", path: "/dev/sdb", size: 64 * 1024 * 1024, type: "disk" },
-  ...{ fileSystem: null, mountPoint: null, ids: ["wwn-0x6001405a"] },
-  ...{ partitionTable: null, readOnly: false, parts: 0 },
+  name: "sdb",
+  path: "/dev/sdb",
+  size: 64 * 1024 * 1024,
+  type: "disk",
+  fileSystem: null,
+  mountPoint: null,
+  ids: ["wwn-0x6001405a"],
+  partitionTable: null,
+  readOnly: false,
+  parts: 0,
 };
 const hardware = { device: "/dev/watchdog0", identity: "iTCO_wdt", software: false, unstoppable: false };
 const softdog = {

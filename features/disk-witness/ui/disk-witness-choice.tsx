@@ -33,7 +33,9 @@ export function DiskWitnessChoice({ clusterId, standing, value, onChange }: Witn
           onChange(standing ?? (free ? { disk: free.id, watchdogSeconds: WATCHDOG_SECONDS } : null))
         }
       />
-      {value ? <DiskWitnessFields {...{ value, standing, offer, onChange }} /> : null}
+      {value ? (
+        <DiskWitnessFields value={value} standing={standing} offer={offer} onChange={onChange} />
+      ) : null}
       {general ? (
         <p role="alert" className="ml-6 text-bad text-xs">
           {general}

@@ -10,7 +10,12 @@ const MAY = "Name:\tnode\nCapInh:\t0000000000000000\nCapEff:\t000001ffffffffff\n
 const MAY_NOT = "Name:\tnode\nCapEff:\t000001fffdffffff\n";
 const HOUR = 3_600_000;
 const chrony = {
-  ...{ source: "192.0.2.3", stratum: 6, lastOffsetMs: 0, correctingMs: 0, rootDispersionMs: 1, steers: true },
+  source: "192.0.2.3",
+  stratum: 6,
+  lastOffsetMs: 0,
+  correctingMs: 0,
+  rootDispersionMs: 1,
+  steers: true,
   sources: [],
 };
 const time: HostTime = { service: "chrony", synchronised: true, chrony, settings: null };

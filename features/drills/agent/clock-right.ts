@@ -20,7 +20,9 @@ export interface ClockSight {
 
 /** The record for the undo, taken while the clock is still right. */
 export const clockRightOf = ({ boot, wallMs, ranMs }: ClockSight, minutes: number): ClockRight => ({
-  ...{ boot, bootedAt: wallMs - ranMs, aheadMs: minutes * 60_000 },
+  boot,
+  bootedAt: wallMs - ranMs,
+  aheadMs: minutes * 60_000,
 });
 
 export const rightTime = ({ bootedAt }: ClockRight, { ranMs }: ClockSight): number => bootedAt + ranMs;

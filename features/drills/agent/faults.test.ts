@@ -25,7 +25,10 @@ describe("the routes of an adapter that was set down", () => {
 
 describe("the processes of a service", () => {
   const process = (pid: number, parent: number, state = "S"): FoundProcess => ({
-    ...{ pid, parent, state, startedAt: String(pid) },
+    pid,
+    parent,
+    state,
+    startedAt: String(pid),
   });
 
   it("are its main one and all it started, the main one first; what has ended is left out", () => {

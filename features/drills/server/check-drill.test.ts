@@ -41,10 +41,12 @@ it("a drill that the cluster's state forbids is refused without waiting for the 
   const { quorum, ...rest } = wellState();
   const lost = { ...rest, quorum: quorum && { ...quorum, quorate: false } };
   expect(await check(killed, PROTOCOL_VERSION, null, lost)).toMatchObject({
-    ...{ obstacles: ["drill.no-quorum"], simulated: false },
+    obstacles: ["drill.no-quorum"],
+    simulated: false,
   });
   expect(await check(killed, PROTOCOL_VERSION)).toMatchObject({
-    ...{ obstacles: ["drill.standby-unknown"], simulated: true },
+    obstacles: ["drill.standby-unknown"],
+    simulated: true,
   });
 });
 

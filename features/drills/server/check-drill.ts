@@ -43,7 +43,10 @@ export async function checkDrill(
   const ofGroups = <T>(read: (name: string) => T) =>
     Object.fromEntries(names.map((name) => [name, read(name)]));
   const known: GuardFacts = {
-    ...{ state, plan, other, clockHost },
+    state,
+    plan,
+    other,
+    clockHost,
     takenOver: ofGroups(() => true),
     leavesWithout: ofGroups((name) => networkWatchOf(definition, name)),
     checkedEvery: ofGroups((name) => addressCheckSeconds(definition, name)),
@@ -73,7 +76,7 @@ export async function checkDrill(
 
 function sentence(thrown: unknown): Phrase {
   const { code, params, message } = toProblem(thrown);
-  return { ...{ code, params }, fallback: message };
+  return { code, params, fallback: message };
 }
 
 async function isTakenOver(

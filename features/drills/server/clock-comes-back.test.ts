@@ -10,7 +10,8 @@ import { OperationRun } from "@/server/operations/engine/operation-run";
 const SECONDS = 1;
 const right: ClusterState["clock"] = { decided: { sources: [] }, apartMs: 3, wrong: null, otherwise: [] };
 const wrong: ClusterState["clock"] = {
-  ...{ ...right, apartMs: 3_600_000 },
+  ...right,
+  apartMs: 3_600_000,
   wrong: { node: "beta", aheadMs: 3_600_000, correction: "measuring" },
 };
 type Agent = ClusterState["nodes"][string]["agent"];
@@ -43,7 +44,9 @@ describe("a clock that cluster time is to bring back", () => {
     const problem = await outcome;
     expect(takeBack).toHaveBeenCalledOnce();
     return {
-      ...{ code: problem?.code ?? null, params: problem?.params, step: run.steps[0]?.state },
+      code: problem?.code ?? null,
+      params: problem?.params,
+      step: run.steps[0]?.state,
       took: (failed.undoneAt ?? 0) - failedAt,
     };
   }
@@ -64,17 +67,21 @@ describe("a clock that cluster time is to bring back", () => {
   it("is not when the agent had to put it right, at its time or on being asked", async () => {
     for (const undone of [true, false])
       expect(await waited(null, { undone, wasOver: false })).toMatchObject({
-        ...{ code: "drill.clock-not-back", params: { node: "beta", seconds: SECONDS } },
-        ...{ step: "failed", took: SECONDS * 1000 },
+        code: "drill.clock-not-back",
+        params: { node: "beta", seconds: SECONDS },
+        step: "failed",
+        took: SECONDS * 1000,
       });
     expect(await waited(200, { undone: true, wasOver: false })).toMatchObject({
-      ...{ code: "drill.clock-not-back", params: { node: "beta", seconds: 0 } },
+      code: "drill.clock-not-back",
+      params: { node: "beta", seconds: 0 },
     });
   });
 
   it("is unknown after the agent restarted and lost its record", async () => {
     expect(await waited(200, { undone: false, wasOver: false })).toMatchObject({
-      ...{ code: "drill.clock-put-back", step: "failed" },
+      code: "drill.clock-put-back",
+      step: "failed",
     });
   });
 

@@ -43,12 +43,16 @@ export function plannedFault(
       const about = { resource, node: node.name };
       if (failure.kind === "service-killed")
         return {
-          ...{ on: node, fault: { kind: "kill", resource }, seconds: AT_ONCE_S },
+          on: node,
+          fault: { kind: "kill", resource },
+          seconds: AT_ONCE_S,
           title: phrase("step.drill-kill", about),
         };
       const { seconds } = failure;
       return {
-        ...{ on: node, fault: { kind: "hang", resource }, seconds },
+        on: node,
+        fault: { kind: "hang", resource },
+        seconds,
         title: phrase("step.drill-hang", { ...about, seconds }),
       };
     }
@@ -60,7 +64,8 @@ export function plannedFault(
         ?.interfaces.find((each) => each.node === failure.node);
       return node && found
         ? {
-            ...{ on: node, seconds },
+            on: node,
+            seconds,
             fault: { kind: "link-down", adapter: found.adapter, address: found.address },
             title: phrase("step.drill-link-down", { network, node: node.name, seconds }),
           }
@@ -74,7 +79,9 @@ export function plannedFault(
       );
       return node && peers.length > 0
         ? {
-            ...{ on: node, seconds, fault: { kind: "partition", peers: [...new Set(peers)] } },
+            on: node,
+            seconds,
+            fault: { kind: "partition", peers: [...new Set(peers)] },
             title: phrase("step.drill-partition", { node: node.name, seconds }),
           }
         : null;
@@ -97,7 +104,9 @@ export function plannedFault(
       const node = on(failure.node);
       return node
         ? {
-            ...{ on: node, fault: { kind: "crash" }, seconds: AT_ONCE_S },
+            on: node,
+            fault: { kind: "crash" },
+            seconds: AT_ONCE_S,
             title: phrase("step.drill-crash", { node: node.name }),
           }
         : null;
@@ -107,7 +116,9 @@ export function plannedFault(
       const minutes = CLOCK_AHEAD_MINUTES;
       return node
         ? {
-            ...{ on: node, fault: { kind: "clock-ahead", minutes }, seconds: CLOCK_BACK_WITHIN_S },
+            on: node,
+            fault: { kind: "clock-ahead", minutes },
+            seconds: CLOCK_BACK_WITHIN_S,
             title: phrase("step.drill-clock-ahead", { node: node.name, minutes }),
           }
         : null;

@@ -18,18 +18,17 @@ import { ALPHA, sampleDefinition, samplePlan } from "@/server/clusters/sample-re
 import { provenTest, wellState } from "@/server/clusters/sample-state";
 
 const planOf = (failure: DrillFailure): DrillPlan => ({
-  ...{ failure, promisedMs: 1000 },
+  failure,
+  promisedMs: 1000,
   probes: [{ group: "Web", address: "192.0.2.30", port: 80 }],
 });
 const facts = (failure: DrillFailure, state: ClusterState | null = wellState()): GuardFacts => ({
-  ...{
-    state,
-    plan: planOf(failure),
-    takenOver: { Web: true },
-    leavesWithout: {},
-    checkedEvery: {},
-    other: null,
-  },
+  state,
+  plan: planOf(failure),
+  takenOver: { Web: true },
+  leavesWithout: {},
+  checkedEvery: {},
+  other: null,
   clockHost: { protocol: PROTOCOL_VERSION, isConsoles: false },
 });
 const codes = (given: GuardFacts) => obstaclesOf(given).map(({ code }) => code);
@@ -195,7 +194,8 @@ describe("what a failure means for an agent", () => {
       fault: { kind: "kill", resource: "Address" },
     });
     expect(planned(cable)).toMatchObject({
-      ...{ on: { name: "beta" }, seconds: 5 },
+      on: { name: "beta" },
+      seconds: 5,
       fault: { kind: "link-down", adapter: "pub0", address: "192.0.2.12" },
     });
     expect(planned(crash)).toMatchObject({ on: { name: "beta" }, fault: { kind: "crash" } });
@@ -207,7 +207,8 @@ describe("what a failure means for an agent", () => {
 
   it("sets the clock of the node that is named, for as long as may pass until it is back", () => {
     expect(planned(clock)).toMatchObject({
-      ...{ on: { name: "beta" }, fault: { kind: "clock-ahead", minutes: CLOCK_AHEAD_MINUTES } },
+      on: { name: "beta" },
+      fault: { kind: "clock-ahead", minutes: CLOCK_AHEAD_MINUTES },
       seconds: CLOCK_BACK_WITHIN_S,
     });
     expect(planned({ kind: "clock-changed", node: "gamma" })).toBeNull();

@@ -4,11 +4,21 @@ import { outagesOf } from "@/features/drills/server/drill-outages";
 import { measuredOutage } from "@/server/history/measured-outage";
 
 const measure = (blindMs = 0): DrillMeasure => ({
-  ...{ failedAt: 10_000, undoneAt: null, recoveredAt: 40_000 },
+  failedAt: 10_000,
+  undoneAt: null,
+  recoveredAt: 40_000,
   probes: [
     {
-      ...{ group: "Web", address: "10.0.0.9", port: 80, speaks: "http", asked: 3000, answered: 1700 },
-      ...{ lateMs: 250, outageMs: 12_905, back: true, blindMs },
+      group: "Web",
+      address: "10.0.0.9",
+      port: 80,
+      speaks: "http",
+      asked: 3000,
+      answered: 1700,
+      lateMs: 250,
+      outageMs: 12_905,
+      back: true,
+      blindMs,
       gaps: [
         { from: 10_050, to: 22_000 },
         { from: 30_000, to: 30_955 },

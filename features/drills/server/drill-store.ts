@@ -143,7 +143,11 @@ function drillOf(row: Row, plan: DrillPlan, operation: Operation | null): Drill 
   const problem = operation && "problem" in operation ? operation.problem : null;
   const runs = operation?.state === "accepted" || operation?.state === "running";
   return {
-    ...{ id, plan, by, scheduled, problem },
+    id,
+    plan,
+    by,
+    scheduled,
+    problem,
     startedAt: row.startedAt.getTime(),
     endedAt: operation && "endedAt" in operation ? operation.endedAt : null,
     state: runs

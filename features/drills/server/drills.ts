@@ -19,7 +19,10 @@ export function drillOperations(
   costsOf: ReadFailoverCosts,
 ): Pick<OperationKinds, "drill.run"> {
   const own: Omit<DrillParts, keyof ExecutorParts> = {
-    ...{ drills: new DrillStore(database), startProbing, disconnectFor, costsOf },
+    drills: new DrillStore(database),
+    startProbing,
+    disconnectFor,
+    costsOf,
     probeObstacles: probeObstacles({ clusters, settings }),
     measureOutages: clusters.measureOutages,
     clockHostOf: knownClockHosts(hub, clusters.report),

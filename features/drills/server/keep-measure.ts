@@ -25,7 +25,9 @@ export async function keepMeasure(
       const all = samples[index] ?? [];
       const lateMs = lateAfter(all.filter(({ at }) => at < from));
       return {
-        ...{ ...probe, speaks: statuses[index]?.speaks ?? "tcp", lateMs },
+        ...probe,
+        speaks: statuses[index]?.speaks ?? "tcp",
+        lateMs,
         ...measureSamples(all, from, lateMs),
       };
     }),

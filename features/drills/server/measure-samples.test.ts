@@ -20,7 +20,12 @@ const asked = (forMs: number, away: readonly [number, number][]): Sample[] =>
 describe("for how long a service was away", () => {
   it("is not at all where each request was answered", () => {
     expect(measureSamples(asked(1000, []), 0, LATE)).toMatchObject({
-      ...{ outageMs: 0, back: true, blindMs: 0, gaps: [], asked: 100, answered: 100 },
+      outageMs: 0,
+      back: true,
+      blindMs: 0,
+      gaps: [],
+      asked: 100,
+      answered: 100,
     });
   });
 

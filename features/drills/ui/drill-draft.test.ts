@@ -36,10 +36,13 @@ describe("a drill that is filled in", () => {
     const clusterId = cluster.id;
     expect(firstDraft(cluster, null)).toMatchObject({ kind: "service-killed", resource: "Web-Server" });
     expect(firstDraft(cluster, { kind: "node", clusterId, name: "bravo" })).toMatchObject({
-      ...{ kind: "node-crash", node: "bravo" },
+      kind: "node-crash",
+      node: "bravo",
     });
     expect(firstDraft(cluster, { kind: "network", clusterId, name: "public" })).toMatchObject({
-      ...{ kind: "cable-pulled", network: "public", node: "alpha" },
+      kind: "cable-pulled",
+      network: "public",
+      node: "alpha",
     });
   });
 

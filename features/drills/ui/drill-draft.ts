@@ -72,7 +72,11 @@ export function firstDraft(cluster: ClusterState, about: Place | null): DrillDra
   const kind: DrillKind =
     about?.kind === "node" ? "node-crash" : about?.kind === "network" ? "cable-pulled" : "service-killed";
   return {
-    ...{ kind, group: group?.name ?? "", seconds: SECONDS, promisedMs: promisesMs[kind], typed: "" },
+    kind,
+    group: group?.name ?? "",
+    seconds: SECONDS,
+    promisedMs: promisesMs[kind],
+    typed: "",
     node: about?.kind === "node" ? named : owner,
     resource:
       services.find((name) => name === named) ??
@@ -173,7 +177,9 @@ export function draftOf(plan: DrillPlan, cluster: ClusterState): DrillDraft {
   const asked = (probe: ProbeDraft) =>
     plan.probes.find(({ group, address }) => group === probe.group && address === probe.address);
   return {
-    ...{ ...first, ...plan.failure, promisedMs: plan.promisedMs },
+    ...first,
+    ...plan.failure,
+    promisedMs: plan.promisedMs,
     probes: first.probes.map((probe) => ({ ...probe, ...asked(probe), chosen: asked(probe) !== undefined })),
   };
 }

@@ -71,9 +71,13 @@ export function DrillFields({ cluster, draft, onChange }: Props) {
       </div>
       <p className="rounded border border-line bg-raised p-2">
         {t(`will.${kind}`, {
-          ...{ group: draft.group, node: draft.node, resource: draft.resource, network: draft.network },
+          group: draft.group,
+          node: draft.node,
+          resource: draft.resource,
+          network: draft.network,
           seconds: Number.isNaN(draft.seconds) ? "…" : draft.seconds,
-          ...{ minutes: CLOCK_AHEAD_MINUTES, limit: CLOCK_BACK_WITHIN_S },
+          minutes: CLOCK_AHEAD_MINUTES,
+          limit: CLOCK_BACK_WITHIN_S,
         })}{" "}
         {lasting.includes(kind) && kind !== "console-off" ? t("undone") : ""}
       </p>

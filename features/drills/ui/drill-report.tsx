@@ -53,7 +53,8 @@ export function DrillReport({
     ] as const;
     return reportHtml(
       {
-        ...{ language, title },
+        language,
+        title,
         facts: [
           [t("column.at"), exact(drill.startedAt)],
           [t("column.by"), drill.scheduled ? t("byItself", { user: drill.by }) : drill.by],

@@ -10,9 +10,12 @@ export const drillVerbs: readonly Verb[] = [
     on: inCluster,
     section: "drill",
     menus: {
-      ...{ drill: { before: "more" }, drills: { before: "more" } },
-      ...{ group: { endOf: "more" }, resource: { endOf: "more" } },
-      ...{ node: { endOf: "more" }, network: { endOf: "more" } },
+      drill: { before: "more" },
+      drills: { before: "more" },
+      group: { endOf: "more" },
+      resource: { endOf: "more" },
+      node: { endOf: "more" },
+      network: { endOf: "more" },
     },
     unavailable: clusterReady,
     run: ({ cluster, place }) =>

@@ -56,7 +56,7 @@ export function DrillView({ cluster, id }: { cluster: ClusterState; id: string }
         <h2 className="font-semibold text-[15px]">{failure(drill.plan.failure)}</h2>
         <VerdictBadge verdict={verdict} />
         <span className="flex-1" />
-        <DrillReport name={cluster.name} {...{ drill, operation, incidents }} />
+        <DrillReport name={cluster.name} drill={drill} operation={operation} incidents={incidents} />
         <Button
           onClick={() =>
             openDialog(startDrillDialog({ clusterId: cluster.id, about: null, plan: drill.plan }))

@@ -39,12 +39,16 @@ export function OutageChart({ drills }: { drills: readonly Drill[] }) {
       ticks: { stroke: colour("--line") },
     };
     const time = new Intl.DateTimeFormat(locale, {
-      ...{ dateStyle: "short", timeStyle: "short", hourCycle: "h23" },
+      dateStyle: "short",
+      timeStyle: "short",
+      hourCycle: "h23",
     });
     const value = (_self: uPlot, ms: number | null) => (ms === null ? "–" : took(ms));
     const chart = new uPlot(
       {
-        ...{ width: holder.clientWidth, height: HEIGHT, cursor: { show: true } },
+        width: holder.clientWidth,
+        height: HEIGHT,
+        cursor: { show: true },
         // From nought, so that heights compare.
         scales: {
           y: { range: (_self, _min, max) => [0, Math.max(10, max * 1.1)] },
@@ -59,11 +63,9 @@ export function OutageChart({ drills }: { drills: readonly Drill[] }) {
           {
             label: t("chartAway"),
             value,
-            ...{
-              stroke: colour("--accent"),
-              width: 2,
-              points: { show: true, size: 7, fill: colour("--accent") },
-            },
+            stroke: colour("--accent"),
+            width: 2,
+            points: { show: true, size: 7, fill: colour("--accent") },
           },
           {
             label: t("chartPromise"),

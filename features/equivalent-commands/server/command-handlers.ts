@@ -51,7 +51,8 @@ export const commandHandlers = ({
       _max: { revision: last },
     } = await prisma.definitionRevision.aggregate({
       where: { clusterId, at: { gte: new Date(operation.startedAt), lte: new Date(operation.endedAt) } },
-      ...{ _min: { revision: true }, _max: { revision: true } },
+      _min: { revision: true },
+      _max: { revision: true },
     });
     if (first === null || last === null || type === "cluster.adopt") return scriptsOf(request, null);
     // Retention may have deleted the revision before the operation.

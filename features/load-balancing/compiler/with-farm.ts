@@ -130,13 +130,13 @@ const asciiJson = (value: object): string =>
 export function withSettings(definition: Definition, farm: DefinedFarm): Definition {
   const { name, clone, resource, ip, mechanism, subnet, servers, rules, check, serviceGroup } = farm;
   const parameters = {
-    ...{
-      ip,
-      mechanism,
-      subnet,
-      port: rules.find(({ protocol }) => protocol !== "udp")?.from.toString() ?? null,
-    },
-    ...{ servers: JSON.stringify(servers), rules: JSON.stringify(rules), check: asciiJson(check) },
+    ip,
+    mechanism,
+    subnet,
+    port: rules.find(({ protocol }) => protocol !== "udp")?.from.toString() ?? null,
+    servers: JSON.stringify(servers),
+    rules: JSON.stringify(rules),
+    check: asciiJson(check),
   };
   const set = changePrimitive(definition, resource, (primitive) => ({
     ...primitive,

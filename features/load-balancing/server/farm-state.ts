@@ -58,7 +58,13 @@ export function concludeFarm(farm: DefinedFarm, { reportsOf, nodesOf }: Witnesse
   };
   const nodes = servers.map(({ node }) => node);
   return {
-    ...{ name, resource, address, mechanism, holder, servers, state: stateOf() },
+    name,
+    resource,
+    address,
+    mechanism,
+    holder,
+    servers,
+    state: stateOf(),
     settings: { servers: nodes, rules, check, serviceGroup },
     pages: groupByPage(
       servers.filter(({ isDrained }) => !isDrained).map(({ node }) => ({ node, page: reportOf(node)?.page })),

@@ -66,7 +66,9 @@ function Wizard({ cluster }: { cluster: ClusterState }) {
     queryFn: ({ signal }) =>
       callApi("checkFarm", { params: { id: clusterId }, body: { address, settings }, signal, seconds: 90 }),
     enabled: pageIds[at] === "mechanism" && !operation,
-    ...{ retry: false, gcTime: 0, refetchOnWindowFocus: false },
+    retry: false,
+    gcTime: 0,
+    refetchOnWindowFocus: false,
   });
   const findings = test.isFetching || test.isError ? undefined : test.data;
   const mechanism = findings?.recommended
@@ -187,7 +189,8 @@ function Wizard({ cluster }: { cluster: ClusterState }) {
   return (
     <WizardFrame
       title={t("wizard.title")}
-      {...{ pages, at }}
+      pages={pages}
+      at={at}
       onGo={go}
       finish={t("wizard.create")}
       onFinish={() => request(draft)}

@@ -51,7 +51,10 @@ function Farms({ cluster }: { cluster: ClusterState }) {
     isStale,
   } = useQuery({
     queryKey: ["farms", cluster.id],
-    ...{ refetchInterval: REFRESH_MS, staleTime: STALE_MS, retry: false, structuralSharing: false },
+    refetchInterval: REFRESH_MS,
+    staleTime: STALE_MS,
+    retry: false,
+    structuralSharing: false,
     async queryFn({ signal, client, queryKey }): Promise<Reading[]> {
       const reading = await callApi("listFarms", { params: { id: cluster.id }, signal });
       const earlier = client.getQueryData<Reading[]>(queryKey) ?? [];

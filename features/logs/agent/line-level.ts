@@ -1,16 +1,22 @@
 import type { LogLevel } from "@/features/logs/protocol";
 
 const names: Record<string, LogLevel> = {
-  ...{ emerg: "error", alert: "error", crit: "error", critical: "error", error: "error", err: "error" },
-  ...{
-    fatal: "error",
-    panic: "error",
-    warning: "warning",
-    warn: "warning",
-    notice: "notice",
-    note: "notice",
-  },
-  ...{ info: "info", log: "info", debug: "debug", trace: "debug" },
+  emerg: "error",
+  alert: "error",
+  crit: "error",
+  critical: "error",
+  error: "error",
+  err: "error",
+  fatal: "error",
+  panic: "error",
+  warning: "warning",
+  warn: "warning",
+  notice: "notice",
+  note: "notice",
+  info: "info",
+  log: "info",
+  debug: "debug",
+  trace: "debug",
 };
 
 /** Pacemaker's `(function) notice: text` and resource agents' `ERROR: text`. */

@@ -27,7 +27,10 @@ describe("the journal of a node whose nginx has a wrong configuration", () => {
     expect(
       journal.find(({ text }) => text.startsWith("Result of start operation for Web-Server")),
     ).toMatchObject({
-      ...{ source: "pacemaker", level: "notice", program: "pacemaker-controld", resource: null },
+      source: "pacemaker",
+      level: "notice",
+      program: "pacemaker-controld",
+      resource: null,
       text: "Result of start operation for Web-Server on alpha: not installed",
     });
     const output = journal.find(({ text }) => text.startsWith("Web-Server_start_0@alpha output ["));
@@ -53,11 +56,17 @@ describe("the journal of a node whose nginx has a wrong configuration", () => {
     const message =
       '{"level":40,"time":1797613442217,"console":{"port":42149},"msg":"the console does not answer"}';
     const entry = {
-      ...{ MESSAGE: message, _SYSTEMD_UNIT: "understudy-agent.service", SYSLOG_IDENTIFIER: "node" },
-      ...{ __REALTIME_TIMESTAMP: "5000", __CURSOR: "s=1;i=a;b", PRIORITY: "6" },
+      MESSAGE: message,
+      _SYSTEMD_UNIT: "understudy-agent.service",
+      SYSLOG_IDENTIFIER: "node",
+      __REALTIME_TIMESTAMP: "5000",
+      __CURSOR: "s=1;i=a;b",
+      PRIORITY: "6",
     };
     expect(journalLine(JSON.stringify(entry), services, null)).toMatchObject({
-      ...{ level: "warning", program: "understudy-agent", source: "agent" },
+      level: "warning",
+      program: "understudy-agent",
+      source: "agent",
       text: 'the console does not answer console={"port":42149}',
     });
   });
@@ -78,10 +87,15 @@ describe("log files", () => {
   it("have Pacemaker's lines with program, level and text", () => {
     const lines = fileLines(recorded("pacemaker.log"), file, written);
     expect(lines.find(({ text }) => text.startsWith("Web-Server start (call 6"))).toMatchObject({
-      ...{ level: "info", program: "pacemaker-execd", source: "pacemaker" },
+      level: "info",
+      program: "pacemaker-execd",
+      source: "pacemaker",
     });
     expect(lines.find(({ text }) => text.includes("gzipp"))).toMatchObject({
-      ...{ level: "error", source: "resource-agent", resource: "Web-Server", program: "nginx(Web-Server)" },
+      level: "error",
+      source: "resource-agent",
+      resource: "Web-Server",
+      program: "nginx(Web-Server)",
     });
     // What the journal has already is not shown twice.
     const more = notInJournal(journal, lines);

@@ -30,8 +30,12 @@ describe("logs of a cluster of which one node answers", { timeout: 60_000 }, () 
     const joined = await joinedCluster(tested, owner, { definition });
     clusterId = joined.clusterId;
     await tested.parts.clusters.save(clusterId, {
-      ...{ definition: tested.parts.clusters.require(clusterId).definition, author: "root", reason: "test" },
-      ...{ secrets: { [DEVICE]: { password: planted } }, expectedRevision: 1, creationOperationId: null },
+      definition: tested.parts.clusters.require(clusterId).definition,
+      author: "root",
+      reason: "test",
+      secrets: { [DEVICE]: { password: planted } },
+      expectedRevision: 1,
+      creationOperationId: null,
     });
     const [identity] = joined.identities;
     if (!identity) throw new Error("a cluster without nodes");

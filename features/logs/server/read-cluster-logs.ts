@@ -36,7 +36,8 @@ export function loggedResources({ definition }: Cluster): LoggedResource[] {
     .flatMap(({ resources }) => resources)
     .filter(({ type }) => resourceTypeNameSchema.safeParse(type).success)
     .map(({ name, type, parameters }) => ({
-      ...{ name, type },
+      name,
+      type,
       parameters: Object.fromEntries(Object.entries(parameters).filter(([key]) => !isSecretName(key))),
     }));
 }
@@ -108,7 +109,8 @@ export async function readClusterLogs(
         ),
       );
       const lines = maskLines(answer?.lines ?? [], mask).map((line) => ({
-        ...{ node: name, ...line },
+        node: name,
+        ...line,
         at: Math.max(0, line.at - aheadMs),
       }));
       return { node: name, missing, lines, cut: answer?.cut ?? false };

@@ -35,7 +35,10 @@ export async function supportFiles(parts: SupportParts, cluster: Cluster): Promi
     console: parts.version,
     node: process.version,
     servers: servers.map(({ hostname, greeting, report }) => ({
-      ...{ hostname, agent: greeting, system: report?.os, packages: report?.packages },
+      hostname,
+      agent: greeting,
+      system: report?.os,
+      packages: report?.packages,
     })),
   };
   return {

@@ -66,8 +66,12 @@ function Failed({ clusterId, failure }: { clusterId: string; failure: Failure })
       callApi("readLogs", {
         params: { id: clusterId },
         query: {
-          ...{ resource, node, source: ["resource-agent", "service"] },
-          ...{ from: Math.max(0, (at ?? 0) - BEFORE_MS), to: (at ?? 0) + AFTER_MS, limit: 50 },
+          resource,
+          node,
+          source: ["resource-agent", "service"],
+          from: Math.max(0, (at ?? 0) - BEFORE_MS),
+          to: (at ?? 0) + AFTER_MS,
+          limit: 50,
         },
         signal,
       }),

@@ -40,7 +40,9 @@ export function useLogs(clusterId: string, filter: LogFilter, isFollowing: boole
       const since = known ? { from: Math.max(0, known.readAt - LATE_MS) } : {};
       const readAt = Math.round(Date.now() + consoleStore.get().offset);
       const read = await callApi("readLogs", {
-        ...{ params: { id: clusterId }, query: { ...filter, ...since }, signal },
+        params: { id: clusterId },
+        query: { ...filter, ...since },
+        signal,
       });
       return { ...(known ? withNewer(known, read) : read), readAt };
     },

@@ -5,8 +5,14 @@ import { withNewer } from "@/features/logs/ui/log-queries";
 import { changedQuery, filterIn } from "@/features/logs/ui/log-view";
 
 const line = (node: string, at: number): LogLine => ({
-  ...{ node, at, key: `${at}`, text: "x", program: "p" },
-  ...{ source: "service", level: "notice", resource: null },
+  node,
+  at,
+  key: `${at}`,
+  text: "x",
+  program: "p",
+  source: "service",
+  level: "notice",
+  resource: null,
 });
 const times = (lines: readonly LogLine[]) => lines.map(({ node, at }) => `${node}${at}`);
 

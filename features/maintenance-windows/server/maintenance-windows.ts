@@ -69,7 +69,9 @@ const openWindow =
     const minutes = Math.ceil((to - now) / 60_000);
     return [
       {
-        ...{ kind: "maintenance-window", level: "notice", since },
+        kind: "maintenance-window",
+        level: "notice",
+        since,
         about: { kind: "cluster", name: cluster.name },
         phrase:
           minutes > 120

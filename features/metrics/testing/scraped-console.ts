@@ -87,7 +87,11 @@ const brokenHost = () => ({
   ...sampleHost(1),
   drbd: [
     {
-      ...{ resource: DISK, volume: 0, role: "Primary", disk: "UpToDate", generation: null },
+      resource: DISK,
+      volume: 0,
+      role: "Primary",
+      disk: "UpToDate",
+      generation: null,
       peers: [{ connection: "Connecting", replication: "Off", disk: "DUnknown", behindKib: null }],
     },
   ],

@@ -35,7 +35,9 @@ export async function readProcesses(): Promise<RunningProcess[]> {
     const variable = (key: string) =>
       environment.find((each) => each.startsWith(`${key}=`))?.slice(key.length + 1);
     processes.push({
-      ...{ pid: Number(name), parent: fields[1] ?? 0, controlGroups },
+      pid: Number(name),
+      parent: fields[1] ?? 0,
+      controlGroups,
       ticks: fields.slice(11, 15).reduce((sum, each) => sum + each, 0),
       privateKib: kibOf(status, "RssAnon") + kibOf(status, "VmSwap"),
       sharedKib: kibOf(status, "RssShmem") + kibOf(status, "HugetlbPages"),

@@ -3,7 +3,10 @@ import { type Round, standbyOutlook } from "@/features/mutual-standby/model/stan
 import type { Port } from "@/features/mutual-standby/protocol";
 
 const node = (name: string, group: string, memoryMib: number, address: string): Round["nodes"][number] => ({
-  ...{ name, memoryMib: memoryMib + 100, cpuPercent: 20, total: { memoryMib: 1000, cpuPercent: 100 } },
+  name,
+  memoryMib: memoryMib + 100,
+  cpuPercent: 20,
+  total: { memoryMib: 1000, cpuPercent: 100 },
   groups: [
     {
       name: group,

@@ -76,7 +76,10 @@ const overloadedPairs =
       if (causes.length === 0) return [];
       return [
         {
-          ...{ kind: "standby-overload", level: "at-risk", since: null, causes },
+          kind: "standby-overload",
+          level: "at-risk",
+          since: null,
+          causes,
           about: { kind: "group", name: pair[0].name },
           phrase: phrase("attention.standby-overload", { one: pair[0].name, other: pair[1].name }),
           remedies: [{ do: "mutual-standby" }],

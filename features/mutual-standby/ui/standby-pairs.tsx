@@ -34,7 +34,8 @@ export function StandbyPairs({ cluster }: { cluster: ClusterState }) {
   const { data, error } = useQuery({
     queryKey: ["mutual-standby", clusterId, revision],
     queryFn: ({ signal }) => callApi("getMutualStandby", { params: { id: clusterId }, signal }),
-    ...{ refetchInterval: 3000, retry: false },
+    refetchInterval: 3000,
+    retry: false,
   });
   if (error) return <ProblemView problem={toProblem(error)} />;
   if (!data) return <Spinner />;

@@ -105,7 +105,8 @@ export const jsonRequest = (
   body: object,
   headers: Record<string, string> = {},
 ): HttpRequest => ({
-  ...{ by: "http", url },
+  by: "http",
+  url,
   headers: { "content-type": "application/json; charset=utf-8", ...headers },
   body: JSON.stringify(body),
 });

@@ -8,8 +8,13 @@ import { MailReceiver } from "@/features/notifications/testing/mail-receiver";
 import { LoopbackProxy } from "@/server/outgoing/testing/loopback-proxy";
 
 const message: Message = {
-  ...{ id: "5f0c7c9e-8c1e-4d1f-9d59-0a4f8a3f5b10", level: "down", kind: "service-down", cluster: "shop" },
-  ...{ title: "[shop] Web is down: <nginx> & co. failed on *alpha*", text: "网站 is away\nTime: now", at: 5 },
+  id: "5f0c7c9e-8c1e-4d1f-9d59-0a4f8a3f5b10",
+  level: "down",
+  kind: "service-down",
+  cluster: "shop",
+  title: "[shop] Web is down: <nginx> & co. failed on *alpha*",
+  text: "网站 is away\nTime: now",
+  at: 5,
 };
 const whole = `Understudy: ${message.title}\n${message.text}`;
 const withoutTags = whole.replace("<nginx>", "＜nginx＞");
@@ -121,7 +126,8 @@ describe("each service gets a message as it documents it", () => {
     expect(outcome.sent).toBe(true);
     service.answer = { status: 401, body: `{"ok":false,"description":"Unauthorized ${token}"}` };
     expect((await sent("telegram", { token }, settings)).outcome).toEqual({
-      ...{ sent: false, said: "false Unauthorized •••" },
+      sent: false,
+      said: "false Unauthorized •••",
     });
   });
 

@@ -41,7 +41,13 @@ export const email = defineChannel({
   request({ settings: { host, port, security, user, from, to, authority }, secrets }, { id, title, text }) {
     const { password } = secrets;
     return {
-      ...{ by: "smtp", server: { host, port, security, authority }, from, to, subject: title, text, id },
+      by: "smtp",
+      server: { host, port, security, authority },
+      from,
+      to,
+      subject: title,
+      text,
+      id,
       login: user && password && security !== "none" ? { user, password } : null,
     };
   },

@@ -31,8 +31,12 @@ type Row = Prisma.NotificationChannelGetPayload<object>;
 
 /** Shown for a rule that cannot be read. */
 const usualRule: NotificationRule = {
-  ...{ clusters: null, level: "at-risk", kinds: [...notificationKindSchema.options], quietHours: null },
-  ...{ timeZone: "UTC", language: "en" },
+  clusters: null,
+  level: "at-risk",
+  kinds: [...notificationKindSchema.options],
+  quietHours: null,
+  timeZone: "UTC",
+  language: "en",
 };
 
 const context = (id: string) => `notification-channel ${id}`;
@@ -119,7 +123,10 @@ export class ChannelStore {
     try {
       const { id, name, kind, enabled, settings, secrets, rule } = row;
       return {
-        ...{ id, name, enabled, kind: channelKindSchema.parse(kind) },
+        id,
+        name,
+        enabled,
+        kind: channelKindSchema.parse(kind),
         settings: settingsSchema.parse(settings),
         secrets: z.record(z.string(), z.string()).parse(JSON.parse(unseal(secrets, this.key, context(id)))),
         rule: notificationRuleSchema.parse(rule),
@@ -142,9 +149,16 @@ export class ChannelStore {
     const host = open && knownHost(open);
     const { id, name, kind, enabled, settings, secrets, rule } = open ?? remainsOf(row);
     return notificationChannelSchema.parse({
-      ...{ id, name, kind, enabled, settings, rule, secrets: Object.keys(secrets) },
+      id,
+      name,
+      kind,
+      enabled,
+      settings,
+      rule,
+      secrets: Object.keys(secrets),
       ...(host === null ? { host: "", unreadable: true } : { host }),
-      ...{ createdBy: row.createdBy, createdAt: row.createdAt.getTime() },
+      createdBy: row.createdBy,
+      createdAt: row.createdAt.getTime(),
     });
   }
 }
@@ -153,7 +167,10 @@ const settingsSchema = notificationChannelSchema.shape.settings;
 
 /** What is shown of a channel that cannot be read, so that it can be entered again or deleted. */
 const remainsOf = ({ id, name, kind, enabled, settings, rule }: Row): OpenChannel => ({
-  ...{ id, name, enabled, secrets: {} },
+  id,
+  name,
+  enabled,
+  secrets: {},
   kind: channelKindSchema.catch("webhook").parse(kind),
   settings: settingsSchema.catch({}).parse(settings),
   rule: notificationRuleSchema.catch(usualRule).parse(rule),

@@ -12,9 +12,16 @@ const item = (id: string, level: Item["level"], second: number): Item => {
   const [code = "", name = ""] = id.split(":");
   const kind = code.startsWith("node") ? "node" : code.startsWith("group") ? "group" : "cluster";
   return {
-    ...{ id, level, about: { kind, name }, begin: T + second * 1000, fromStart: false, lingers: false },
-    ...{ phrase: { code: "test.none", params: {}, fallback: `${name}: ${code}` }, causes: [] },
-    ...{ group: kind === "group" ? name : null, acknowledged: null },
+    id,
+    level,
+    about: { kind, name },
+    begin: T + second * 1000,
+    fromStart: false,
+    lingers: false,
+    phrase: { code: "test.none", params: {}, fallback: `${name}: ${code}` },
+    causes: [],
+    group: kind === "group" ? name : null,
+    acknowledged: null,
   };
 };
 
@@ -22,7 +29,13 @@ const item = (id: string, level: Item["level"], second: number): Item => {
 function failover(id: number, second: number, outage: number, rejoined: number | null = null): Incident {
   const [begin, serving] = [T + second * 1000, T + (second + outage) * 1000];
   return {
-    ...{ id, kind: "node", subject: "alpha", node: "alpha", begin, end: serving, outcome: "failed-over" },
+    id,
+    kind: "node",
+    subject: "alpha",
+    node: "alpha",
+    begin,
+    end: serving,
+    outcome: "failed-over",
     phases: [
       { phase: "lost", at: begin, ms: null },
       { phase: "serving", at: serving, ms: outage * 1000 },
@@ -35,7 +48,11 @@ function failover(id: number, second: number, outage: number, rejoined: number |
 function restart(id: number, second: number): Incident {
   const { phases, ...rest } = failover(id, second, 1);
   return {
-    ...{ ...rest, phases, kind: "resource", subject: "nginx", outcome: "restarted" },
+    ...rest,
+    phases,
+    kind: "resource",
+    subject: "nginx",
+    outcome: "restarted",
     groups: [{ name: "Web", from: "alpha", to: "alpha", outageMs: 1000, moreMs: 0 }],
   };
 }
@@ -50,10 +67,17 @@ function watch(
   const told: string[] = [];
   for (let second = from; second <= seconds; second++) {
     const { changed, tellings } = concludeAlerts(known, {
-      ...{ clusterId, now: T + second * 1000, items: [], incidents: [], drills: [], newId: randomUUID },
+      clusterId,
+      now: T + second * 1000,
+      items: [],
+      incidents: [],
+      drills: [],
+      newId: randomUUID,
       changing: false,
       windows: [],
-      ...{ nodesUp: new Set(["alpha", "bravo"]), standby: new Set(["Web"]), ...world(second) },
+      nodesUp: new Set(["alpha", "bravo"]),
+      standby: new Set(["Web"]),
+      ...world(second),
     });
     for (const alert of changed) expect(alertSchema.parse(alert)).toEqual(alert);
     for (const telling of tellings) {
@@ -153,7 +177,8 @@ describe("what notifications report about a cluster", () => {
   it("is no risk while an operation changes the cluster, unless it remains afterwards", () => {
     const told = (until: number) =>
       watch(600, (second) => ({
-        ...{ items: second < until ? [item("node-paused:alpha", "at-risk", 0)] : [], changing: second < 300 },
+        items: second < until ? [item("node-paused:alpha", "at-risk", 0)] : [],
+        changing: second < 300,
       })).map((each) => each.replace(/:.*/, ""));
     expect(told(290)).toEqual([]);
     expect(told(500)).toEqual(["300 begin", "500 end"]);

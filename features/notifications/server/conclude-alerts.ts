@@ -1,4 +1,3 @@
-// Long because it is one state machine: what opens, counts and ends an alert must be read together.
 import type { Alert, NotifiedIncident, Telling } from "@/features/notifications/server/alert";
 import type { Attention } from "@/protocol/attention";
 import type { Incident } from "@/protocol/history";
@@ -169,7 +168,11 @@ class Look {
     const topic = items.map(({ about }) => `${about.kind}:${about.name}`).sort();
     const groups = items.flatMap(({ group }) => group ?? []);
     return this.#begin({
-      ...{ kind, level, topic: `${kind} ${topic.join(" ")}`, groups, incidents: [] },
+      kind,
+      level,
+      topic: `${kind} ${topic.join(" ")}`,
+      groups,
+      incidents: [],
       begin: Math.min(...items.map(({ begin }) => begin)),
       phrases: items.map(({ phrase }) => phrase),
       causes: items.flatMap(({ causes }) => causes),
@@ -181,9 +184,15 @@ class Look {
     const hasMoved = incident.groups.some(({ from, to }) => to !== null && from !== to);
     const isRestart = incident.kind === "resource" && !hasMoved;
     this.#begin({
-      ...{ kind: isRestart ? "restart" : "failover", level: isRestart ? "notice" : "at-risk" },
-      ...{ topic: `${incident.kind}:${incident.subject}`, begin: incident.begin },
-      ...{ phrases: [], causes: [], items: [], groups: [], incidents: [factsOf(incident)] },
+      kind: isRestart ? "restart" : "failover",
+      level: isRestart ? "notice" : "at-risk",
+      topic: `${incident.kind}:${incident.subject}`,
+      begin: incident.begin,
+      phrases: [],
+      causes: [],
+      items: [],
+      groups: [],
+      incidents: [factsOf(incident)],
     });
   }
 
@@ -205,8 +214,15 @@ class Look {
     }
     const isFlapping = alike.length + 1 >= FLAPPING_COUNT;
     const alert: Alert = {
-      ...{ id: newId(), clusterId, ...what, refusedAt: now, risks: [], endedAt: null, last: what.begin },
-      ...{ count: isFlapping ? alike.length + 1 : 1, flapping: isFlapping },
+      id: newId(),
+      clusterId,
+      ...what,
+      refusedAt: now,
+      risks: [],
+      endedAt: null,
+      last: what.begin,
+      count: isFlapping ? alike.length + 1 : 1,
+      flapping: isFlapping,
     };
     this.known.push(alert);
     this.changed.add(alert);
@@ -293,6 +309,12 @@ const factsOf = ({
   rejoinedAt,
   groups,
 }: Incident): NotifiedIncident => ({
-  ...{ id, kind, subject, node, network, begin, rejoinedAt },
+  id,
+  kind,
+  subject,
+  node,
+  network,
+  begin,
+  rejoinedAt,
   groups: groups.map(({ name, from, to, outageMs }) => ({ name, from, to, outageMs })),
 });

@@ -6,9 +6,23 @@ export function failedDrill(drill: PlannedFailure, clusterId: string, now: numbe
   const { id, endedAt: at, complaint } = drill;
   if (!complaint || at === null) return null;
   const alert: Alert = {
-    ...{ id, clusterId, kind: "drill-failed", level: "at-risk", topic: `drill ${id}`, begin: at, last: at },
-    ...{ refusedAt: now, endedAt: now, phrases: [complaint], causes: [], items: [], groups: [], risks: [] },
-    ...{ incidents: [], count: 1, flapping: false },
+    id,
+    clusterId,
+    kind: "drill-failed",
+    level: "at-risk",
+    topic: `drill ${id}`,
+    begin: at,
+    last: at,
+    refusedAt: now,
+    endedAt: now,
+    phrases: [complaint],
+    causes: [],
+    items: [],
+    groups: [],
+    risks: [],
+    incidents: [],
+    count: 1,
+    flapping: false,
   };
   return { alert, part: "begin", at, remaining: [], standby: [] };
 }

@@ -10,12 +10,18 @@ import { ConsoleUnderTest, eventually } from "@/server/testing/console-under-tes
 
 const CHANNELS = "/api/v1/notification-channels";
 const rule = {
-  ...{ clusters: null, level: "notice", kinds: ["failover", "recovered"], quietHours: null },
-  ...{ timeZone: "Asia/Shanghai", language: "zh" },
+  clusters: null,
+  level: "notice",
+  kinds: ["failover", "recovered"],
+  quietHours: null,
+  timeZone: "Asia/Shanghai",
+  language: "zh",
 };
 const signingSecret = "planted-signing-secret";
 const webhook = (url: string) => ({
-  ...{ name: "Pager", enabled: true, rule },
+  name: "Pager",
+  enabled: true,
+  rule,
   target: { kind: "webhook", settings: {}, secrets: { url, signingSecret } },
 });
 
@@ -45,8 +51,12 @@ describe("notifications of a whole console", { timeout: 120_000 }, () => {
     const tls = { key: authority.server.keyPem, cert: authority.server.certificatePem };
     const server = await MailReceiver.start(tls, login);
     const settings = {
-      ...{ host: "127.0.0.1", port: server.port, security: "starttls", user: login.user },
-      ...{ from: "cluster@example.com", to: ["ops@example.com", "night@example.com"] },
+      host: "127.0.0.1",
+      port: server.port,
+      security: "starttls",
+      user: login.user,
+      from: "cluster@example.com",
+      to: ["ops@example.com", "night@example.com"],
       authority: authority.certificatePem,
     };
     const target = { kind: "email", settings, secrets: { password: login.password } };
@@ -170,15 +180,29 @@ describe("notifications of a whole console", { timeout: 120_000 }, () => {
     let now = Date.now() + 3600_000; // of these outboxes alone: the console's own sends nothing that is due later
     const open = () =>
       new Outbox({
-        ...{ database, channels, log: createLog("silent"), now: () => now, clusterName: () => "shop" },
+        database,
+        channels,
+        log: createLog("silent"),
+        now: () => now,
+        clusterName: () => "shop",
         send: (channel, message) => sendMessage(channel, message, { hosts: ["127.0.0.1"], proxy: null }),
       });
     const put = async (title: string) => {
       const due = new Date(now);
       await database.prisma.notificationDelivery.create({
         data: {
-          ...{ id: randomUUID(), channelId, alertId: randomUUID(), part: "begin", kind: "failover" },
-          ...{ level: "at-risk", title, text: "", at: due, dueAt: due, nextAttemptAt: due, state: "waiting" },
+          id: randomUUID(),
+          channelId,
+          alertId: randomUUID(),
+          part: "begin",
+          kind: "failover",
+          level: "at-risk",
+          title,
+          text: "",
+          at: due,
+          dueAt: due,
+          nextAttemptAt: due,
+          state: "waiting",
         },
       });
     };
@@ -226,7 +250,8 @@ describe("notifications of a whole console", { timeout: 120_000 }, () => {
     const damaged = await create({ ...webhook(service.url), name: "Damaged" });
     const whole = await create({ ...webhook(service.url), name: "Whole" });
     await prisma.notificationChannel.update({
-      ...{ where: { id: damaged.id }, data: { secrets: new Uint8Array(40) } },
+      where: { id: damaged.id },
+      data: { secrets: new Uint8Array(40) },
     });
     const settings = { host: "mail.example.com", port: 25, security: "none", from: "a@example.com" };
     const target = { kind: "email", settings: { ...settings, to: ["b@example.com"] }, secrets: {} };
@@ -245,8 +270,18 @@ describe("notifications of a whole console", { timeout: 120_000 }, () => {
     service.answer = { status: 200, body: "" };
     service.received.splice(0);
     const messages = [damaged.id, whole.id].map((channelId) => ({
-      ...{ id: randomUUID(), channelId, alertId: randomUUID(), part: "begin", kind: "failover", text: "" },
-      ...{ level: "at-risk", title: "x", at: due, dueAt: due, nextAttemptAt: due, state: "waiting" },
+      id: randomUUID(),
+      channelId,
+      alertId: randomUUID(),
+      part: "begin",
+      kind: "failover",
+      text: "",
+      level: "at-risk",
+      title: "x",
+      at: due,
+      dueAt: due,
+      nextAttemptAt: due,
+      state: "waiting",
     }));
     await prisma.notificationDelivery.createMany({ data: messages });
     const rowOf = (channelId: string) => prisma.notificationDelivery.findFirst({ where: { channelId } });
@@ -259,7 +294,10 @@ describe("notifications of a whole console", { timeout: 120_000 }, () => {
 
     const change = (secrets: object) =>
       tested.call("PUT", `${CHANNELS}/${damaged.id}`, owner, {
-        ...{ name: "Damaged", enabled: true, rule, target: { kind: "webhook", settings: {}, secrets } },
+        name: "Damaged",
+        enabled: true,
+        rule,
+        target: { kind: "webhook", settings: {}, secrets },
       });
     expect((await change({ signingSecret })).body.detail.fields).toHaveProperty(["target.secrets.url"]);
     expect((await change({ url: service.url, signingSecret })).body).not.toHaveProperty("unreadable");
@@ -273,8 +311,18 @@ describe("notifications of a whole console", { timeout: 120_000 }, () => {
     service.received.splice(0);
     const { number } = await database.prisma.notificationDelivery.create({
       data: {
-        ...{ id: randomUUID(), channelId, alertId: randomUUID(), part: "begin", kind: "failover", text: "" },
-        ...{ level: "at-risk", title: "x", at: due, dueAt: due, nextAttemptAt: due, state: "waiting" },
+        id: randomUUID(),
+        channelId,
+        alertId: randomUUID(),
+        part: "begin",
+        kind: "failover",
+        text: "",
+        level: "at-risk",
+        title: "x",
+        at: due,
+        dueAt: due,
+        nextAttemptAt: due,
+        state: "waiting",
       },
     });
     await eventually("it is given up", async () => {

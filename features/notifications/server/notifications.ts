@@ -55,7 +55,9 @@ export function startNotifications(
   const { database, secretsKey, settings, data, live, log } = parts;
   const channels = new ChannelStore(database, secretsKey);
   const outbox = new Outbox({
-    ...{ database, channels, log },
+    database,
+    channels,
+    log,
     send: (channel, message) =>
       sendMessage(channel, message, { hosts: settings.notificationHosts, proxy: data.proxy }),
     clusterName: (id) => (id ? (live.current.clusters[id]?.name ?? null) : null),

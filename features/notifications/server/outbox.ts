@@ -182,7 +182,12 @@ export class Outbox {
 
   #messageOf({ id, title, text, level, kind, clusterId, at }: Row): Message {
     return {
-      ...{ id, title, text, kind, cluster: this.parts.clusterName(clusterId), at: at.getTime() },
+      id,
+      title,
+      text,
+      kind,
+      cluster: this.parts.clusterName(clusterId),
+      at: at.getTime(),
       level: attentionLevelSchema.parse(level),
     };
   }
@@ -217,8 +222,18 @@ export async function listDeliveries(
   return rows.map((row) => {
     const { id, number, channelId, clusterId, title, text, attempts, error, state } = row;
     return notificationDeliverySchema.parse({
-      ...{ id, number, channelId, clusterId, title, text, attempts, error, state },
-      ...{ kind: notificationKindSchema.parse(row.kind), level: row.level, at: row.at.getTime() },
+      id,
+      number,
+      channelId,
+      clusterId,
+      title,
+      text,
+      attempts,
+      error,
+      state,
+      kind: notificationKindSchema.parse(row.kind),
+      level: row.level,
+      at: row.at.getTime(),
       nextAttemptAt: row.nextAttemptAt?.getTime() ?? null,
       sentAt: row.sentAt?.getTime() ?? null,
       ...(row.refusedRecipients.length > 0 && { refusedRecipients: row.refusedRecipients }),

@@ -3,7 +3,8 @@ import { dueAt } from "@/features/notifications/server/quiet-hours";
 
 const rule = (from: string, to: string, timeZone = "Asia/Shanghai", downPasses = true) => ({
   ...({ clusters: null, level: "notice", kinds: ["failover"], language: "en", timeZone } as const),
-  ...{ kinds: ["failover" as const], quietHours: { from, to, downPasses } },
+  kinds: ["failover" as const],
+  quietHours: { from, to, downPasses },
 });
 const at = (text: string) => Date.parse(text);
 

@@ -13,7 +13,10 @@ export function dueAt(
   if (!quietHours || (level === "down" && quietHours.downPasses)) return now;
   const [from, to] = [minutesOf(quietHours.from), minutesOf(quietHours.to)];
   const clock = new Intl.DateTimeFormat("en-GB", {
-    ...{ timeZone, hour: "2-digit", minute: "2-digit", hourCycle: "h23" },
+    timeZone,
+    hour: "2-digit",
+    minute: "2-digit",
+    hourCycle: "h23",
   });
   const isQuiet = (at: number) => {
     const minute = minutesOf(clock.format(at));

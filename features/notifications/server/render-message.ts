@@ -135,8 +135,14 @@ class Words {
 
   #instant = (at: number) =>
     new Intl.DateTimeFormat(this.#tag, {
-      ...{ year: "numeric", month: "short", day: "numeric" },
-      ...{ hour: "2-digit", minute: "2-digit", second: "2-digit", hour12: false },
-      ...{ timeZone: this.#timeZone, timeZoneName: "short" },
+      year: "numeric",
+      month: "short",
+      day: "numeric",
+      hour: "2-digit",
+      minute: "2-digit",
+      second: "2-digit",
+      hour12: false,
+      timeZone: this.#timeZone,
+      timeZoneName: "short",
     }).format(at);
 }

@@ -5,8 +5,14 @@ import type { ClusterState } from "@/protocol/console-state";
 
 const T = 1_000_000;
 const untested: Attention = {
-  ...{ id: "fence-device-untested:power", kind: "fence-device-untested", level: "at-risk", since: null },
-  ...{ about: { kind: "fence-device", name: "power" }, causes: [], remedies: [], acknowledged: null },
+  id: "fence-device-untested:power",
+  kind: "fence-device-untested",
+  level: "at-risk",
+  since: null,
+  about: { kind: "fence-device", name: "power" },
+  causes: [],
+  remedies: [],
+  acknowledged: null,
   phrase: { code: "attention.fence-device-untested", params: {}, fallback: "" },
 };
 const cluster = (state: ClusterState["state"], attention: Attention[]) =>

@@ -115,18 +115,27 @@ async function sendMail({ server, login, from, to, subject, text, id }: Mail, pr
   const { host, port, security, authority } = server;
   const { createTransport } = await import("nodemailer");
   const transport = createTransport({
-    ...{ host, port, secure: security === "tls", requireTLS: security === "starttls" },
+    host,
+    port,
+    secure: security === "tls",
+    requireTLS: security === "starttls",
     ignoreTLS: security === "none",
     ...(proxy && { proxy: proxy.href }),
     ...(login && { auth: { user: login.user, pass: login.password } }),
     ...(authority && { tls: { ca: [...rootCertificates, tidyPem(authority)] } }),
-    ...{ connectionTimeout: DEADLINE_MS, greetingTimeout: DEADLINE_MS, socketTimeout: DEADLINE_MS },
+    connectionTimeout: DEADLINE_MS,
+    greetingTimeout: DEADLINE_MS,
+    socketTimeout: DEADLINE_MS,
     // The text is text: nothing in it is read from files or addresses.
-    ...{ disableFileAccess: true, disableUrlAccess: true },
+    disableFileAccess: true,
+    disableUrlAccess: true,
   });
   try {
     const { response, rejectedErrors = [] } = await transport.sendMail({
-      ...{ from: { name: "Understudy", address: from }, to, subject, text },
+      from: { name: "Understudy", address: from },
+      to,
+      subject,
+      text,
       messageId: `<${id}@understudy>`,
       headers: { "auto-submitted": "auto-generated" },
     });

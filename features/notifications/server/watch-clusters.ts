@@ -107,7 +107,9 @@ export class ClusterWatch {
     const watched = await this.#read(cluster.id, now, { isDue, isFlood });
     const up = Object.values(cluster.nodes).filter(({ state }) => state === "up");
     const { changed, tellings } = concludeAlerts(known, {
-      ...{ clusterId: cluster.id, now, newId: randomUUID },
+      clusterId: cluster.id,
+      now,
+      newId: randomUUID,
       items: watched.items.look(cluster, now),
       incidents: isFlood ? [] : watched.incidents.slice(0, INCIDENTS_AT_ONCE),
       nodesUp: new Set(up.map(({ name }) => name)),
@@ -115,7 +117,8 @@ export class ClusterWatch {
       changing: this.parts.operations.changeOf(cluster.id) !== null,
       windows: this.windowsOf(cluster.id),
       drills: watched.drills.map(({ startedAt, endedAt }) => ({
-        ...{ from: startedAt, to: (endedAt ?? now) + AFTER_DRILL },
+        from: startedAt,
+        to: (endedAt ?? now) + AFTER_DRILL,
       })),
     });
     for (const drill of watched.drills) {
@@ -139,9 +142,16 @@ export class ClusterWatch {
     const known = [...(alerts.get(CONSOLE) ?? [])];
     const { attention } = this.parts.live.current;
     const { changed, tellings } = concludeAlerts(known, {
-      ...{ clusterId: CONSOLE, now, newId: randomUUID },
+      clusterId: CONSOLE,
+      now,
+      newId: randomUUID,
       items: this.#ofConsole.look({ state: "up", attention, resources: {} }, now),
-      ...{ incidents: [], drills: [], windows: [], nodesUp: new Set(), standby: new Set(), changing: false },
+      incidents: [],
+      drills: [],
+      windows: [],
+      nodesUp: new Set(),
+      standby: new Set(),
+      changing: false,
     });
     if (changed.size === 0) return;
     await this.#keep([...changed], tellings, "Understudy");
@@ -179,12 +189,10 @@ export class ClusterWatch {
     // Read as the history reads them, so that the figures are the same.
     const incidents = isFlood ? [] : await clusters.readIncidents(clusters.require(clusterId), {});
     const watched = {
-      ...{
-        recent,
-        wasChanging: isChanging,
-        readAt: now,
-        items: known?.items ?? new SeenItems(this.#startedAt),
-      },
+      recent,
+      wasChanging: isChanging,
+      readAt: now,
+      items: known?.items ?? new SeenItems(this.#startedAt),
       incidents: incidents.filter(({ begin }) => begin > since),
       drills: (await this.planned(clusterId)).filter(({ startedAt }) => startedAt > since),
     };
@@ -257,10 +265,17 @@ function deliveryOf({ id: channelId, rule }: Ruled, telling: Telling, cluster: s
   const { alert, part, at } = telling;
   const due = new Date(dueAt(rule, alert.level, Date.now()));
   return {
-    ...{ id: randomUUID(), channelId, alertId: alert.id, part },
+    id: randomUUID(),
+    channelId,
+    alertId: alert.id,
+    part,
     clusterId: alert.clusterId === CONSOLE ? null : alert.clusterId,
-    ...{ kind: part === "end" ? "recovered" : alert.kind, level: alert.level },
+    kind: part === "end" ? "recovered" : alert.kind,
+    level: alert.level,
     ...renderMessage(telling, cluster, rule),
-    ...{ at: new Date(at), dueAt: due, nextAttemptAt: due, state: "waiting" },
+    at: new Date(at),
+    dueAt: due,
+    nextAttemptAt: due,
+    state: "waiting",
   };
 }

@@ -34,8 +34,10 @@ export class MailReceiver {
         for await (const part of stream) parts.push(part as Buffer);
         const { mailFrom, rcptTo } = session.envelope;
         receiver.received.push({
-          ...{ from: mailFrom ? mailFrom.address : "", to: rcptTo.map(({ address }) => address) },
-          ...{ secure: session.secure, user: session.user ?? null },
+          from: mailFrom ? mailFrom.address : "",
+          to: rcptTo.map(({ address }) => address),
+          secure: session.secure,
+          user: session.user ?? null,
           source: Buffer.concat(parts).toString("utf8"),
         });
         done();

@@ -28,10 +28,19 @@ export function newDraft(
   const values = channelOf(kind).form.map((field) => [field.name, `${field.initial ?? ""}`]);
   const { timeZone } = new Intl.DateTimeFormat().resolvedOptions();
   return {
-    ...{ id: null, kind, name, enabled: true, values: Object.fromEntries(values), kept: [] },
+    id: null,
+    kind,
+    name,
+    enabled: true,
+    values: Object.fromEntries(values),
+    kept: [],
     rule: {
-      ...{ clusters: null, level: "at-risk", kinds: [...notificationKindSchema.options] },
-      ...{ quietHours: null, timeZone, language },
+      clusters: null,
+      level: "at-risk",
+      kinds: [...notificationKindSchema.options],
+      quietHours: null,
+      timeZone,
+      language,
     },
   };
 }

@@ -10,7 +10,8 @@ export const useChannels = () =>
   useQuery({
     queryKey: [NOTIFICATIONS],
     queryFn: () => callApi("listNotificationChannels"),
-    ...{ staleTime: 0, retry: false },
+    staleTime: 0,
+    retry: false,
   });
 
 /** Asked again every few seconds: messages are sent while one looks. */
@@ -23,7 +24,9 @@ export const useDeliveries = () =>
       }),
     initialPageParam: null as number | null,
     getNextPageParam: (page) => (page.length < PAGE ? undefined : page.at(-1)?.number),
-    ...{ staleTime: 0, retry: false, refetchInterval: 5000 },
+    staleTime: 0,
+    retry: false,
+    refetchInterval: 5000,
   });
 
 export const useNotificationChange = <T, A>(change: (asked: T) => Promise<A>) =>

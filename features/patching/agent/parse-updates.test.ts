@@ -28,7 +28,10 @@ test("Debian 13's apt says the same in the same form", () => {
     "needrestart",
   ]);
   expect(updates[5]).toEqual({
-    ...{ name: "login.defs", from: "1:4.17.4-2", to: "1:4.17.5-0+deb13u1", security: true },
+    name: "login.defs",
+    from: "1:4.17.4-2",
+    to: "1:4.17.5-0+deb13u1",
+    security: true,
   });
 });
 

@@ -65,7 +65,9 @@ function scene(fates: Record<string, Fate>, until: number | null = null) {
     definition: { name: "webpair", nodes, configuration: {} },
   } as unknown as StoredDefinition;
   return {
-    ...{ done, run, cluster },
+    done,
+    run,
+    cluster,
     update: () =>
       updateServers(run, parts, stored, { nodes, scope: "all", until }).then(
         () => null,

@@ -24,7 +24,9 @@ export function UpdateServers({ clusterId }: { clusterId: string }) {
   const { data, error, isFetching, refetch } = useQuery({
     queryKey: ["updates", clusterId],
     // Package sources of servers are not asked more often than the user does.
-    ...{ refetchOnWindowFocus: false, refetchOnReconnect: false, retry: false },
+    refetchOnWindowFocus: false,
+    refetchOnReconnect: false,
+    retry: false,
     queryFn: ({ signal }) => callApi("checkUpdates", { params: { id: clusterId }, signal }),
   });
   const obstacle = cluster && whyNeeded(cluster);

@@ -74,7 +74,9 @@ export function ratesBetween(
   const busy = (now.cpu.busy - before.cpu.busy) / (now.cpu.total - before.cpu.total);
   return {
     cpuPercent: busy >= 0 ? Math.min(100, Math.round(busy * 1000) / 10) : null,
-    ...{ diskRead: rate("disks", 0), diskWritten: rate("disks", 1) },
-    ...{ received: rate("adapters", 0), sent: rate("adapters", 1) },
+    diskRead: rate("disks", 0),
+    diskWritten: rate("disks", 1),
+    received: rate("adapters", 0),
+    sent: rate("adapters", 1),
   };
 }

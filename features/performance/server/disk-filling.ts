@@ -16,7 +16,10 @@ export const diskFilling =
       if (path === undefined) return [];
       return [
         {
-          ...{ kind: "disk-filling", level: "at-risk", since: null, causes: [] },
+          kind: "disk-filling",
+          level: "at-risk",
+          since: null,
+          causes: [],
           about: { kind: "node", name: node },
           phrase: phrase(filling ? "attention.disk-filling" : "attention.disk-low", { node, path }),
           remedies: [{ do: "performance", node }],

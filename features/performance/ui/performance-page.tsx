@@ -65,7 +65,8 @@ function NodeLoad({ clusterId, node, hours }: { clusterId: string; node: string;
   const t = useTranslations("nodePerformance");
   const { data, error } = useQuery({
     queryKey: ["performance", clusterId, node],
-    ...{ refetchInterval: REFRESH_MS, retry: false },
+    refetchInterval: REFRESH_MS,
+    retry: false,
     queryFn: ({ signal }) => callApi("getNodePerformance", { params: { id: clusterId, name: node }, signal }),
   });
   if (error) return <ProblemView problem={toProblem(error)} />;

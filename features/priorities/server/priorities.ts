@@ -61,7 +61,10 @@ export const noCapacity: FindTrouble = ({ definition, cluster }) => {
   if (stopped.length + next.length === 0) return [];
   return [
     {
-      ...{ kind: "no-capacity", level: "notice", since: null, causes: next },
+      kind: "no-capacity",
+      level: "notice",
+      since: null,
+      causes: next,
       about: { kind: "cluster", name: cluster.name },
       phrase:
         stopped.length > 0

@@ -30,7 +30,7 @@ describe("output of DRBD 8.4", () => {
       { connection: "Connected", replication: "SyncSource", disk: "Inconsistent", behindKib: 48_288 },
     ]);
     expect(recorded("copying-bravo")[0]).toMatchObject({
-      ...{ disk: "Inconsistent" },
+      disk: "Inconsistent",
       peers: [{ replication: "SyncTarget", disk: "UpToDate", behindKib: 33_460 }],
     });
   });

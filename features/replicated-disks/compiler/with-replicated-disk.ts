@@ -49,8 +49,12 @@ export function withReplicatedDisk(definition: Definition, disk: NewDisk): Defin
       "resources",
       `<clone id="${copies}">
         <meta_attributes id="${copies}.meta">${values(`${copies}.meta`, {
-          ...{ promotable: "true", "promoted-max": 1, "promoted-node-max": 1 },
-          ...{ "clone-max": COPIES, "clone-node-max": 1, notify: "true" },
+          promotable: "true",
+          "promoted-max": 1,
+          "promoted-node-max": 1,
+          "clone-max": COPIES,
+          "clone-node-max": 1,
+          notify: "true",
         })}</meta_attributes>
         <primitive id="${copy}" class="ocf" provider="linbit" type="drbd">
           <instance_attributes id="${copy}.attributes">${values(`${copy}.attributes`, { drbd_resource: group })}</instance_attributes>

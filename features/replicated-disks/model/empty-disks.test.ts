@@ -4,8 +4,16 @@ import { disksWithData, emptyDisks } from "@/features/replicated-disks/model/emp
 import type { HostDisk } from "@/protocol/host-report";
 
 const empty: HostDisk = {
-  ...{ name: "sdb", path: "/dev/sdb", size: 10e9, type: "disk", fileSystem: null, mountPoint: null },
-  ...{ ids: ["ata-DISK_1", "wwn-0x5000c500a1b2c3d4"], partitionTable: null, readOnly: false, parts: 0 },
+  name: "sdb",
+  path: "/dev/sdb",
+  size: 10e9,
+  type: "disk",
+  fileSystem: null,
+  mountPoint: null,
+  ids: ["ata-DISK_1", "wwn-0x5000c500a1b2c3d4"],
+  partitionTable: null,
+  readOnly: false,
+  parts: 0,
 };
 const isOffered = (change: Partial<HostDisk>) => emptyDisks([{ ...empty, ...change }]).length === 1;
 

@@ -29,8 +29,14 @@ it("a group without a replicated disk is not deleted this way", async () => {
 
 it("a disk is not deleted while a service in its group uses it", async () => {
   const shop = {
-    ...{ name: "Shop", description: "", type: "systemd:shop", parameters: {}, dependsOn: [], online: true },
-    ...{ monitorSeconds: 10, pendingTimeoutSeconds: null },
+    name: "Shop",
+    description: "",
+    type: "systemd:shop",
+    parameters: {},
+    dependsOn: [],
+    online: true,
+    monitorSeconds: 10,
+    pendingTimeoutSeconds: null,
   };
   expect(await refusal(withMember(definition, "Data", shop), "Data")).toEqual([
     "disk.in-group",

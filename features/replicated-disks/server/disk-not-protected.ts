@@ -82,7 +82,8 @@ function remediesOf(disk: ReplicatedDisk): AttentionRemedy[] {
 const sentences: Partial<Record<Protection, (disk: ReplicatedDisk) => [Phrase, ...Phrase[]]>> = {
   copying: ({ name: disk, node, behindKib }) => [
     phrase("attention.disk-copying", {
-      ...{ disk, node: node ?? "?" },
+      disk,
+      node: node ?? "?",
       megabytes: Math.ceil((behindKib ?? 0) / 1024),
     }),
   ],

@@ -16,7 +16,11 @@ import type { ExecutorParts } from "@/server/operations/engine/operation-kind";
 import { OperationRun } from "@/server/operations/engine/operation-run";
 
 const request: RequestOf<"replicated-disk.create"> = {
-  ...{ id: ALPHA, clusterId: ALPHA, type: "replicated-disk.create", name: "Data", network: "Private" },
+  id: ALPHA,
+  clusterId: ALPHA,
+  type: "replicated-disk.create",
+  name: "Data",
+  network: "Private",
   disks: [
     { node: "alpha", device: "/dev/sdb" },
     { node: "beta", device: "/dev/sdc" },

@@ -61,7 +61,8 @@ describe("a replicated disk", () => {
   ])("is not while %s, and the next failure costs something", (_, state, volumes, behindKib) => {
     expect(concluded(...volumes)).toMatchObject({
       state: [{ ...disk, state, node: "alpha", behindKib }],
-      ...{ degraded, nextFailureCosts: true },
+      degraded,
+      nextFailureCosts: true,
     });
   });
 

@@ -74,7 +74,9 @@ export function startScheduledMoves(parts: FeatureParts): Ending[] {
 }
 
 const troubleOf = ({ group, node, state, at, problem }: StoredMove): Trouble => ({
-  ...{ kind: "scheduled-move", level: "notice", since: state === "planned" ? null : at },
+  kind: "scheduled-move",
+  level: "notice",
+  since: state === "planned" ? null : at,
   about: { kind: "group", name: group },
   phrase: phrase(state === "planned" ? "attention.move-blocked" : "attention.move-missed", { group, node }),
   causes: problem ? [problem] : [],

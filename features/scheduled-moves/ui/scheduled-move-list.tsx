@@ -33,7 +33,9 @@ export function ScheduledMoveList({ cluster: { id: clusterId } }: { cluster: Clu
   const queryKey = ["scheduled-moves", clusterId];
   const mayRemove = !useRoleReason("removeScheduledMove", clusterId);
   const { data, error } = useQuery({
-    ...{ queryKey, refetchInterval: 3000, retry: false },
+    queryKey,
+    refetchInterval: 3000,
+    retry: false,
     queryFn: ({ signal }) => callApi("listScheduledMoves", { params: { id: clusterId }, signal }),
   });
   const remove = useConfirmedChange(queryKey, (move: string) =>

@@ -20,7 +20,8 @@ const tree = (levels: number): fc.Arbitrary<Tree> =>
   );
 /** Each device has a name of its own, which begins with that of what it is a part of. */
 const named = ({ children, ...each }: Tree, name: string): Printed => ({
-  ...{ ...each, name },
+  ...each,
+  name,
   children: children.map((child, index) => named(child, `${name}x${index}`)),
 });
 const trees = fc

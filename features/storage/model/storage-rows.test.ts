@@ -19,7 +19,9 @@ const usesIn = (rows: readonly StorageRow[]) =>
     rows.map((row) => [`${nodesOf(row)} ${row.seenBy[0]?.name ?? row.names[0]}`.trim(), wordsOf(row).join()]),
   );
 const lun = (name: string, more: object = {}) => ({
-  ...{ name, ids: ["scsi-36001405a", "wwn-0x6001405a"], ...more },
+  name,
+  ids: ["scsi-36001405a", "wwn-0x6001405a"],
+  ...more,
 });
 
 describe("disks of one node", () => {
@@ -34,7 +36,10 @@ describe("disks of one node", () => {
   it("say where they are mounted, what is free there, and what they are a part of", () => {
     const rows = rowsOf({ alpha: disksOf(systemDisk, { name: "sdb", ro: true }) });
     expect(usesIn(rows)).toEqual({
-      ...{ "alpha sda": "system", "alpha sda1": "system", "alpha sda2": "system", "alpha sdb": "free" },
+      "alpha sda": "system",
+      "alpha sda1": "system",
+      "alpha sda2": "system",
+      "alpha sdb": "free",
     });
     expect(rows[0]).toMatchObject({ content: "gpt", names: ["wwn-0x5002538e00000001", expect.any(String)] });
     const mounts = [{ node: "alpha", mountPoint: "/", free: 5 * GIB }];
@@ -44,11 +49,18 @@ describe("disks of one node", () => {
 
   it("are not called free where something is on them, or the agent does not look", () => {
     const [old] = disksOf({ name: "sdd" }).map(({ name, path, size, type, fileSystem, mountPoint }) => ({
-      ...{ name, path, size, type, fileSystem, mountPoint },
+      name,
+      path,
+      size,
+      type,
+      fileSystem,
+      mountPoint,
     }));
     const disks = disksOf({ name: "sdb", fstype: "ext4" }, { name: "sdc", mountpoint: "/srv" });
     expect(usesIn(rowsOf({ alpha: old ? [...disks, old] : [] }))).toEqual({
-      ...{ "alpha sdb": "unknown", "alpha sdc": "outside", "alpha sdd": "unknown" },
+      "alpha sdb": "unknown",
+      "alpha sdc": "outside",
+      "alpha sdd": "unknown",
     });
   });
 
@@ -82,13 +94,16 @@ describe("a disk that several nodes see", () => {
       { alpha: disksOf(...disk(active)), bravo: disksOf(...disk()) },
       {
         "Files-VG": {
-          ...{ type: "ocf:heartbeat:LVM-activate", nodes: ["alpha"], parameters: { vgname: "files-vg" } },
+          type: "ocf:heartbeat:LVM-activate",
+          nodes: ["alpha"],
+          parameters: { vgname: "files-vg" },
         },
         Files: { parameters: { device: "/dev/files-vg/data", directory: "/srv/files" } },
       },
     );
     expect(usesIn(rows)).toEqual({
-      ...{ "alpha+bravo mpatha": "Files-VG,Files", "alpha files--vg-data": "Files-VG,Files" },
+      "alpha+bravo mpatha": "Files-VG,Files",
+      "alpha files--vg-data": "Files-VG,Files",
     });
     expect(rows.map(({ type, on }) => [type, on])).toEqual([
       ["mpath", []],
@@ -113,7 +128,8 @@ describe("a resource with a disk", () => {
       const other = { name: "sdc", fstype: "ext4" };
       const nodes = { alpha: shared("/srv/files"), bravo: [...shared(), ...disksOf(other)] };
       expect(usesIn(rowsOf(nodes, files(device, ["alpha"])))).toEqual({
-        ...{ "alpha+bravo sdb": "Files", "bravo sdc": "unknown" },
+        "alpha+bravo sdb": "Files",
+        "bravo sdc": "unknown",
       });
       const stopped = rowsOf({ alpha: shared() }, files(device));
       expect(usesIn(stopped)).toEqual({ "alpha sdb": "unknown?Files", [device]: "Files" });
@@ -140,7 +156,9 @@ describe("a resource with a disk", () => {
     const r0 = { type: "ocf:linbit:drbd", parameters: { drbd_resource: "r0" } };
     const rows = rowsOf({ alpha: disks }, { "Data-Disk": r0 });
     expect(usesIn(rows)).toEqual({
-      ...{ "alpha sdb": "unknown?Data-Disk", "alpha drbd0": "unknown?Data-Disk", "alpha sdc": "free" },
+      "alpha sdb": "unknown?Data-Disk",
+      "alpha drbd0": "unknown?Data-Disk",
+      "alpha sdc": "free",
     });
     expect(rows[1]?.type).toBe("drbd");
   });

@@ -9,9 +9,16 @@ export function unseenRows(claims: readonly Claim[], namesAreReported: boolean):
   return [...names].map((name) => {
     const own = claims.filter(({ named }) => nameOf(named) === name);
     return {
-      ...{ key: name, seenBy: [], names: [name], size: null, type: null, on: [] },
+      key: name,
+      seenBy: [],
+      names: [name],
+      size: null,
+      type: null,
+      on: [],
       missing: namesAreReported && own.every(({ named }) => named.by === "path" && isReported(named.path)),
-      ...{ content: null, mounts: [], readOnlyOn: [] },
+      content: null,
+      mounts: [],
+      readOnlyOn: [],
       uses: distinct(own.map(({ user }) => user)),
     };
   });

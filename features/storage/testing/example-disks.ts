@@ -34,7 +34,9 @@ export function rowsOf(
     ),
   });
   const cluster = {
-    ...{ diskWitness: null, fencing: example.fencing, ...others },
+    diskWitness: null,
+    fencing: example.fencing,
+    ...others,
     nodes: Object.fromEntries(Object.keys(disks).map((name) => [name, { name, serverId: serverOf(name) }])),
     resources: Object.fromEntries(
       Object.entries(resources).map(([name, resource]) => [

@@ -39,7 +39,12 @@ describe("I1, one owner", () => {
     to,
   });
   const life = (host: string, from: number, to: number): ServiceLife => ({
-    ...{ host, boot: "1", begun: String(from), from, to, tokens: 2 },
+    host,
+    boot: "1",
+    begun: String(from),
+    from,
+    to,
+    tokens: 2,
   });
 
   it("is content where one host has everything after the other", () => {

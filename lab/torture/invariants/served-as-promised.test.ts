@@ -5,7 +5,11 @@ import type { MadeFault } from "@/lab/torture/records";
 
 describe("I3, served as promised", () => {
   const round = (faults: MadeFault[], gap: [number, number], healthy: number | null = 19_000) => ({
-    ...{ faults, writes: writes(20_000, gap), to: 20_000, healthy, promiseMs: 3000 },
+    faults,
+    writes: writes(20_000, gap),
+    to: 20_000,
+    healthy,
+    promiseMs: 3000,
   });
 
   it("finds the time between acknowledged writes, the end of the round included", () => {

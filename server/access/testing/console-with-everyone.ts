@@ -27,11 +27,16 @@ export const people = Object.keys(everyone);
 
 /** The expected rank of each, for the whole console and on the test's cluster. Deliberately not derived from `everyone`. */
 export const ranks: Record<string, { all: number; here: number }> = {
-  ...{ nothing: { all: -1, here: -1 }, administrator_there: { all: -1, here: -1 } },
-  ...{ viewer: { all: 0, here: 0 }, operator: { all: 1, here: 1 } },
-  ...{ administrator: { all: 2, here: 2 }, owner: { all: 3, here: 3 } },
-  ...{ viewer_here: { all: -1, here: 0 }, operator_here: { all: -1, here: 1 } },
-  ...{ administrator_here: { all: -1, here: 2 }, viewer_who_operates_here: { all: 0, here: 1 } },
+  nothing: { all: -1, here: -1 },
+  administrator_there: { all: -1, here: -1 },
+  viewer: { all: 0, here: 0 },
+  operator: { all: 1, here: 1 },
+  administrator: { all: 2, here: 2 },
+  owner: { all: 3, here: 3 },
+  viewer_here: { all: -1, here: 0 },
+  operator_here: { all: -1, here: 1 },
+  administrator_here: { all: -1, here: 2 },
+  viewer_who_operates_here: { all: 0, here: 1 },
 };
 export const enough = (who: string, role: Role, where: "all" | "here") =>
   (ranks[who]?.[where] ?? -1) >= roles.indexOf(role);
@@ -76,8 +81,11 @@ export function consoleWithEveryone(startProvider: () => Promise<Provider>) {
       const nodes = definition.nodes.map((node, i) => ({ ...node, serverId: members[i] ?? "" }));
       const clusterId = randomUUID();
       await clusters.save(clusterId, {
-        ...{ definition: { ...definition, name, nodes }, author: "root", reason: "test" },
-        ...{ expectedRevision: null, creationOperationId: null },
+        definition: { ...definition, name, nodes },
+        author: "root",
+        reason: "test",
+        expectedRevision: null,
+        creationOperationId: null,
       });
       return clusterId;
     };
@@ -89,8 +97,14 @@ export function consoleWithEveryone(startProvider: () => Promise<Provider>) {
     await tested.confirmAll();
     await tested.parts.database.prisma.operation.create({
       data: {
-        ...{ id: taken, type: "cluster.validate", subject: "Shop", requestedBy: "root", state: "succeeded" },
-        ...{ requestedAt: new Date(), request: {}, steps: [] },
+        id: taken,
+        type: "cluster.validate",
+        subject: "Shop",
+        requestedBy: "root",
+        state: "succeeded",
+        requestedAt: new Date(),
+        request: {},
+        steps: [],
       },
     });
   }, 120_000);
@@ -118,6 +132,9 @@ export function consoleWithEveryone(startProvider: () => Promise<Provider>) {
     get other() {
       return other;
     },
-    ...{ cookies, taken, call, outcome },
+    cookies,
+    taken,
+    call,
+    outcome,
   };
 }

@@ -52,7 +52,8 @@ export class ApprovalTest {
 
   ask = (who: string, request: object) =>
     this.call(who, "POST", "/api/v1/operations", {
-      ...{ id: randomUUID(), clusterId: this.clusterId },
+      id: randomUUID(),
+      clusterId: this.clusterId,
       ...request,
     });
 
@@ -98,7 +99,12 @@ export class ApprovalTest {
       const entries = body.entries
         .filter(({ operationId }: { operationId: string }) => operationId === id)
         .map(({ user, action, outcome, problem, reason, values }: Record<string, string>) => ({
-          ...{ user, action, outcome, problem, reason, values: JSON.parse(values ?? "{}") },
+          user,
+          action,
+          outcome,
+          problem,
+          reason,
+          values: JSON.parse(values ?? "{}"),
         }));
       return entries.length === 3 ? entries : null;
     });
@@ -116,5 +122,9 @@ export class ApprovalTest {
 }
 
 export const fence = (reason = "It hangs") => ({
-  ...{ type: "node.fence", node: "beta", action: "reboot", confirmName: "beta", reason },
+  type: "node.fence",
+  node: "beta",
+  action: "reboot",
+  confirmName: "beta",
+  reason,
 });

@@ -16,7 +16,10 @@ export const agentAway: FindTrouble = ({ cluster, now }) =>
     if (agent === "not-understood")
       return [
         {
-          ...{ kind: "agent-not-understood", level: "at-risk", about, since },
+          kind: "agent-not-understood",
+          level: "at-risk",
+          about,
+          since,
           phrase: phrase(isOverLimit ? "attention.agent-over-limit" : "attention.agent-not-understood", {
             node,
           }),
@@ -27,7 +30,11 @@ export const agentAway: FindTrouble = ({ cluster, now }) =>
     if (since !== null && now - since < SILENT_MS) return [];
     return [
       {
-        ...{ kind: "agent-silent", level: "at-risk", about, since, remedies: [] },
+        kind: "agent-silent",
+        level: "at-risk",
+        about,
+        since,
+        remedies: [],
         phrase: phrase("attention.agent-silent", { node }),
         causes: [phrase("attention.agent-restart", { node })],
       },

@@ -8,7 +8,11 @@ export const clusterStopped: FindTrouble = ({ cluster }) => {
   if (state === "down" && reason?.code === "reason.all-stopped")
     return [
       {
-        ...{ kind: "cluster-stopped", level: "down", about, since, causes: [] },
+        kind: "cluster-stopped",
+        level: "down",
+        about,
+        since,
+        causes: [],
         phrase: phrase("attention.cluster-stopped", { cluster: name }),
         remedies: [{ do: "start-cluster" }],
       },
@@ -16,7 +20,11 @@ export const clusterStopped: FindTrouble = ({ cluster }) => {
   if (state !== "unknown") return [];
   return [
     {
-      ...{ kind: "cluster-unknown", level: "at-risk", about, since, remedies: [] },
+      kind: "cluster-unknown",
+      level: "at-risk",
+      about,
+      since,
+      remedies: [],
       phrase: phrase("attention.cluster-unknown", { cluster: name }),
       causes: reason ? [reason] : [],
     },

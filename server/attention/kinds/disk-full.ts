@@ -15,9 +15,14 @@ export const diskFull: FindTrouble = ({ cluster, hosts }) =>
     const groups = Object.values(cluster.groups).filter((group) => group.owner === node);
     return [
       {
-        ...{ kind: "disk-full", level: "at-risk", about: { kind: "node", name: node }, since: null },
+        kind: "disk-full",
+        level: "at-risk",
+        about: { kind: "node", name: node },
+        since: null,
         phrase: phrase("attention.disk-full", {
-          ...{ node, path: worst.mountPoint, megabytes: Math.round(worst.free / MIB) },
+          node,
+          path: worst.mountPoint,
+          megabytes: Math.round(worst.free / MIB),
         }),
         causes: [],
         remedies: [

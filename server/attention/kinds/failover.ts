@@ -14,7 +14,9 @@ export const failover: FindTrouble = ({ incidents, now }) =>
     .filter(({ begin }) => now - begin < SHOWN_FOR_MS)
     .slice(0, MOST)
     .map((incident) => ({
-      ...{ kind: "failover", level: "notice", about: { kind: incident.kind, name: incident.subject } },
+      kind: "failover",
+      level: "notice",
+      about: { kind: incident.kind, name: incident.subject },
       incident: incident.id,
       phrase: failed(incident),
       causes: incident.groups.flatMap(({ name: group, from, to, outageMs, moreMs }): Phrase[] => {

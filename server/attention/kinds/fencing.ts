@@ -7,8 +7,12 @@ export const fencingOff: FindTrouble = ({ cluster }) =>
   cluster.fencing.enabled === false
     ? [
         {
-          ...{ kind: "fencing-off", level: "at-risk", about: { kind: "cluster", name: cluster.name } },
-          ...{ phrase: phrase("attention.fencing-off"), causes: [], since: null },
+          kind: "fencing-off",
+          level: "at-risk",
+          about: { kind: "cluster", name: cluster.name },
+          phrase: phrase("attention.fencing-off"),
+          causes: [],
+          since: null,
           remedies: [{ do: "configure", what: "fencing" }],
         },
       ]
@@ -25,13 +29,20 @@ export const nodeUnfenceable: FindTrouble = ({ cluster, definition }) => {
   if (first === undefined && nodes.length > 0)
     return [
       {
-        ...{ kind: "node-unfenceable", level: "at-risk", about: { kind: "cluster", name: cluster.name } },
-        ...{ phrase: phrase("attention.no-fence-device"), causes: [], since: null },
+        kind: "node-unfenceable",
+        level: "at-risk",
+        about: { kind: "cluster", name: cluster.name },
+        phrase: phrase("attention.no-fence-device"),
+        causes: [],
+        since: null,
         remedies: [{ do: "configure", what: "fence-device" }],
       },
     ];
   return nodes.map((node) => ({
-    ...{ kind: "node-unfenceable", level: "at-risk", about: { kind: "node", name: node }, since: null },
+    kind: "node-unfenceable",
+    level: "at-risk",
+    about: { kind: "node", name: node },
+    since: null,
     phrase: phrase("attention.node-unfenceable", { node }),
     causes: [],
     remedies: [
@@ -52,7 +63,10 @@ export const fenceDeviceFailed: FindTrouble = ({ cluster, definition }) => {
   return Object.values(devices)
     .filter(({ state }) => state === "failed" || state === "blocked" || (state === "offline" && mayRun))
     .map(({ name, reason, since, plugs }) => ({
-      ...{ kind: "fence-device-failed", level: "at-risk", about: { kind: "fence-device", name }, since },
+      kind: "fence-device-failed",
+      level: "at-risk",
+      about: { kind: "fence-device", name },
+      since,
       phrase: phrase(
         unprotected.some((node) => canFence(plugs, node))
           ? "attention.fence-device-failed"
@@ -80,7 +94,9 @@ export const fenceDeviceUntested: FindTrouble = ({ cluster }) =>
           const silent = test?.current ? test.answers.filter(({ power }) => power === null) : [];
           const from = [...new Set(silent.map((answer) => answer.from))].join(", ");
           return {
-            ...{ kind: "fence-device-untested", level: "at-risk", about: { kind: "fence-device", name } },
+            kind: "fence-device-untested",
+            level: "at-risk",
+            about: { kind: "fence-device", name },
             phrase:
               silent.length > 0
                 ? phrase("attention.fence-device-silent", { device: name, nodes: from })

@@ -29,7 +29,11 @@ export const groupNoStandby: FindTrouble = (situation) => {
   }
   return [...alike.values()].flatMap(({ owner, groups, unable }) => {
     const item = (about: Trouble["about"], what: Trouble["phrase"]): Trouble => ({
-      ...{ kind: "group-no-standby", level: "at-risk", about, since: null, phrase: what },
+      kind: "group-no-standby",
+      level: "at-risk",
+      about,
+      since: null,
+      phrase: what,
       causes: obstacleCauses(unable),
       remedies: unable.flatMap(({ node, why, resource }) => {
         if (why === "failed" && resource !== undefined) return [{ do: "clean" as const, resource, node }];

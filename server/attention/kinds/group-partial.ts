@@ -19,7 +19,10 @@ export const groupPartial: FindTrouble = ({ cluster, definition, now }) =>
       if (first === undefined && !lacksPromoted && reason?.code !== "reason.not-everywhere") return [];
       return [
         {
-          ...{ kind: "group-partial", level: "at-risk", about: { kind: "group", name }, since },
+          kind: "group-partial",
+          level: "at-risk",
+          about: { kind: "group", name },
+          since,
           phrase:
             first === undefined
               ? phrase(lacksPromoted ? "attention.group-not-promoted" : "attention.group-not-everywhere", {

@@ -20,7 +20,10 @@ export const groupStuck: FindTrouble = ({ cluster, now }) =>
     const params = { group: name, resource: hanging.name, node: hanging.nodes.join(", ") || "–" };
     return [
       {
-        ...{ kind: "group-stuck", level: "down", about: { kind: "group", name }, since: hanging.since },
+        kind: "group-stuck",
+        level: "down",
+        about: { kind: "group", name },
+        since: hanging.since,
         phrase: phrase(
           hanging.state === "offline-pending" ? "attention.stuck-stopping" : "attention.stuck-starting",
           params,

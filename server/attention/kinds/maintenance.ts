@@ -8,7 +8,11 @@ export const maintenance: FindTrouble = ({ cluster }) => {
     name: string,
     since: number | null,
   ): Trouble => ({
-    ...{ kind: "maintenance", level: "at-risk", about: { kind, name }, causes: [], since },
+    kind: "maintenance",
+    level: "at-risk",
+    about: { kind, name },
+    causes: [],
+    since,
     phrase: phrase("attention.maintenance", { name }),
     remedies: [{ do: "end-maintenance", kind, name }],
   });

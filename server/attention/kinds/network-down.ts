@@ -7,7 +7,10 @@ export const networkDown: FindTrouble = ({ cluster }) =>
     : Object.values(cluster.networks)
         .filter(({ state }) => state === "down" || state === "partitioned" || state === "path-lost")
         .map(({ name, reason, since }) => ({
-          ...{ kind: "network-down", level: "at-risk", about: { kind: "network", name }, since },
+          kind: "network-down",
+          level: "at-risk",
+          about: { kind: "network", name },
+          since,
           phrase: phrase("attention.network-down", { network: name }),
           causes: reason ? [reason] : [],
           remedies: [{ do: "show", kind: "network", name }],

@@ -9,7 +9,9 @@ export const nodeDown: FindTrouble = (situation) =>
     : Object.values(situation.cluster.nodes)
         .filter(({ state }) => state === "down")
         .map((node) => ({
-          ...{ kind: "node-down", level: "at-risk", about: { kind: "node", name: node.name } },
+          kind: "node-down",
+          level: "at-risk",
+          about: { kind: "node", name: node.name },
           phrase: phrase("attention.node-down", { node: node.name }),
           causes: node.reason ? [node.reason] : [],
           since: node.since,

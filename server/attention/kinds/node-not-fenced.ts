@@ -15,7 +15,9 @@ export const nodeNotFenced: FindTrouble = (situation) => {
     .map(({ name: node, since }) => {
       const waiting = waitingFor(node, situation);
       return {
-        ...{ kind: "node-not-fenced", about: { kind: "node", name: node }, since },
+        kind: "node-not-fenced",
+        about: { kind: "node", name: node },
+        since,
         level: waiting.length > 0 ? "down" : "at-risk",
         phrase: phrase("attention.node-not-fenced", { node }),
         causes:

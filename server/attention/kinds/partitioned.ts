@@ -8,7 +8,9 @@ export const partitioned: FindTrouble = ({ cluster }) => {
   const lost = Object.values(cluster.networks).filter(({ state }) => state !== "up" && state !== "disabled");
   return [
     {
-      ...{ kind: "partitioned", level: "down", about: { kind: "cluster", name: cluster.name } },
+      kind: "partitioned",
+      level: "down",
+      about: { kind: "cluster", name: cluster.name },
       phrase: phrase("attention.partitioned", { one, other }),
       causes: lost.map(({ name }) => phrase("attention.network-down", { network: name })),
       since: cluster.since,

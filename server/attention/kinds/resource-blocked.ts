@@ -14,9 +14,13 @@ export const resourceBlocked: FindTrouble = ({ cluster }) => {
       const failures = failuresOf(name);
       const doesNotStop = failures.some(({ operation }) => operation === "stop");
       return {
-        ...{ kind: "resource-blocked", level: "down", about: { kind: "resource", name }, since },
+        kind: "resource-blocked",
+        level: "down",
+        about: { kind: "resource", name },
+        since,
         phrase: phrase(doesNotStop ? "attention.resource-blocked" : "attention.resource-left-alone", {
-          ...{ resource: name, nodes: nodes.join(", ") || "–" },
+          resource: name,
+          nodes: nodes.join(", ") || "–",
         }),
         causes: failures.map(({ node, reason, exitText }) =>
           phrase("attention.cause.failure", { node, text: reason || exitText }),

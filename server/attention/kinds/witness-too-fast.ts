@@ -13,7 +13,10 @@ export const witnessTooFast: FindTrouble = ({ cluster: { name, witness, timing }
   if (nodes.length === 0) return [];
   return [
     {
-      ...{ kind: "witness-too-fast", level: "at-risk", about: { kind: "cluster", name }, since: null },
+      kind: "witness-too-fast",
+      level: "at-risk",
+      about: { kind: "cluster", name },
+      since: null,
       phrase: phrase("attention.witness-too-fast", { nodes: nodes.join(", ") }),
       causes: [],
       remedies: [{ do: "configure", what: "timing" }],

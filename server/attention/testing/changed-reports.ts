@@ -29,9 +29,20 @@ export function stateWhen(
     change({ pacemaker: view.pacemaker, membership: view.membership, view, report }, server);
   }
   const state = mergeCluster({
-    ...{ id: ALPHA, definition: sampleDefinition, revision: 1, creation: null, reports, previous: null },
-    ...{ now: NOW, approval: false, lastFailovers: {}, drift: null, changing: false },
-    ...{ fenceTests: { Power: provenTest }, features: featureConclusions, ...input },
+    id: ALPHA,
+    definition: sampleDefinition,
+    revision: 1,
+    creation: null,
+    reports,
+    previous: null,
+    now: NOW,
+    approval: false,
+    lastFailovers: {},
+    drift: null,
+    changing: false,
+    fenceTests: { Power: provenTest },
+    features: featureConclusions,
+    ...input,
   });
   expect(clusterSchema.parse(state)).toEqual(state);
   return state;
@@ -44,7 +55,13 @@ export const told = ({ id, phrase, remedies }: Attention) => [
   remedies.map((remedy) => remedy.do),
 ];
 export const failure = (resource: string, node: string, reason: string) => ({
-  ...{ resource, node, operation: "start", exitCode: 1, exitText: "error", at: 1, reason },
+  resource,
+  node,
+  operation: "start",
+  exitCode: 1,
+  exitText: "error",
+  at: 1,
+  reason,
 });
 /** Beta is lost while it runs Web. */
 export const betaLost =

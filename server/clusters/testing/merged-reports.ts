@@ -13,7 +13,13 @@ export const merge = (
   fenceTests: MergeInput["fenceTests"] = {},
 ) =>
   mergeCluster({
-    ...{ id: ALPHA, definition: sampleDefinition, revision: 1, creation: null, reports, previous, now },
+    id: ALPHA,
+    definition: sampleDefinition,
+    revision: 1,
+    creation: null,
+    reports,
+    previous,
+    now,
     approval: false,
     lastFailovers: {},
     fenceTests,

@@ -32,14 +32,23 @@ export function consoleWithoutAgents(languages: readonly object[]) {
     const members = [await join("alpha"), await join("beta")];
     const free = [await join("gamma"), await join("delta")];
     const definition = withMember(triedDefinition(), "Web", {
-      ...{ name: "Place", description: "", type: "ocf:heartbeat:IPaddr2", dependsOn: [], online: true },
-      ...{ parameters: { ip: "192.0.2.80" }, monitorSeconds: 10, pendingTimeoutSeconds: null },
+      name: "Place",
+      description: "",
+      type: "ocf:heartbeat:IPaddr2",
+      dependsOn: [],
+      online: true,
+      parameters: { ip: "192.0.2.80" },
+      monitorSeconds: 10,
+      pendingTimeoutSeconds: null,
     });
     const nodes = definition.nodes.map((node, i) => ({ ...node, serverId: members[i] ?? "" }));
     const clusterId = randomUUID();
     await clusters.save(clusterId, {
-      ...{ definition: { ...definition, nodes }, author: "root", reason: "test" },
-      ...{ expectedRevision: null, creationOperationId: null },
+      definition: { ...definition, nodes },
+      author: "root",
+      reason: "test",
+      expectedRevision: null,
+      creationOperationId: null,
     });
     known = { clusterId, members, free };
     untouched = await everything();

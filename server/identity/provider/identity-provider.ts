@@ -47,12 +47,20 @@ export class IdentityProvider {
   /** Where to send a browser, and what to keep until it is back. @throws ProblemError `provider.unreachable` | `provider.wrong-answer` */
   async begin(redirectUri: string, fresh: boolean): Promise<{ location: string; begun: Begun }> {
     const begun: Begun = {
-      ...{ state: openid.randomState(), nonce: openid.randomNonce() },
-      ...{ verifier: openid.randomPKCECodeVerifier(), redirectUri, fresh, at: Date.now() },
+      state: openid.randomState(),
+      nonce: openid.randomNonce(),
+      verifier: openid.randomPKCECodeVerifier(),
+      redirectUri,
+      fresh,
+      at: Date.now(),
     };
     const location = openid.buildAuthorizationUrl(await this.#configuration(), {
-      ...{ scope: "openid", response_type: "code", redirect_uri: redirectUri },
-      ...{ state: begun.state, nonce: begun.nonce, code_challenge_method: "S256" },
+      scope: "openid",
+      response_type: "code",
+      redirect_uri: redirectUri,
+      state: begun.state,
+      nonce: begun.nonce,
+      code_challenge_method: "S256",
       code_challenge: await openid.calculatePKCECodeChallenge(begun.verifier),
       ...(fresh ? { prompt: "login", max_age: "0" } : {}),
     });
@@ -69,7 +77,9 @@ export class IdentityProvider {
     const configuration = await this.#configuration();
     const tokens = await openid
       .authorizationCodeGrant(configuration, back, {
-        ...{ expectedState: begun.state, expectedNonce: begun.nonce, pkceCodeVerifier: begun.verifier },
+        expectedState: begun.state,
+        expectedNonce: begun.nonce,
+        pkceCodeVerifier: begun.verifier,
         idTokenExpected: true,
       })
       .catch((thrown: unknown) => {

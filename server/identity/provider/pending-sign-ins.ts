@@ -18,7 +18,9 @@ export class PendingSignIns {
   keep(asked: Purpose, begun: Begun, browser: string): void {
     this.#forgetOld();
     this.#pending.set(begun.state, {
-      ...{ asked, begun, browserHash: hashOf(browser) },
+      asked,
+      begun,
+      browserHash: hashOf(browser),
       expiresAt: this.now() + PENDING_MS,
     });
   }

@@ -130,7 +130,8 @@ describe("signing in through an identity provider", { timeout: 60_000 }, () => {
       expect((await dangerous(cookie())).status).toBe(200);
       expect((await dangerous(elsewhere.cookie())).status).toBe(403);
       expect((await audited("session.confirm-by-provider"))[0]).toMatchObject({
-        ...{ user: name, outcome: "succeeded" },
+        user: name,
+        outcome: "succeeded",
       });
     });
 
@@ -155,7 +156,8 @@ describe("signing in through an identity provider", { timeout: 60_000 }, () => {
       // A clock that is ahead as a whole does no harm.
       scene.provider.tamper = (claims) => ({
         ...claims,
-        ...{ auth_time: Number(claims.auth_time) + 120, iat: Number(claims.iat) + 120 },
+        auth_time: Number(claims.auth_time) + 120,
+        iat: Number(claims.iat) + 120,
       });
       expect(await go({ purpose: "confirm" }, name)).toMatchObject({ to: "/provider?done=confirm" });
     });

@@ -18,7 +18,9 @@ it("a provider is set up by its issuer, the client and the file of its secret; i
   expect(read({})).toBe(null);
   expect(read(whole)).toEqual({
     issuer: "https://id.example.org/realms/ops",
-    ...{ clientId: "understudy", secretFile: "/etc/understudy/client-secret", name: "id.example.org" },
+    clientId: "understudy",
+    secretFile: "/etc/understudy/client-secret",
+    name: "id.example.org",
   });
   expect(read({ ...whole, UNDERSTUDY_OIDC_NAME: "Example" })?.name).toBe("Example");
 });

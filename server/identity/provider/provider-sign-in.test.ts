@@ -23,8 +23,12 @@ describe("signing in through an identity provider", { timeout: 60_000 }, () => {
       expect(arrived).toMatchObject({ status: 303, to: "/" });
       const { body } = await scene.tested.call("GET", "/api/v1/session", first.cookie());
       expect(body).toMatchObject({
-        ...{ user: { name }, rights: { console: "operator", clusters: {} } },
-        ...{ password: false, linked: true, provider: "Lab 身份", secondFactor: false },
+        user: { name },
+        rights: { console: "operator", clusters: {} },
+        password: false,
+        linked: true,
+        provider: "Lab 身份",
+        secondFactor: false,
       });
       expect((await audited("person.join"))[0]).toMatchObject({ user: name, outcome: "succeeded" });
       const late = await visitor().begin(invitation);
@@ -33,7 +37,9 @@ describe("signing in through an identity provider", { timeout: 60_000 }, () => {
       expect((await again.go({ ...signIn, from: "/clusters?a=b" }, login)).to).toBe("/clusters?a=b");
       expect(await again.who()).toBe(name);
       expect((await audited("session.provider-sign-in"))[0]).toMatchObject({
-        ...{ user: name, outcome: "succeeded", problem: null },
+        user: name,
+        outcome: "succeeded",
+        problem: null,
       });
       // No password lets in who has none.
       await expect(scene.tested.signIn(PASSWORD, name)).rejects.toThrow(/401/);
@@ -107,7 +113,9 @@ describe("signing in through an identity provider", { timeout: 60_000 }, () => {
         people,
       ]);
       expect((await audited("session.provider-sign-in"))[0]).toMatchObject({
-        ...{ user: null, outcome: "refused", problem: "provider.not-linked" },
+        user: null,
+        outcome: "refused",
+        problem: "provider.not-linked",
       });
     });
 
@@ -119,7 +127,9 @@ describe("signing in through an identity provider", { timeout: 60_000 }, () => {
       expect(await late.go(signIn, login)).toMatchObject(refusedWith("provider.not-linked"));
       expect(await late.who()).toBe(null);
       expect((await audited("session.provider-sign-in"))[0]).toMatchObject({
-        ...{ user: name, outcome: "refused", problem: "provider.not-linked" },
+        user: name,
+        outcome: "refused",
+        problem: "provider.not-linked",
       });
     });
 

@@ -34,8 +34,11 @@ export function consoleWithPeople() {
   const statusOf = async (cookie: string) => (await tested.call("GET", "/api/v1/session", cookie)).status;
   const watch = async (cookie: string): Promise<{ socket: Socket; isCut: () => boolean }> => {
     const socket = io(tested.url, {
-      ...{ path: "/live", extraHeaders: { cookie }, transports: ["websocket"] },
-      ...{ reconnection: false, forceNew: true },
+      path: "/live",
+      extraHeaders: { cookie },
+      transports: ["websocket"],
+      reconnection: false,
+      forceNew: true,
     });
     let cut = false;
     socket.once("disconnect", () => {
@@ -55,6 +58,10 @@ export function consoleWithPeople() {
     get clusterId() {
       return clusterId;
     },
-    ...{ idOf, invite, accept, statusOf, watch },
+    idOf,
+    invite,
+    accept,
+    statusOf,
+    watch,
   };
 }

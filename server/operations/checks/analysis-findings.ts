@@ -39,7 +39,10 @@ export const checkAgents = (report: HostReport): Finding =>
 export const checkInventory = ({ os, kernel, architecture, cpus, memory, disks }: HostReport): Finding =>
   good(
     phrase("check.inventory.is", {
-      ...{ os: os.name, kernel, architecture, cpus },
+      os: os.name,
+      kernel,
+      architecture,
+      cpus,
       memory: Math.round(memory.total / MEGABYTE),
       disks: disks.filter(({ type }) => type === "disk").length,
     }),

@@ -13,23 +13,35 @@ import {
 } from "@/server/operations/checks/cluster-findings";
 
 const power = {
-  ...{ name: "power", type: "fence_x", state: "online", reason: null, since: null, owner: "alpha" },
-  ...{
-    plugs: {},
-    delay: null,
-    test: {
-      ...{ at: 1, by: "admin", current: true },
-      answers: [{ from: "alpha", target: "bravo", power: "on" as const, text: "", tookMs: 300 }],
-    },
+  name: "power",
+  type: "fence_x",
+  state: "online",
+  reason: null,
+  since: null,
+  owner: "alpha",
+  plugs: {},
+  delay: null,
+  test: {
+    at: 1,
+    by: "admin",
+    current: true,
+    answers: [{ from: "alpha", target: "bravo", power: "on" as const, text: "", tookMs: 300 }],
   },
 } satisfies FenceDeviceState;
 const node = (name: string, pause: { ms: number; at: number } | null = null) => ({
-  ...{ name, state: "up", scheduling: { since: 1, pause } },
+  name,
+  state: "up",
+  scheduling: { since: 1, pause },
 });
 const well = {
-  ...{ epoch: "0.1.0", drift: null, revision: 3, seenBy: "alpha", survives: 1 },
+  epoch: "0.1.0",
+  drift: null,
+  revision: 3,
+  seenBy: "alpha",
+  survives: 1,
   nodes: { alpha: node("alpha"), bravo: node("bravo") },
-  ...{ networks: {}, witness: null },
+  networks: {},
+  witness: null,
   timing: { tokenMs: 300, consensusMs: 150, linkMode: "active", differs: [] },
   quorum: { quorate: true, votes: 2, expected: 2, needed: 1 },
   resources: { web: { name: "web", state: "online", failCounts: [] } },
@@ -90,7 +102,8 @@ describe("a validation of a cluster", () => {
           ...well.fencing,
           devices: {
             power: {
-              ...{ ...power, delay: { node: "alpha", seconds: 2 } },
+              ...power,
+              delay: { node: "alpha", seconds: 2 },
               test: {
                 ...power.test,
                 answers: power.test.answers.map((answer) => ({ ...answer, tookMs: 4000 })),

@@ -67,8 +67,14 @@ describe("the API refuses at the request's own field, before anything is done,",
 
   it("a revision in which a group had no owner that is still there", async () => {
     const onlyCharlie = ["alpha", "bravo"].map((node) => ({
-      ...{ element: "rsc_location", id: `excludes.Web.${node}`, resource: "Web", node, score: "-INFINITY" },
-      ...{ sets: [], rules: [], other: [] },
+      element: "rsc_location",
+      id: `excludes.Web.${node}`,
+      resource: "Web",
+      node,
+      score: "-INFINITY",
+      sets: [],
+      rules: [],
+      other: [],
     }));
     const { clusters } = tested.parts;
     const now = clusters.require(clusterId).definition;
@@ -76,7 +82,9 @@ describe("the API refuses at the request's own field, before anything is done,",
     const change = { author: "root", reason: "test", creationOperationId: null };
     await clusters.save(clusterId, { ...change, definition: bound, expectedRevision: 1 });
     await clusters.save(clusterId, {
-      ...{ ...change, definition: withoutNode(now, "charlie"), expectedRevision: 2 },
+      ...change,
+      definition: withoutNode(now, "charlie"),
+      expectedRevision: 2,
     });
     const request = { type: "configuration.revert", revision: 2, expectedRevision: 3 };
     expect(await refused(request)).toEqual(["safety.group-without-owner", undefined]);

@@ -14,8 +14,13 @@ it("refuses a witness that already serves a cluster with the same name in corosy
   const stored = { clusterId: ALPHA, revision: 1, definition, secrets: {}, creationOperationId: null };
   const witness = { serverId: WITNESS, address: "203.0.113.7" };
   const request: RequestOf<"configuration.change"> = {
-    ...{ id: ALPHA, type: "configuration.change", clusterId: ALPHA, expectedRevision: 1, reason: "" },
-    ...{ edits: [{ type: "set-witness", witness }], secrets: {} },
+    id: ALPHA,
+    type: "configuration.change",
+    clusterId: ALPHA,
+    expectedRevision: 1,
+    reason: "",
+    edits: [{ type: "set-witness", witness }],
+    secrets: {},
   };
   const check = async (served: string[]) =>
     checkChange(

@@ -21,14 +21,14 @@ it("requests that were recorded word by word lose their secrets, once, and nothi
     const edits = [{ type: "set-element", section: "resources", id: null, xml: xml(name) }];
     return prisma.operation.create({
       data: {
-        ...{
-          id: randomUUID(),
-          type: "configuration.change",
-          subject: "Shop",
-          requestedBy: "root",
-          steps: [],
-        },
-        ...{ requestedAt: new Date(), state: "failed", request: { reason: "because", edits } },
+        id: randomUUID(),
+        type: "configuration.change",
+        subject: "Shop",
+        requestedBy: "root",
+        steps: [],
+        requestedAt: new Date(),
+        state: "failed",
+        request: { reason: "because", edits },
         ...(problem ? { problem } : {}),
       },
     });

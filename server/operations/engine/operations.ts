@@ -277,7 +277,10 @@ export async function createOperations(parts: {
       if (before) return before;
       await refuse(request);
       const held: Operation = {
-        ...{ ...common(newOperation(request, user, live, kinds)), state: "waiting", request, expiresAt },
+        ...common(newOperation(request, user, live, kinds)),
+        state: "waiting",
+        request,
+        expiresAt,
       };
       const row = { ...rowOf(held), request: storedRequest(request), person, tokenId };
       await prisma.operation.create({ data: row });

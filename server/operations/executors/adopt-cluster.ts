@@ -47,7 +47,11 @@ export async function adoptCluster(
   const clusterId = randomUUID();
   await run.step(phrase("step.store"), {}, () =>
     parts.definitions.create({
-      ...{ clusterId, definition, secrets, author: run.user, reason: revisionReason("revised.adopted") },
+      clusterId,
+      definition,
+      secrets,
+      author: run.user,
+      reason: revisionReason("revised.adopted"),
       creationOperationId: null,
     }),
   );

@@ -83,8 +83,10 @@ export async function addNode(
       settings.add(await apply(run, stored.definition, whole, { on, secrets: stored.secrets }));
     await run.step(phrase("step.store"), {}, () =>
       parts.definitions.save(stored, {
-        ...{ definition: whole, secrets: request.secrets },
-        ...{ author: run.user, reason: revisionReason("revised.node-added", { node: added.name }) },
+        definition: whole,
+        secrets: request.secrets,
+        author: run.user,
+        reason: revisionReason("revised.node-added", { node: added.name }),
       }),
     );
   } catch (thrown) {

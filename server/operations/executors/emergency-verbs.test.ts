@@ -48,7 +48,11 @@ function scene(
   };
   const hub = { isConnected: () => true, runTask } as unknown as AgentHub;
   const stored = () => ({
-    ...{ clusterId: ALPHA, revision: 4, definition: decided, secrets: {}, creationOperationId: null },
+    clusterId: ALPHA,
+    revision: 4,
+    definition: decided,
+    secrets: {},
+    creationOperationId: null,
   });
   const state = { failures: options.failed ? failures : [], resources: {} } as unknown as ClusterState;
   const parts = {
@@ -75,7 +79,8 @@ function scene(
   const run = new OperationRun(ALPHA, "root", hub, () => {});
   const request = { id: ALPHA, clusterId: ALPHA, group: "Web" };
   return {
-    ...{ done, run },
+    done,
+    run,
     takeOffline: (group = "Web") =>
       setGroupOnline(run, { ...request, type: "group.take-offline", group }, parts),
     bringOnline: () => setGroupOnline(run, { ...request, type: "group.bring-online" }, parts),

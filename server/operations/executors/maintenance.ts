@@ -37,7 +37,8 @@ export async function setMaintenance(
     node: null,
   });
   await changeAtOnce(run, parts, {
-    ...{ clusterId, reason },
+    clusterId,
+    reason,
     change(now) {
       const known = groupsOf(now).some(
         ({ name, resources }) => name === id || resources.some((resource) => resource.name === id),

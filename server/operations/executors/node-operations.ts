@@ -20,7 +20,8 @@ export async function pauseNode(
   const { clusterId, node } = request;
   const there = parts.groupsOn(clusterId, node);
   await changeAtOnce(run, parts, {
-    ...{ clusterId, reason: revisionReason("revised.node-paused", { node }) },
+    clusterId,
+    reason: revisionReason("revised.node-paused", { node }),
     change(before) {
       requireNode(before, node);
       const groups = groupsOf(before).map(({ name }) => name);
@@ -60,7 +61,8 @@ export async function resumeNode(
 ): Promise<void> {
   const { clusterId, node } = request;
   const { on } = await changeAtOnce(run, parts, {
-    ...{ clusterId, reason: revisionReason("revised.node-resumed", { node }) },
+    clusterId,
+    reason: revisionReason("revised.node-resumed", { node }),
     change(before) {
       requireNode(before, node);
       return withPause(before, node, null);

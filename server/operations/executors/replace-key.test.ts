@@ -41,7 +41,10 @@ function scene(
     runTask,
   } as unknown as AgentHub;
   const stored = {
-    ...{ clusterId: ALPHA, revision: 4, definition: sampleDefinition, secrets: {} },
+    clusterId: ALPHA,
+    revision: 4,
+    definition: sampleDefinition,
+    secrets: {},
     creationOperationId: null,
   };
   const parts = {

@@ -41,7 +41,10 @@ export async function replaceKey(
       nodes.map((node) =>
         run.step(phrase("step.write-key", { node: node.name }), { node: node.name, section }, () =>
           run.task(node, "cluster.write-configuration", {
-            ...{ clusterName, corosyncConf, authkey, replaces: clusterName },
+            clusterName,
+            corosyncConf,
+            authkey,
+            replaces: clusterName,
           }),
         ),
       ),

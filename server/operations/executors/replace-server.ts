@@ -126,7 +126,10 @@ async function start(
     const { corosyncConf } = compile(definition, "masked");
     const clusterName = engineNameOf(definition);
     await run.task(joined, "cluster.write-configuration", {
-      ...{ clusterName, corosyncConf, authkey, replaces: null },
+      clusterName,
+      corosyncConf,
+      authkey,
+      replaces: null,
     });
     for (const { prepareServer } of parts.nodeSettings) await prepareServer?.(run, joined, definition);
   });

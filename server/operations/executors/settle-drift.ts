@@ -36,7 +36,9 @@ export async function takeOverChanges(
   await tellDangers(run, dangersOf(definition));
   await run.step(phrase("step.store"), {}, () =>
     parts.definitions.save(stored, {
-      ...{ definition, secrets, author: run.user },
+      definition,
+      secrets,
+      author: run.user,
       reason: revisionReason("revised.took-over"),
     }),
   );

@@ -47,7 +47,9 @@ function scene(fates: Record<string, Fate>, has: Record<string, string | null> =
     agentOf: (serverId: string) => agents.get(serverId) ?? null,
   };
   return {
-    ...{ asked, run, agents },
+    asked,
+    run,
+    agents,
     update: () =>
       updateAgents(run, { serverIds: Object.keys(fates) }, parts, { withinMs, everyMs: 1 }).then(
         () => null,

@@ -55,7 +55,9 @@ export async function updateAgents(
     const names = (which: ReturnType<typeof standing>) =>
       servers.flatMap((each) => (standing(each) === which ? each.name : [])).join(", ") || "–";
     const finding = phrase("agent.left", {
-      ...{ updated: names("updated"), others: names("others"), unknown: names("unknown") },
+      updated: names("updated"),
+      others: names("others"),
+      unknown: names("unknown"),
     });
     await run.check(phrase("step.agents-left"), {}, async () => ({ state: "warning", finding }));
     throw thrown;

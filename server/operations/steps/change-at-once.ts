@@ -52,7 +52,10 @@ export async function changeAtOnce(run: OperationRun, parts: ClusterParts, asked
   const stored = await run
     .step(phrase("step.store"), {}, () =>
       parts.definitions.save(before, {
-        ...{ definition: decided, secrets: before.secrets, author: run.user, reason },
+        definition: decided,
+        secrets: before.secrets,
+        author: run.user,
+        reason,
       }),
     )
     .catch(async (thrown) => {

@@ -35,7 +35,8 @@ function cluster() {
 
 const linksOf = (server: string) =>
   [0, 1].map((link) => ({
-    ...{ link, localAddress: "" },
+    link,
+    localAddress: "",
     peers: before.nodes
       .filter(({ serverId }) => serverId !== server)
       .map(({ nodeId }) => ({ nodeId, connected: true, active: true })),

@@ -118,7 +118,8 @@ function scene(options: Options = {}) {
 }
 const connectedLinks = (server: string) =>
   [0, 1].map((link) => ({
-    ...{ link, localAddress: "" },
+    link,
+    localAddress: "",
     peers: sampleDefinition.nodes
       .filter(({ serverId }) => serverId !== server)
       .map(({ nodeId }) => ({ nodeId, connected: true, active: true })),

@@ -15,10 +15,16 @@ import { changeLinks } from "@/server/operations/steps/change-links";
 const nodes = sampleDefinition.nodes;
 const before = settleLinks({ networks: [] }, sampleDefinition);
 const interfaces = nodes.map(({ name }, index) => ({
-  ...{ node: name, adapter: "eth9", address: `203.0.113.${11 + index}` },
+  node: name,
+  adapter: "eth9",
+  address: `203.0.113.${11 + index}`,
 }));
 const spare = {
-  ...{ name: "Spare", description: "", enabled: true, role: "private" as const, subnet: "203.0.113.0/24" },
+  name: "Spare",
+  description: "",
+  enabled: true,
+  role: "private" as const,
+  subnet: "203.0.113.0/24",
   interfaces,
 };
 const wanted = (...edits: NetworkEdit[]) =>
@@ -42,7 +48,8 @@ function cluster(options: { broken?: string[]; away?: string; byHand?: string } 
     "cluster.write-configuration": (server, { corosyncConf }) => void files.set(server, corosyncConf),
     "cluster.read-links": (server) => ({
       links: live.get(server)?.map(({ link, address }) => ({
-        ...{ link, localAddress: address },
+        link,
+        localAddress: address,
         peers: nodes
           .filter(({ serverId }) => serverId !== server)
           .map(({ nodeId }) => ({ nodeId, connected: connects(address), active: false })),

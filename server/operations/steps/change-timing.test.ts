@@ -43,7 +43,8 @@ function cluster(
       const connected = parted-- <= 0;
       return {
         links: [0, 1].map((link) => ({
-          ...{ link, localAddress: "" },
+          link,
+          localAddress: "",
           peers: nodes
             .filter(({ serverId }) => serverId !== server)
             .map(({ nodeId }) => ({ nodeId, connected, active: true })),

@@ -19,9 +19,14 @@ import { detachWitness } from "@/server/operations/steps/detach-witness";
 const CHARLIE = "6f6f4a62-6a0c-4f0f-8b35-4f9a4b1f0003";
 const WITNESS = "0f6f4a62-6a0c-4f0f-8b35-4f9a4b1f0077";
 const addCharlie = {
-  ...{ id: ALPHA, type: "cluster.add-node" as const, clusterId: ALPHA, serverId: CHARLIE },
+  id: ALPHA,
+  type: "cluster.add-node" as const,
+  clusterId: ALPHA,
+  serverId: CHARLIE,
   interfaces: { link0: { adapter: "eth0", address: "192.0.2.13" } },
-  ...{ plugs: {}, fenceDevices: [], secrets: {} },
+  plugs: {},
+  fenceDevices: [],
+  secrets: {},
 };
 
 /** Agents that do as they are told. `names`: every name of the cluster that they were given, also in corosync.conf. */
@@ -104,7 +109,8 @@ describe.each([
 
 it("a witness knows an adopted cluster by the name in corosync.conf, from the first key to the last", async () => {
   const definition = withWitness(adoptedPair("hacluster", "berlin"), {
-    ...{ serverId: WITNESS, address: "203.0.113.7" },
+    serverId: WITNESS,
+    address: "203.0.113.7",
   });
   const { names, tasks, run, nodes, on, parts } = scene(definition, "hacluster");
   const cluster = { clusterId: ALPHA, nodes, on, replaces: "hacluster" };

@@ -94,7 +94,10 @@ export async function distributeConf(
     nodes.map((node) =>
       run.step(phrase("step.write-configuration", { node: node.name }), { node: node.name, section }, () =>
         run.task(node, "cluster.write-configuration", {
-          ...{ clusterName: engineNameOf(stage), corosyncConf, authkey: null, replaces },
+          clusterName: engineNameOf(stage),
+          corosyncConf,
+          authkey: null,
+          replaces,
         }),
       ),
     ),
@@ -121,8 +124,10 @@ export async function waitConnected(
           links
             .filter(({ number }) => !before.includes(number) || reaches(speaker, other, number))
             .map(({ number, network }) => ({
-              ...{ link: number, network: network.name },
-              ...{ nodeId: other.nodeId, node: other.node.name },
+              link: number,
+              network: network.name,
+              nodeId: other.nodeId,
+              node: other.node.name,
             })),
         );
       const { name } = speaker.node;

@@ -39,7 +39,8 @@ function scene(options: { refuse?: TaskType; away?: string; up?: string[]; conf?
   const [on = { name: "", serverId: "" }] = nodes;
   const cluster = { clusterId: ALPHA, nodes, on, replaces: definition.name };
   return {
-    ...{ done, run },
+    done,
+    run,
     files: () => [...files.values()],
     attach: () => attachWitness(run, definition, cluster, parts),
     detach: () => detachWitness(run, definition, cluster, parts),

@@ -22,8 +22,13 @@ describe.skipIf(program === null)("backups in an S3-compatible store", { timeout
     await store?.stop();
   });
   const place = (change = {}) => ({
-    ...{ kind: "s3" as const, endpoint: store.endpoint, region: "us-east-1", bucket: store.bucket },
-    ...{ folder: "console/one", accessKey: ObjectStore.accessKey, ...change },
+    kind: "s3" as const,
+    endpoint: store.endpoint,
+    region: "us-east-1",
+    bucket: store.bucket,
+    folder: "console/one",
+    accessKey: ObjectStore.accessKey,
+    ...change,
   });
   const { secretKey } = ObjectStore;
 

@@ -9,11 +9,20 @@ import type {
 } from "@/lab/torture/records";
 
 export const fault = (id: MadeFault["fault"], made: Partial<MadeFault> = {}): MadeFault => ({
-  ...{ fault: id, host: "alpha", owned: true, from: 1000, to: 5000 },
+  fault: id,
+  host: "alpha",
+  owned: true,
+  from: 1000,
+  to: 5000,
   ...made,
 });
 export const life = (host: string, from: number, to: number): ServiceLife => ({
-  ...{ host, boot: "1", begun: String(from), from, to, tokens: 2 },
+  host,
+  boot: "1",
+  begun: String(from),
+  from,
+  to,
+  tokens: 2,
 });
 /** One write per 100 ms; those sent within `gap` get no answer. */
 export const writes = (to: number, gap: [number, number] = [0, 0]): Write[] =>
@@ -32,16 +41,32 @@ export const word = (
   owners: owner ? [owner] : [],
 });
 export const said = (owner: string | null, bravo = "up", service = "online"): ConsoleWord => ({
-  ...{ nodes: { alpha: "up", bravo }, owner, service, fencings: [] },
+  nodes: { alpha: "up", bravo },
+  owner,
+  service,
+  fencings: [],
 });
 export const view = (at: number, console: ConsoleWord | null, cluster: ClusterWord): ViewSample => ({
-  ...{ at, console, cluster: { alpha: cluster, bravo: cluster } },
+  at,
+  console,
+  cluster: { alpha: cluster, bravo: cluster },
 });
 
 /** A round without faults. */
 export const calm: RoundRecord = {
-  ...{ from: 0, began: 1_000_000, undone: 5000, healthy: 6000, to: 6000, promiseMs: 3000 },
-  ...{ faults: [], stalls: [], switched: [], refused: [], events: [], operations: [], remains: [] },
+  from: 0,
+  began: 1_000_000,
+  undone: 5000,
+  healthy: 6000,
+  to: 6000,
+  promiseMs: 3000,
+  faults: [],
+  stalls: [],
+  switched: [],
+  refused: [],
+  events: [],
+  operations: [],
+  remains: [],
   fencing: { condemned: [], failed: [] },
   holdings: [
     { what: "power", host: "alpha", from: 0, to: 6000 },

@@ -71,7 +71,8 @@ export function consoleWithProvider<P extends Provider, V extends Visitor>(
     if (as) browser.take(tested.url, as);
     const post = async (path: string, body: unknown, headers: Record<string, string> = {}) => {
       const answer = await browser.ask(`${tested.url}${path}`, {
-        ...{ method: "POST", body: JSON.stringify(body) },
+        method: "POST",
+        body: JSON.stringify(body),
         headers: { "content-type": "application/json", origin: tested.url, ...from, ...headers },
       });
       return { status: answer.status, headers: answer.headers, body: await answer.json() };
@@ -81,7 +82,9 @@ export function consoleWithProvider<P extends Provider, V extends Visitor>(
     const back = async (address: string) => {
       const answer = await browser.ask(address.replace("https:", "http:"), { headers: from });
       return {
-        ...{ status: answer.status, to: answer.headers.get("location"), headers: answer.headers },
+        status: answer.status,
+        to: answer.headers.get("location"),
+        headers: answer.headers,
         text: await answer.text(),
       };
     };
@@ -135,6 +138,12 @@ export function consoleWithProvider<P extends Provider, V extends Visitor>(
     get owner() {
       return owner;
     },
-    ...{ visitor, invite, withoutPassword, withBoth, idOf, audited, sessionsNow },
+    visitor,
+    invite,
+    withoutPassword,
+    withBoth,
+    idOf,
+    audited,
+    sessionsNow,
   };
 }
