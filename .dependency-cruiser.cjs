@@ -9,7 +9,7 @@ const only = (folder, allowed) => ({
   severity: "error",
   from: { path: `^${folder}/`, pathNot: "\\.test\\.tsx?$" },
   to: {
-    path: "^(app|components|server|agent|protocol|compiler|cli|lab|e2e)/",
+    path: "^(app|components|server|agent|protocol|compiler|cli|lab|e2e|bench)/",
     pathNot: `^(${[folder, ...allowed].join("|")})/`,
   },
 });
@@ -20,7 +20,7 @@ const featurePart = (part, allowed) => ({
   severity: "error",
   from: { path: [`^features/${part}`, `^features/[^/]+/${part}`], pathNot: "\\.test\\.tsx?$" },
   to: {
-    path: "^(app|components|server|agent|protocol|compiler|cli|lab|e2e)/",
+    path: "^(app|components|server|agent|protocol|compiler|cli|lab|e2e|bench)/",
     pathNot: `^(${allowed.join("|")})/`,
   },
 });
@@ -64,7 +64,8 @@ module.exports = {
       to: { path: "^features/[^/]+/", pathNot: "^features/($1/|[^/]+/protocol\\.ts$)" },
     },
     only("lab", ["protocol", "compiler", "cli"]),
-    only("e2e", ["protocol", "lab"]),
+    only("e2e", ["protocol", "lab", "bench"]),
+    only("bench", ["protocol", "lab", "e2e"]),
     {
       name: "protocol-imports-zod-and-ipaddr-only",
       severity: "error",

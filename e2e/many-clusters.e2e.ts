@@ -3,9 +3,9 @@ import { chmod, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "@playwright/test";
-import { openFleet } from "@/e2e/scale-bench/fleet";
-import { readRecording } from "@/e2e/scale-bench/recording";
-import type { SimulatedCluster } from "@/e2e/scale-bench/simulated-cluster";
+import { openFleet } from "@/bench/scale/fleet";
+import { readRecording } from "@/bench/scale/recording";
+import type { SimulatedCluster } from "@/bench/scale/simulated-cluster";
 import { seen } from "@/e2e/seen";
 import { ConsoleProcess } from "@/lab/stand/console-process";
 

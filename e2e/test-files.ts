@@ -4,6 +4,7 @@ import { join } from "node:path";
 
 export const testFolders = [
   "agent",
+  "bench",
   "cli",
   "compiler",
   "components",
