@@ -27,7 +27,7 @@ async function develop(): Promise<void> {
     dataDir: resolve(options.data),
     address: "127.0.0.1",
     port: Number(options.port),
-    program: "server/main.ts",
+    program: "server/start/main.ts",
     settings: {
       NODE_ENV: "development",
       NODE_OPTIONS: "--import tsx",

@@ -7,7 +7,7 @@ import { featureConfiguration, featureEnvironment } from "@/features/protocol";
 import { nameListSchema } from "@/protocol/names";
 import { type ProxySettings, readProxy } from "@/server/outgoing/proxy";
 import { defaultDataDirectory } from "@/server/program-folder";
-import { StartFault } from "@/server/start-fault";
+import { StartFault } from "@/server/start/start-fault";
 
 /** A number's error is what the setting takes: see {@link wrongValues}. */
 const number = (takes: string) => z.string().trim().min(1, takes).pipe(z.coerce.number(takes));

@@ -29,12 +29,9 @@ import { withConsoleAttention } from "@/server/attention/console-attention";
 import { AuditLog } from "@/server/audit/audit-log";
 import { RequestAudit } from "@/server/audit/request-audit";
 import { openUpgradedDatabase } from "@/server/backup/open-upgraded-database";
-import { checkSettings, portsOf } from "@/server/check-settings";
 import type { Clusters } from "@/server/clusters/clusters";
 import { createClusters } from "@/server/clusters/create-clusters";
 import type { Config } from "@/server/config";
-import { claimDataDirectory } from "@/server/data-directory";
-import { checkDataDirectory } from "@/server/data-directory-check";
 import type { Database } from "@/server/database/database";
 import { watchDiskSpace } from "@/server/disk-space";
 import type { FeatureParts } from "@/server/feature-parts";
@@ -82,9 +79,12 @@ import { operationKinds } from "@/server/operations/engine/operation-kinds";
 import { createOperations } from "@/server/operations/engine/operations";
 import { dropOrphanedSchedules } from "@/server/operations/orphaned-schedules";
 import { audited, requestFor } from "@/server/operations/request-for";
-import { addressOf, closed, portOf } from "@/server/ports";
 import { repeat } from "@/server/repeat";
 import type { Ending } from "@/server/shut-down";
+import { checkSettings, portsOf } from "@/server/start/check-settings";
+import { claimDataDirectory } from "@/server/start/data-directory";
+import { checkDataDirectory } from "@/server/start/data-directory-check";
+import { addressOf, closed, portOf } from "@/server/start/ports";
 
 export interface RunningConsole {
   web: Server | TlsServer;

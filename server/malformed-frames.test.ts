@@ -3,7 +3,7 @@ import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { io, type Socket } from "socket.io-client";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { portOf } from "@/server/ports";
+import { portOf } from "@/server/start/ports";
 import { connect, joinAs } from "@/server/testing/agent-under-test";
 import { ConsoleUnderTest, eventually } from "@/server/testing/console-under-test";
 

@@ -7,15 +7,15 @@ const starters = [
   "agent/helper-program.ts",
   "agent/run-command.ts",
   "agent/while-locked.ts",
-  "server/build.ts",
+  "server/build/build.ts",
   "server/database/embedded-postgres.ts",
   "server/database/install-postgres.ts",
   "server/database/npm-postgres.ts",
   "server/database/postgres-place.ts",
-  "server/generate.mjs",
+  "server/build/generate.mjs",
   "server/package/build.ts",
   "server/package/runtime.ts",
-  "server/start.ts",
+  "server/start/start.ts",
 ];
 const sources = ["agent", "cli", "compiler", "features", "protocol", "server"]
   .flatMap((folder) =>

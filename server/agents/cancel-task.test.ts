@@ -5,7 +5,7 @@ import { createAgentServer } from "@/server/agents/agent-server";
 import { type AgentSocket, createAgentSocket } from "@/server/agents/agent-socket";
 import { ServerRegistry } from "@/server/agents/server-registry";
 import { createLog } from "@/server/log";
-import { portOf } from "@/server/ports";
+import { portOf } from "@/server/start/ports";
 import { connect, type Identity, joinAs } from "@/server/testing/agent-under-test";
 import { ConsoleUnderTest } from "@/server/testing/console-under-test";
 

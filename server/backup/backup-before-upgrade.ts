@@ -4,7 +4,7 @@ import { withConsoleDatabase } from "@/server/backup/console-database";
 import { writeBackup } from "@/server/backup/write-backup";
 import type { Config } from "@/server/config";
 import type { Log } from "@/server/log";
-import { StartFault } from "@/server/start-fault";
+import { StartFault } from "@/server/start/start-fault";
 
 const KEPT = 3;
 const name = /^before-.+-\d{8}T\d{9}Z(\.\d+\.partial)?$/;

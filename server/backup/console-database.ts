@@ -4,12 +4,12 @@ import { setTimeout as pause } from "node:timers/promises";
 import pg from "pg";
 import { Refusal } from "@/server/backup/refusal";
 import type { Config } from "@/server/config";
-import { claimDataDirectory, processUsing } from "@/server/data-directory";
 import { connectionFault } from "@/server/database/connection-fault";
 import { EmbeddedPostgres } from "@/server/database/embedded-postgres";
 import { databaseFolder } from "@/server/database/postgres-place";
 import type { Log } from "@/server/log";
 import { type Ending, endAll } from "@/server/shut-down";
+import { claimDataDirectory, processUsing } from "@/server/start/data-directory";
 
 type Source = Pick<Config, "dataDir" | "databaseUrl">;
 /** How to reach a database, and how many seconds it may take to answer. */

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import pg from "pg";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { startSmallConsole, temporaryFolder } from "@/server/backup/testing/small-console";
-import { bundleCommandLine, bundleConsole } from "@/server/bundles";
+import { bundleCommandLine, bundleConsole } from "@/server/build/bundles";
 import { initdbFolder, initdbProcesses } from "@/server/database/orphaned-initdb";
 import { eventually } from "@/server/testing/console-under-test";
 

@@ -16,7 +16,7 @@ import {
   startSmallConsole,
   temporaryFolder,
 } from "@/server/backup/testing/small-console";
-import { claimDataDirectory } from "@/server/data-directory";
+import { claimDataDirectory } from "@/server/start/data-directory";
 
 describe("backup and restore", { timeout: 60_000 }, () => {
   let folder: string;

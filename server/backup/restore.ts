@@ -11,12 +11,12 @@ import { MANIFEST, type Manifest, readManifest } from "@/server/backup/manifest"
 import { Refusal } from "@/server/backup/refusal";
 import { holdsData, moveData, removeData } from "@/server/backup/target";
 import type { Config } from "@/server/config";
-import { claimDataDirectory, processUsing } from "@/server/data-directory";
 import { type Migration, migrationsIn } from "@/server/database/migrations";
 import { authorityIsSealed, SealedCertificates } from "@/server/identity/sealed-certificates";
 import { openSecretsKey } from "@/server/identity/secrets-key";
 import type { Log } from "@/server/log";
 import type { Ending } from "@/server/shut-down";
+import { claimDataDirectory, processUsing } from "@/server/start/data-directory";
 
 type Target = Pick<Config, "dataDir" | "databaseUrl" | "secretsKeyFile">;
 

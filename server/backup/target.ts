@@ -2,11 +2,11 @@ import { existsSync, renameSync } from "node:fs";
 import { lstat, readdir, rm, stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { Refusal } from "@/server/backup/refusal";
-import { processUsing } from "@/server/data-directory";
 import { endOrphanedInitdb } from "@/server/database/orphaned-initdb";
 import { endOrphanedPostgres } from "@/server/database/orphaned-postgres";
 import { databaseFolder } from "@/server/database/postgres-place";
 import type { Log } from "@/server/log";
+import { processUsing } from "@/server/start/data-directory";
 
 /**
  * Whether there is data in the way of a restore to this directory.

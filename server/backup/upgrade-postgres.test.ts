@@ -6,10 +6,10 @@ import { releasedText } from "@/released/snapshot";
 import { consoleContents, databaseContents, releasedConsole } from "@/server/backup/testing/released-console";
 import { consoleIn, log, migrations, temporaryFolder } from "@/server/backup/testing/small-console";
 import { upgradePostgres, withPostgres } from "@/server/backup/upgrade-postgres";
-import { claimDataDirectory } from "@/server/data-directory";
 import { majorOf, nextDatabase } from "@/server/database/database-folders";
 import { type PostgresPlace, preparePostgresPlace } from "@/server/database/postgres-place";
 import { POSTGRES_MAJOR } from "@/server/database/postgres-programs";
+import { claimDataDirectory } from "@/server/start/data-directory";
 import { ConsoleUnderTest } from "@/server/testing/console-under-test";
 
 const binariesOf = (major: number) => `/usr/lib/postgresql/${major}/bin`;

@@ -17,7 +17,7 @@ import { databaseFolder, type PostgresPlace, preparePostgresPlace } from "@/serv
 import { POSTGRES_MAJOR } from "@/server/database/postgres-programs";
 import type { Log } from "@/server/log";
 import { type Ending, endAll } from "@/server/shut-down";
-import { StartFault } from "@/server/start-fault";
+import { StartFault } from "@/server/start/start-fault";
 
 /**
  * Migrates the embedded database if an earlier major version of Postgres made it: the old programs write a backup, and the new

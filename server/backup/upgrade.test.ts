@@ -36,7 +36,7 @@ describe("an upgrade of a released console", { timeout: 180_000 }, () => {
         const holder = new pg.Client({ connectionString: databaseUrl });
         await holder.connect();
         await holder.query(`BEGIN; LOCK TABLE "Cluster" IN ${lock} MODE`);
-        const child = spawn(process.execPath, ["--import", "tsx", "server/main.ts"], {
+        const child = spawn(process.execPath, ["--import", "tsx", "server/start/main.ts"], {
           env: {
             PATH: process.env.PATH,
             NODE_ENV: "development" as const,

@@ -6,8 +6,8 @@ import { compile } from "@/compiler/compile";
 import { definitionOfPlan } from "@/compiler/plan/definition-of-plan";
 import { clusterPlanSchema } from "@/protocol/cluster-plan";
 import { ProblemError } from "@/protocol/problem";
+import { bundleConsole } from "@/server/build/bundles";
 import { builtWorker } from "@/server/built-worker";
-import { bundleConsole } from "@/server/bundles";
 import { cibComparer, compareHere } from "@/server/clusters/compare-cib";
 
 const plan = JSON.parse(await readFile("compiler/golden/two-nodes.json", "utf8"));

@@ -4,9 +4,9 @@ import { AuditLog } from "@/server/audit/audit-log";
 import { Refusal } from "@/server/backup/refusal";
 import { type CommandParts, requireConsoleUser, withPrisma } from "@/server/commands/with-prisma";
 import { readConfig } from "@/server/config";
-import { processUsing } from "@/server/data-directory";
 import { createInvitations } from "@/server/identity/invitations";
 import { removeSecondFactor } from "@/server/identity/people";
+import { processUsing } from "@/server/start/data-directory";
 
 /** No user can have this name. */
 const AUTHOR = "(command line)";

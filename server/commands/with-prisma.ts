@@ -4,11 +4,11 @@ import { auditKeyFile } from "@/server/audit/verify-audit";
 import { connect, findConsoleDatabase } from "@/server/backup/console-database";
 import { Refusal } from "@/server/backup/refusal";
 import type { Config } from "@/server/config";
-import { processUsing } from "@/server/data-directory";
 import { PrismaClient } from "@/server/database/generated/client";
 import { createLog, type Log } from "@/server/log";
 import { type Ending, endAll } from "@/server/shut-down";
-import { userName } from "@/server/system-users";
+import { processUsing } from "@/server/start/data-directory";
+import { userName } from "@/server/start/system-users";
 
 export interface CommandParts {
   prisma: PrismaClient;

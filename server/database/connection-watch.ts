@@ -2,7 +2,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import pg from "pg";
 import { connectionFault } from "@/server/database/connection-fault";
 import type { Log } from "@/server/log";
-import { StartFault } from "@/server/start-fault";
+import { StartFault } from "@/server/start/start-fault";
 
 const ASK_EVERY_MS = 1000;
 const RETRY_EVERY_MS = 250;

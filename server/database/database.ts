@@ -10,7 +10,7 @@ import { PrismaClient } from "@/server/database/generated/client";
 import { migrate, type Upgrade } from "@/server/database/migrations";
 import { SlowGrowingPool } from "@/server/database/slow-growing-pool";
 import type { Log } from "@/server/log";
-import { StartFault } from "@/server/start-fault";
+import { StartFault } from "@/server/start/start-fault";
 
 /**
  * The database as the rest of the console uses it. While it is down, `prisma` rejects; ask {@link Database.require}

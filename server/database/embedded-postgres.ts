@@ -10,7 +10,7 @@ import { endOrphanedPostgres } from "@/server/database/orphaned-postgres";
 import { databaseFolder, type PostgresPlace, preparePostgresPlace } from "@/server/database/postgres-place";
 import { POSTGRES_MAJOR } from "@/server/database/postgres-programs";
 import type { Log } from "@/server/log";
-import { StartFault } from "@/server/start-fault";
+import { StartFault } from "@/server/start/start-fault";
 
 const run = promisify(execFile);
 const environment = { PATH: "/usr/bin:/bin", LC_ALL: "C.UTF-8", TZ: "UTC", NODE_ENV: "production" } as const;

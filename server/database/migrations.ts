@@ -3,7 +3,7 @@ import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { ClientBase } from "pg";
 import type { Log } from "@/server/log";
-import { StartFault } from "@/server/start-fault";
+import { StartFault } from "@/server/start/start-fault";
 
 /** The advisory lock that Prisma's own migration engine takes, so that both never migrate at once. */
 export const PRISMA_LOCK = 72707369;

@@ -6,8 +6,8 @@ import { dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { findPostgres, type PostgresPrograms, SYSTEM_HOME } from "@/server/database/postgres-programs";
 import type { Log } from "@/server/log";
-import { StartFault } from "@/server/start-fault";
-import { findUser } from "@/server/system-users";
+import { StartFault } from "@/server/start/start-fault";
+import { findUser } from "@/server/start/system-users";
 
 const run = promisify(execFile);
 /** Runs Postgres if the console runs as root. */

@@ -2,7 +2,7 @@ import { stat } from "node:fs/promises";
 import { join } from "node:path";
 import { findNpmPostgres } from "@/server/database/npm-postgres";
 import { programFolder } from "@/server/program-folder";
-import { StartFault } from "@/server/start-fault";
+import { StartFault } from "@/server/start/start-fault";
 
 /** Data of an earlier major version is migrated at the start (server/backup/upgrade-postgres.ts). */
 export const POSTGRES_MAJOR = 18;

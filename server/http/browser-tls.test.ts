@@ -10,7 +10,7 @@ import { readConfig } from "@/server/config";
 import { keepCertificate } from "@/server/http/browser-tls";
 import { derOf, fingerprintOf, makeAuthority, makeServerCertificate } from "@/server/identity/certificates";
 import type { Log } from "@/server/log";
-import { portOf } from "@/server/ports";
+import { portOf } from "@/server/start/ports";
 import { ConsoleUnderTest, eventually, PASSWORD } from "@/server/testing/console-under-test";
 
 describe("the way from browsers to the console", () => {

@@ -2,7 +2,7 @@ import { createServer } from "node:http";
 import { connect } from "node:net";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { answerClientError } from "@/server/http/client-error";
-import { portOf } from "@/server/ports";
+import { portOf } from "@/server/start/ports";
 
 const limits = { headersTimeout: 100, requestTimeout: 100, connectionsCheckingInterval: 20 };
 const server = createServer(limits, (_, response) => response.end()).on("clientError", answerClientError);

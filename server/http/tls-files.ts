@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { createSecureContext } from "node:tls";
 import { utf16EncodingOf } from "@/protocol/utf-16";
 import { certificatesIn, tidyPem } from "@/server/pem";
-import { StartFault } from "@/server/start-fault";
+import { StartFault } from "@/server/start/start-fault";
 
 /** What TLS is spoken with. */
 export interface TlsIdentity {

@@ -6,8 +6,8 @@ import type { FirstSignIn } from "@/server/identity/first-sign-in";
 import { credentialsOf } from "@/server/identity/invitations";
 import { PASSWORD_MIN, passwordFault } from "@/server/identity/password-policy";
 import { hashPassword } from "@/server/identity/sign-in";
-import { isOutputStored } from "@/server/journal";
-import { StartFault } from "@/server/start-fault";
+import { isOutputStored } from "@/server/start/journal";
+import { StartFault } from "@/server/start/start-fault";
 
 /**
  * When there is no user yet, makes "admin", an owner. Its password is random, or the text of UNDERSTUDY_FIRST_PASSWORD_FILE;

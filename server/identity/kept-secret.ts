@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { readFile, writeFile } from "node:fs/promises";
-import { StartFault } from "@/server/start-fault";
+import { StartFault } from "@/server/start/start-fault";
 
 /** Random bytes that are made once and kept in a file only we may read. */
 export async function keptSecret(file: string, bytes: number): Promise<Buffer> {

@@ -2,7 +2,7 @@ import { stat } from "node:fs/promises";
 import type { Config } from "@/server/config";
 import { keptSecret } from "@/server/identity/kept-secret";
 import { authorityIsSealed } from "@/server/identity/sealed-certificates";
-import { StartFault } from "@/server/start-fault";
+import { StartFault } from "@/server/start/start-fault";
 
 const BYTES = 32;
 

@@ -15,7 +15,7 @@ import { LiveState } from "@/server/live/live-state";
 import { MANY_SERVERS, MAX_SERVERS } from "@/server/load/limits";
 import { LoadWatch } from "@/server/load/load-watch";
 import { createLog } from "@/server/log";
-import { closed, portOf } from "@/server/ports";
+import { closed, portOf } from "@/server/start/ports";
 import { connect, joinAs, makeRequest } from "@/server/testing/agent-under-test";
 import { ConsoleUnderTest, eventually } from "@/server/testing/console-under-test";
 import { joinedCluster } from "@/server/testing/joined-cluster";

@@ -1,6 +1,6 @@
 import type { Server } from "node:net";
 import { setTimeout as pause } from "node:timers/promises";
-import { type ListenOn, listen } from "@/server/ports";
+import { type ListenOn, listen } from "@/server/start/ports";
 
 /** Pages retry every two seconds. */
 const HEAD_START = { aboveServers: 1000, ms: 4000 };

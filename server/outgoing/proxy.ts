@@ -1,5 +1,5 @@
 import { BlockList, isIP } from "node:net";
-import { StartFault } from "@/server/start-fault";
+import { StartFault } from "@/server/start/start-fault";
 
 /** The HTTP proxy for connections to outside services. */
 export interface ProxySettings {

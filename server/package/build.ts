@@ -16,10 +16,10 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { build } from "esbuild";
+import { copyPackagedFiles } from "@/server/build/packaged-files";
 import { POSTGRES_MAJOR } from "@/server/database/postgres-programs";
 import { installRuntime } from "@/server/package/runtime";
 import { copyTracedPackages } from "@/server/package/traced-packages";
-import { copyPackagedFiles } from "@/server/packaged-files";
 import { programFolder } from "@/server/program-folder";
 
 const run = promisify(execFile);

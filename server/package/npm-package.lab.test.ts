@@ -8,7 +8,7 @@ import { command } from "@/lab/run-command";
 import { ConsoleClient } from "@/lab/stand/console-client";
 import { joinServers } from "@/lab/stand/join-servers";
 import { startCommand } from "@/lab/stand/started-command";
-import { processUsing } from "@/server/data-directory";
+import { processUsing } from "@/server/start/data-directory";
 
 const slow = { timeoutMs: 1_200_000 };
 

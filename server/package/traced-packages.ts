@@ -2,7 +2,7 @@ import { cpSync, existsSync } from "node:fs";
 import { cp, readdir, readFile, writeFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { join, relative } from "node:path";
-import { external } from "@/server/bundles";
+import { external } from "@/server/build/bundles";
 
 interface Trace {
   fileList: Set<string>;

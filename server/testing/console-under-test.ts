@@ -7,8 +7,8 @@ import type { Rights } from "@/protocol/role-order";
 import { readConfig } from "@/server/config";
 import { type RunningConsole, startConsole } from "@/server/console";
 import { createLog } from "@/server/log";
-import { portOf } from "@/server/ports";
 import type { Ending } from "@/server/shut-down";
+import { portOf } from "@/server/start/ports";
 
 export const PASSWORD = "correct horse battery";
 

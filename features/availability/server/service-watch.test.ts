@@ -3,7 +3,7 @@ import { createServer } from "node:http";
 import { describe, it, type TestContext } from "vitest";
 import { triedDefinition } from "@/compiler/editing/testing/bad-edits";
 import { ServiceWatch } from "@/features/availability/server/service-watch";
-import { portOf } from "@/server/ports";
+import { portOf } from "@/server/start/ports";
 import { eventually } from "@/server/testing/console-under-test";
 
 const id = { clusterId: "shop", group: "Web" };

@@ -2,7 +2,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { FeatureParts } from "@/server/feature-parts";
 import type { Ending } from "@/server/shut-down";
-import { StartFault } from "@/server/start-fault";
+import { StartFault } from "@/server/start/start-fault";
 
 const markIn = (dataDir: string) => join(dataDir, "moved-to");
 

@@ -1,12 +1,12 @@
 import { chmod, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { claimDataDirectory } from "@/server/data-directory";
 import { openDatabase } from "@/server/database/database";
 import { openCertificateAuthority } from "@/server/identity/certificate-authority";
 import { keptSecret } from "@/server/identity/kept-secret";
 import { openSecretsKey } from "@/server/identity/secrets-key";
 import { createLog } from "@/server/log";
+import { claimDataDirectory } from "@/server/start/data-directory";
 
 export const log = createLog("silent");
 export const migrations = "prisma/migrations";

@@ -1,5 +1,5 @@
 import { readFile, stat } from "node:fs/promises";
-import { StartFault } from "@/server/start-fault";
+import { StartFault } from "@/server/start/start-fault";
 
 /** The client's secret from its file, which nobody but its owner may read. @throws StartFault naming the file that will not do */
 export async function readClientSecret(file: string): Promise<string> {

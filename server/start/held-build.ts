@@ -1,6 +1,6 @@
 import { readdir, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
-import { copyPackagedFiles } from "@/server/packaged-files";
+import { copyPackagedFiles } from "@/server/build/packaged-files";
 import { isCheckout } from "@/server/program-folder";
 import type { Ending } from "@/server/shut-down";
 

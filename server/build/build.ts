@@ -1,8 +1,8 @@
 import { spawn } from "node:child_process";
 import { existsSync } from "node:fs";
 import { mkdir, writeFile } from "node:fs/promises";
-import { type BuildPart, isBuilt, sourceStamp, stampFile } from "@/server/build-stamp";
-import { bundleCommandLine, bundleConsole } from "@/server/bundles";
+import { type BuildPart, isBuilt, sourceStamp, stampFile } from "@/server/build/build-stamp";
+import { bundleCommandLine, bundleConsole } from "@/server/build/bundles";
 import { installPostgres } from "@/server/database/install-postgres";
 
 /**

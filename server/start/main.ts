@@ -3,11 +3,11 @@ import { join } from "node:path";
 import { readConfig } from "@/server/config";
 import { startConsole } from "@/server/console";
 import { keepPrograms } from "@/server/database/kept-programs";
-import { holdBuild } from "@/server/held-build";
 import { createLog } from "@/server/log";
 import { isCheckout, programFolder } from "@/server/program-folder";
 import { type Ending, endAll, endOnSignals } from "@/server/shut-down";
-import { exitCodeOf, StartFault } from "@/server/start-fault";
+import { holdBuild } from "@/server/start/held-build";
+import { exitCodeOf, StartFault } from "@/server/start/start-fault";
 
 /**
  * The console process: `node dist/server.mjs` and `understudy serve`, or its sources in `npm run dev`. It can be started

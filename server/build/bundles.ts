@@ -22,7 +22,7 @@ export const external = [
 
 /** By the name of the built file, which `files` in package.json must list. */
 export const consolePrograms = {
-  server: "server/main.ts",
+  server: "server/start/main.ts",
   commands: "server/commands/program.ts",
   drift: "server/clusters/drift-worker.ts",
   "drill-probe": "features/drills/server/probe-worker.ts",

@@ -2,8 +2,8 @@ import { constants } from "node:fs";
 import { access, mkdir, stat, statfs } from "node:fs/promises";
 import { join } from "node:path";
 import { databaseFolder, POSTGRES_USER } from "@/server/database/postgres-place";
-import { StartFault } from "@/server/start-fault";
-import { findUser, userName } from "@/server/system-users";
+import { StartFault } from "@/server/start/start-fault";
+import { findUser, userName } from "@/server/start/system-users";
 
 /** Only their owner may read them. */
 const keyFiles = [

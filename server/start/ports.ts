@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import type { Server } from "node:http";
 import { type AddressInfo, createServer, isIPv6, type Server as NetServer } from "node:net";
-import { StartFault } from "@/server/start-fault";
+import { StartFault } from "@/server/start/start-fault";
 
 /** After a restart all agents connect at once. Node's default is 511; Linux allows 4096 unless `somaxconn` is changed. */
 const BACKLOG = 4096;

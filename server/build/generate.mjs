@@ -22,7 +22,7 @@ const protocol = filesIn("protocol", "features");
 make(
   apiTypes,
   [...protocol, "server/http/openapi.ts"],
-  ["--import", "tsx", "server/write-client-types.ts", apiTypes],
+  ["--import", "tsx", "server/build/write-client-types.ts", apiTypes],
 );
 const manual = "components/help/generated/manual.json";
 const chapters = filesIn("docs/manual", "docs/reference");

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { consolePrograms } from "@/server/bundles";
+import { consolePrograms } from "@/server/build/bundles";
 
 test("the packages contain every program of the console", () => {
   const { files } = JSON.parse(readFileSync("package.json", "utf8"));

@@ -2,8 +2,8 @@ import type { Config } from "@/server/config";
 import { readIdentity } from "@/server/http/tls-files";
 import { readClientSecret } from "@/server/identity/provider/client-secret";
 import { openSecretsKey } from "@/server/identity/secrets-key";
-import { checkPorts, type ListenOn } from "@/server/ports";
-import { StartFault } from "@/server/start-fault";
+import { checkPorts, type ListenOn } from "@/server/start/ports";
+import { StartFault } from "@/server/start/start-fault";
 
 /** Where browsers and agents connect. */
 export const portsOf = (config: Pick<Config, "port" | "bind" | "agentPort" | "agentBind">) => ({

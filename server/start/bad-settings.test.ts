@@ -5,9 +5,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { readConfig } from "@/server/config";
-import { checkDataDirectory } from "@/server/data-directory-check";
 import { connectionFault } from "@/server/database/connection-fault";
-import { checkPorts, listen, portOf } from "@/server/ports";
+import { checkDataDirectory } from "@/server/start/data-directory-check";
+import { checkPorts, listen, portOf } from "@/server/start/ports";
 import { ConsoleUnderTest } from "@/server/testing/console-under-test";
 
 const isRoot = process.getuid?.() === 0;
@@ -183,7 +183,7 @@ describe("a data directory", () => {
 });
 
 it("the console prints the sentence without a stack trace, and ends with a code that systemd does not restart", async () => {
-  const child = spawn(process.execPath, ["--import", "tsx", "server/main.ts"], {
+  const child = spawn(process.execPath, ["--import", "tsx", "server/start/main.ts"], {
     env: { ...process.env, UNDERSTUDY_PORT: "https" },
   });
   let said = "";
