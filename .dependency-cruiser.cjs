@@ -18,7 +18,10 @@ const only = (folder, allowed) => ({
 const featurePart = (part, allowed) => ({
   name: `${part}-of-features-imports-only-${allowed.join("-and-")}`,
   severity: "error",
-  from: { path: [`^features/${part}`, `^features/[^/]+/${part}`], pathNot: "\\.test\\.tsx?$" },
+  from: {
+    path: [`^features/${part}`, `^features/[^/]+/${part}`, `^features/storage/[^/]+/${part}`],
+    pathNot: "\\.test\\.tsx?$",
+  },
   to: {
     path: "^(app|components|server|agent|protocol|compiler|cli|lab|e2e|bench)/",
     pathNot: `^(${allowed.join("|")})/`,
@@ -60,8 +63,16 @@ module.exports = {
     {
       name: "features-know-only-each-others-protocol",
       severity: "error",
+      comment: "The features in storage/ count as one.",
       from: { path: "^features/([^/]+)/", pathNot: "\\.test\\.tsx?$" },
-      to: { path: "^features/[^/]+/", pathNot: "^features/($1/|[^/]+/protocol\\.ts$)" },
+      to: {
+        path: "^features/[^/]+/",
+        pathNot: [
+          "^features/$1/",
+          "^features/[^/]+/protocol\\.ts$",
+          "^features/storage/[^/]+/protocol\\.ts$",
+        ],
+      },
     },
     only("lab", ["protocol", "compiler", "cli"]),
     only("e2e", ["protocol", "lab", "bench"]),

@@ -64,7 +64,7 @@ export async function buildAgent(outDir: string): Promise<{ bundle: string; deb:
 async function featureFiles(folder: "units" | "ocf" | "ocf-lib" | "sbin"): Promise<string[]> {
   const files = await readdir(join(root, "features"), { recursive: true });
   return files
-    .filter((file) => new RegExp(`^[^/]+/agent/${folder}/`).test(file))
+    .filter((file) => file.includes(`/agent/${folder}/`))
     .map((file) => join(root, "features", file));
 }
 

@@ -37,8 +37,11 @@ function names(word: string, { part, path }: TestFile): boolean {
   return partNames.some((name) => name === word) ? part === word : path.includes(word);
 }
 
-/** At most two levels, because a feature's tests lie above its `agent/`, `server/` and `ui/`. */
-const folderOf = (path: string): string => path.split("/").slice(0, -1).slice(0, 2).join("/");
+/** At most a feature's level, because its tests lie above its `agent/`, `server/` and `ui/`. */
+function folderOf(path: string): string {
+  const levels = path.startsWith("features/storage/") ? 3 : 2;
+  return path.split("/").slice(0, -1).slice(0, levels).join("/");
+}
 
 /**
  * Share `K/N` of the tests. Files are dealt in turn, kind by kind, so that the shards take about equally long. The first has

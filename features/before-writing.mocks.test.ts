@@ -2,18 +2,18 @@ import { hostname } from "node:os";
 import { expect, it, vi } from "vitest";
 import { requireEmpty } from "@/agent/disks/empty-disk";
 import { runCommand } from "@/agent/run-command";
-import { newDiskExecutors } from "@/features/replicated-disks/agent/disk-tasks";
-import { upkeepExecutors } from "@/features/replicated-disks/agent/upkeep-tasks";
-import { sharedDiskExecutors } from "@/features/shared-disks/agent/volume-tasks";
+import { newDiskExecutors } from "@/features/storage/replicated-disks/agent/disk-tasks";
+import { upkeepExecutors } from "@/features/storage/replicated-disks/agent/upkeep-tasks";
+import { sharedDiskExecutors } from "@/features/storage/shared-disks/agent/volume-tasks";
 
 vi.mock("@/agent/run-command");
 vi.mock("@/agent/disks/empty-disk");
 vi.mock("@/agent/disks/persistent-name");
 vi.mock("@/agent/disks/unfinished-disks");
 vi.mock("@/agent/pacemaker/crm-resource", () => ({ waitUntilSettled: async () => {} }));
-vi.mock("@/features/replicated-disks/agent/disk-check");
-vi.mock("@/features/replicated-disks/agent/own-file");
-vi.mock("@/features/replicated-disks/agent/volumes", () => ({ volumesIfUp: async () => [] }));
+vi.mock("@/features/storage/replicated-disks/agent/disk-check");
+vi.mock("@/features/storage/replicated-disks/agent/own-file");
+vi.mock("@/features/storage/replicated-disks/agent/volumes", () => ({ volumesIfUp: async () => [] }));
 
 const device = "/dev/none";
 const input = {

@@ -5,7 +5,6 @@ import { checkCloudEdits } from "@/features/cloud/compiler/cloud-edits";
 import { databaseClaims } from "@/features/database-replication/compiler/database-claims";
 import { checkOtherEdits, requireNoDiskWitness } from "@/features/disk-witness/compiler/disk-witness-checks";
 import { withDiskWitness } from "@/features/disk-witness/compiler/edit-disk-witness";
-import { targetClaims } from "@/features/iscsi-target/compiler/target-claims";
 import { farmClaims } from "@/features/load-balancing/compiler/farm-claims";
 import { farmsOnNodes } from "@/features/load-balancing/compiler/follow-nodes";
 import { pairConflicts, partnerFields, withPartner } from "@/features/mutual-standby/compiler/pairs";
@@ -13,22 +12,23 @@ import { withCapacity, withPriority } from "@/features/priorities/compiler/edit-
 import { priorityFields } from "@/features/priorities/compiler/read-priorities";
 import { failuresWithRoom, priorityConflicts } from "@/features/priorities/compiler/room";
 import type { ApplicationKind } from "@/features/protocol";
-import { withSiteRolesOf } from "@/features/remote-site/compiler/keep-role";
-import { changesLink } from "@/features/remote-site/compiler/link-changes";
-import { siteClaims } from "@/features/remote-site/compiler/site-claims";
-import { replicatedDiskClaims } from "@/features/replicated-disks/compiler/disk-claims";
-import { disksOnNodes } from "@/features/replicated-disks/compiler/follow-nodes";
 import { placementConflicts } from "@/features/rule-conflicts/compiler/placement-conflicts";
-import { sharedDiskClaims } from "@/features/shared-disks/compiler/shared-disk-claims";
-import { changesExport, withExportsOf } from "@/features/snapshots/compiler/export-settings";
-import { folderClaims } from "@/features/synced-folders/compiler/folder-claims";
-import { folderDangers } from "@/features/synced-folders/compiler/folder-dangers";
+import { targetClaims } from "@/features/storage/iscsi-target/compiler/target-claims";
+import { withSiteRolesOf } from "@/features/storage/remote-site/compiler/keep-role";
+import { changesLink } from "@/features/storage/remote-site/compiler/link-changes";
+import { siteClaims } from "@/features/storage/remote-site/compiler/site-claims";
+import { replicatedDiskClaims } from "@/features/storage/replicated-disks/compiler/disk-claims";
+import { disksOnNodes } from "@/features/storage/replicated-disks/compiler/follow-nodes";
+import { sharedDiskClaims } from "@/features/storage/shared-disks/compiler/shared-disk-claims";
+import { changesExport, withExportsOf } from "@/features/storage/snapshots/compiler/export-settings";
+import { folderClaims } from "@/features/storage/synced-folders/compiler/folder-claims";
+import { folderDangers } from "@/features/storage/synced-folders/compiler/folder-dangers";
 import {
   asksLess,
   keepsFewerVersions,
   withFolderLimitsOf,
-} from "@/features/synced-folders/compiler/folder-limits";
-import { foldersOnNodes } from "@/features/synced-folders/compiler/follow-nodes";
+} from "@/features/storage/synced-folders/compiler/folder-limits";
+import { foldersOnNodes } from "@/features/storage/synced-folders/compiler/follow-nodes";
 import type { Definition } from "@/protocol/definition";
 
 /** What features add to the compiler: pure functions. One line per feature in each list. */
@@ -81,7 +81,7 @@ export const featureOutcomes = {
   "discard-versions": keepsFewerVersions,
   "apply-folder-change": asksLess,
 } as const;
-export { withRequestedFolderLimits } from "@/features/synced-folders/compiler/folder-limits";
+export { withRequestedFolderLimits } from "@/features/storage/synced-folders/compiler/folder-limits";
 
 /** Decisions with a fence device of their own: *Go Back* keeps them where it keeps fencing. */
 export const fencingDecisions = ({ diskWitness }: Definition) => ({ diskWitness });

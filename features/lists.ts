@@ -1,4 +1,4 @@
-import { diskColumnWidths, diskList } from "@/features/storage/list";
+import { diskColumnWidths, diskList } from "@/features/storage/disks/list";
 
 /** Lists of objects that features show, in the same rows as the platform's. One line per feature in each list. */
 

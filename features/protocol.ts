@@ -86,12 +86,6 @@ import { drillApi, drillAudit, type SharedSchemas } from "@/features/drills/prot
 import { drillPackages, drillTasks } from "@/features/drills/protocol-faults";
 import { commandApi, commandAudit } from "@/features/equivalent-commands/protocol";
 import { failoverCostApi } from "@/features/failover-cost/protocol";
-import {
-  targetCancellations,
-  targetOperations,
-  targetReport,
-  targetTasks,
-} from "@/features/iscsi-target/protocol";
 import { farmPage } from "@/features/load-balancing/page";
 import {
   farmApi,
@@ -149,6 +143,28 @@ import {
   priorityEdits,
   priorityRemedies,
 } from "@/features/priorities/protocol";
+import { retentionApi, retentionAudit } from "@/features/retention/protocol";
+import { conflictApi } from "@/features/rule-conflicts/protocol";
+import {
+  scheduledMoveApi,
+  scheduledMoveAttention,
+  scheduledMoveAudit,
+  scheduledMoveRemedies,
+} from "@/features/scheduled-moves/protocol";
+import { storagePage } from "@/features/storage/disks/page";
+import {
+  storageCancellations,
+  storageOperations,
+  storagePackages,
+  storageReport,
+  storageTasks,
+} from "@/features/storage/disks/protocol";
+import {
+  targetCancellations,
+  targetOperations,
+  targetReport,
+  targetTasks,
+} from "@/features/storage/iscsi-target/protocol";
 import {
   remoteSiteApi,
   remoteSiteAttention,
@@ -158,7 +174,7 @@ import {
   remoteSiteReport,
   remoteSiteState,
   remoteSiteTasks,
-} from "@/features/remote-site/protocol";
+} from "@/features/storage/remote-site/protocol";
 import {
   DRBD_CONSTRAINT,
   drbdReport,
@@ -169,26 +185,18 @@ import {
   replicatedDiskRemedies,
   replicatedDiskState,
   replicatedDiskTasks,
-} from "@/features/replicated-disks/protocol";
+} from "@/features/storage/replicated-disks/protocol";
 import {
   newDiskCancellations,
   newDiskOperations,
   newDiskPackages,
   newDiskTasks,
-} from "@/features/replicated-disks/protocol-new-disk";
+} from "@/features/storage/replicated-disks/protocol-new-disk";
 import {
   upkeepCancellations,
   upkeepOperations,
   upkeepTasks,
-} from "@/features/replicated-disks/protocol-upkeep";
-import { retentionApi, retentionAudit } from "@/features/retention/protocol";
-import { conflictApi } from "@/features/rule-conflicts/protocol";
-import {
-  scheduledMoveApi,
-  scheduledMoveAttention,
-  scheduledMoveAudit,
-  scheduledMoveRemedies,
-} from "@/features/scheduled-moves/protocol";
+} from "@/features/storage/replicated-disks/protocol-upkeep";
 import {
   iscsiReport,
   sharedDiskAttention,
@@ -197,7 +205,7 @@ import {
   sharedDiskPackages,
   sharedDiskState,
   sharedDiskTasks,
-} from "@/features/shared-disks/protocol";
+} from "@/features/storage/shared-disks/protocol";
 import {
   snapshotAttention,
   snapshotCancellations,
@@ -207,15 +215,7 @@ import {
   snapshotReport,
   snapshotState,
   snapshotTasks,
-} from "@/features/snapshots/protocol";
-import { storagePage } from "@/features/storage/page";
-import {
-  storageCancellations,
-  storageOperations,
-  storagePackages,
-  storageReport,
-  storageTasks,
-} from "@/features/storage/protocol";
+} from "@/features/storage/snapshots/protocol";
 import {
   folderApi,
   folderAttention,
@@ -228,7 +228,7 @@ import {
   folderState,
   folderTasks,
   PLACEMENT_PREFIX,
-} from "@/features/synced-folders/protocol";
+} from "@/features/storage/synced-folders/protocol";
 
 /** What features add to the protocol. One line per feature in each list. */
 

@@ -42,9 +42,6 @@ import { deleteDrillSchedules } from "@/features/drills/server/drill-store";
 import { drillOperations, plannedDrills, startDrills } from "@/features/drills/server/drills";
 import { commandHandlers } from "@/features/equivalent-commands/server/command-handlers";
 import { failoverCostHandlers, failoverCosts } from "@/features/failover-cost/server/failover-costs";
-import { targetLifecycle } from "@/features/iscsi-target/server/lifecycle";
-import { requireNoInitiators } from "@/features/iscsi-target/server/require-no-initiators";
-import { targetOperations } from "@/features/iscsi-target/server/target-operations";
 import { farmHandlers } from "@/features/load-balancing/server/farm-handlers";
 import { farmOperations } from "@/features/load-balancing/server/farm-operations";
 import { farmsPart, farmTroubles } from "@/features/load-balancing/server/farm-state";
@@ -79,22 +76,6 @@ import {
 import { groupsWithoutRoom } from "@/features/priorities/compiler/room";
 import { capacitySettings, noCapacity, priorityHandlers } from "@/features/priorities/server/priorities";
 import type { ApplicationKind } from "@/features/protocol";
-import { siteLifecycle } from "@/features/remote-site/server/lifecycle";
-import { remoteSiteOperations } from "@/features/remote-site/server/remote-site-operations";
-import { remoteLinksPart } from "@/features/remote-site/server/remote-site-state";
-import { watchRemoteSites } from "@/features/remote-site/server/remote-site-troubles";
-import { siteHandlers } from "@/features/remote-site/server/site-handlers";
-import { termRecords } from "@/features/remote-site/server/term-records";
-import { groupsOnDisk } from "@/features/replicated-disks/model/drbd-resources";
-import { copyHandlers } from "@/features/replicated-disks/server/copy-handlers";
-import { replicatedDiskOperations } from "@/features/replicated-disks/server/data-operations";
-import { deleteDiskOperations } from "@/features/replicated-disks/server/delete-disk";
-import { diskNotProtected } from "@/features/replicated-disks/server/disk-not-protected";
-import { replicatedDiskLifecycle } from "@/features/replicated-disks/server/lifecycle";
-import { newDiskOperations } from "@/features/replicated-disks/server/new-disk";
-import { replicatedDisksPart } from "@/features/replicated-disks/server/replicated-disk-state";
-import { shortTimeouts } from "@/features/replicated-disks/server/short-timeouts";
-import { upkeepOperations } from "@/features/replicated-disks/server/upkeep-operations";
 import { keptFrom, retentionHandlers, startRetention } from "@/features/retention/server/retention";
 import { conflictHandlers } from "@/features/rule-conflicts/server/conflict-handlers";
 import {
@@ -103,28 +84,47 @@ import {
   scheduledMoveHandlers,
   startScheduledMoves,
 } from "@/features/scheduled-moves/server/scheduled-moves";
-import { reservationOperations } from "@/features/shared-disks/server/fence-by-reservations";
-import { iscsiOperations } from "@/features/shared-disks/server/iscsi-operations";
-import { sharedDiskLifecycle } from "@/features/shared-disks/server/lifecycle";
-import { newSharedDiskOperations } from "@/features/shared-disks/server/new-shared-disk";
-import { diskUnreachable, sharedDisksPart } from "@/features/shared-disks/server/shared-disk-state";
-import { halfRestored } from "@/features/snapshots/server/half-restored";
-import { snapshotOperations } from "@/features/snapshots/server/snapshot-operations";
-import { snapshotDisksPart } from "@/features/snapshots/server/snapshot-state";
-import { snapshotsAtRisk } from "@/features/snapshots/server/snapshots-at-risk";
-import { requireUnusedDisks } from "@/features/storage/server/require-unused-disks";
-import { storageOperations } from "@/features/storage/server/rescan-disks";
-import { undoSetUpOperations } from "@/features/storage/server/undo-set-up";
-import { folderHandlers } from "@/features/synced-folders/server/compare-folder";
-import { folderOperations } from "@/features/synced-folders/server/folder-operations";
+import { requireUnusedDisks } from "@/features/storage/disks/server/require-unused-disks";
+import { storageOperations } from "@/features/storage/disks/server/rescan-disks";
+import { undoSetUpOperations } from "@/features/storage/disks/server/undo-set-up";
+import { targetLifecycle } from "@/features/storage/iscsi-target/server/lifecycle";
+import { requireNoInitiators } from "@/features/storage/iscsi-target/server/require-no-initiators";
+import { targetOperations } from "@/features/storage/iscsi-target/server/target-operations";
+import { siteLifecycle } from "@/features/storage/remote-site/server/lifecycle";
+import { remoteSiteOperations } from "@/features/storage/remote-site/server/remote-site-operations";
+import { remoteLinksPart } from "@/features/storage/remote-site/server/remote-site-state";
+import { watchRemoteSites } from "@/features/storage/remote-site/server/remote-site-troubles";
+import { siteHandlers } from "@/features/storage/remote-site/server/site-handlers";
+import { termRecords } from "@/features/storage/remote-site/server/term-records";
+import { groupsOnDisk } from "@/features/storage/replicated-disks/model/drbd-resources";
+import { copyHandlers } from "@/features/storage/replicated-disks/server/copy-handlers";
+import { replicatedDiskOperations } from "@/features/storage/replicated-disks/server/data-operations";
+import { deleteDiskOperations } from "@/features/storage/replicated-disks/server/delete-disk";
+import { diskNotProtected } from "@/features/storage/replicated-disks/server/disk-not-protected";
+import { replicatedDiskLifecycle } from "@/features/storage/replicated-disks/server/lifecycle";
+import { newDiskOperations } from "@/features/storage/replicated-disks/server/new-disk";
+import { replicatedDisksPart } from "@/features/storage/replicated-disks/server/replicated-disk-state";
+import { shortTimeouts } from "@/features/storage/replicated-disks/server/short-timeouts";
+import { upkeepOperations } from "@/features/storage/replicated-disks/server/upkeep-operations";
+import { reservationOperations } from "@/features/storage/shared-disks/server/fence-by-reservations";
+import { iscsiOperations } from "@/features/storage/shared-disks/server/iscsi-operations";
+import { sharedDiskLifecycle } from "@/features/storage/shared-disks/server/lifecycle";
+import { newSharedDiskOperations } from "@/features/storage/shared-disks/server/new-shared-disk";
+import { diskUnreachable, sharedDisksPart } from "@/features/storage/shared-disks/server/shared-disk-state";
+import { halfRestored } from "@/features/storage/snapshots/server/half-restored";
+import { snapshotOperations } from "@/features/storage/snapshots/server/snapshot-operations";
+import { snapshotDisksPart } from "@/features/storage/snapshots/server/snapshot-state";
+import { snapshotsAtRisk } from "@/features/storage/snapshots/server/snapshots-at-risk";
+import { folderHandlers } from "@/features/storage/synced-folders/server/compare-folder";
+import { folderOperations } from "@/features/storage/synced-folders/server/folder-operations";
 import {
   folderTroubles,
   syncedFoldersPart,
   watchedPathsPart,
-} from "@/features/synced-folders/server/folder-state";
-import { folderLifecycle } from "@/features/synced-folders/server/lifecycle";
-import { folderVersionHandlers } from "@/features/synced-folders/server/list-versions";
-import { publishFolders } from "@/features/synced-folders/server/publish-folders";
+} from "@/features/storage/synced-folders/server/folder-state";
+import { folderLifecycle } from "@/features/storage/synced-folders/server/lifecycle";
+import { folderVersionHandlers } from "@/features/storage/synced-folders/server/list-versions";
+import { publishFolders } from "@/features/storage/synced-folders/server/publish-folders";
 import type { DeleteWithCluster } from "@/server/clusters/definition-store";
 import type { FeatureConclusions } from "@/server/clusters/state-parts";
 import type { FeatureOperationParts, FeatureParts } from "@/server/feature-parts";

@@ -15,7 +15,6 @@ import { databaseVerbs } from "@/features/database-replication/ui/database-verbs
 import { definitionFileVerbs } from "@/features/definition-file/ui/definition-file-verbs";
 import { drillVerbs } from "@/features/drills/ui/drill-verbs";
 import { CostPanel } from "@/features/failover-cost/ui/cost-panel";
-import { targetVerbs } from "@/features/iscsi-target/ui/iscsi-target-verbs";
 import { farmVerbs } from "@/features/load-balancing/ui/farm-verbs";
 import { logVerbs } from "@/features/logs/ui/log-verbs";
 import { maintenanceWindowVerbs } from "@/features/maintenance-windows/ui/window-verbs";
@@ -26,16 +25,17 @@ import { PendingNotice } from "@/features/pending-changes/ui/pending-notice";
 import { performanceVerbs } from "@/features/performance/ui/performance-verbs";
 import { planningVerbs } from "@/features/planning/ui/planning-verbs";
 import { priorityVerbs } from "@/features/priorities/ui/priority-verbs";
-import { remoteSiteVerbs } from "@/features/remote-site/ui/remote-site-verbs";
-import { diskVerbs } from "@/features/replicated-disks/ui/disk-verbs";
-import { ReplicatedDiskLines } from "@/features/replicated-disks/ui/replicated-disk-lines";
-import { upkeepVerbs } from "@/features/replicated-disks/ui/upkeep-verbs";
 import { retentionVerbs } from "@/features/retention/ui/retention-verbs";
 import { scheduledMoveVerbs } from "@/features/scheduled-moves/ui/move-verbs";
-import { sharedDiskVerbs } from "@/features/shared-disks/ui/shared-disk-verbs";
-import { snapshotVerbs } from "@/features/snapshots/ui/snapshot-verbs";
-import { storageVerbs } from "@/features/storage/ui/storage-verbs";
-import { folderVerbs } from "@/features/synced-folders/ui/folder-verbs";
+import { storageVerbs } from "@/features/storage/disks/ui/storage-verbs";
+import { targetVerbs } from "@/features/storage/iscsi-target/ui/iscsi-target-verbs";
+import { remoteSiteVerbs } from "@/features/storage/remote-site/ui/remote-site-verbs";
+import { diskVerbs } from "@/features/storage/replicated-disks/ui/disk-verbs";
+import { ReplicatedDiskLines } from "@/features/storage/replicated-disks/ui/replicated-disk-lines";
+import { upkeepVerbs } from "@/features/storage/replicated-disks/ui/upkeep-verbs";
+import { sharedDiskVerbs } from "@/features/storage/shared-disks/ui/shared-disk-verbs";
+import { snapshotVerbs } from "@/features/storage/snapshots/ui/snapshot-verbs";
+import { folderVerbs } from "@/features/storage/synced-folders/ui/folder-verbs";
 
 /** What features add to the screens. One line per feature in each list. Pages and dialogs load on demand. */
 

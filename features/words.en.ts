@@ -50,7 +50,6 @@ import {
 } from "@/features/drills/words.en";
 import { commandPhrases, equivalentCommands } from "@/features/equivalent-commands/words.en";
 import { costPhrases, failoverCost } from "@/features/failover-cost/words.en";
-import { iscsiTarget, targetOperationTypes, targetPhrases } from "@/features/iscsi-target/words.en";
 import {
   farmOperationTypes,
   farmPages,
@@ -99,18 +98,6 @@ import {
   priorityPhrases,
   priorityRemedies,
 } from "@/features/priorities/words.en";
-import {
-  remoteSite,
-  remoteSiteOperationTypes,
-  remoteSitePhrases,
-  remoteSiteRemedies,
-} from "@/features/remote-site/words.en";
-import {
-  replicatedDiskOperationTypes,
-  replicatedDiskPhrases,
-  replicatedDiskRemedies,
-  replicatedDisks,
-} from "@/features/replicated-disks/words.en";
 import { retention, retentionActions, retentionPages } from "@/features/retention/words.en";
 import { conflictPhrases, ruleConflicts } from "@/features/rule-conflicts/words.en";
 import {
@@ -119,26 +106,43 @@ import {
   scheduledMoveRemedies,
   scheduledMoves,
 } from "@/features/scheduled-moves/words.en";
-import { sharedDiskOperationTypes, sharedDiskPhrases, sharedDisks } from "@/features/shared-disks/words.en";
-import {
-  snapshotOperationTypes,
-  snapshotPhrases,
-  snapshotRemedies,
-  snapshots,
-} from "@/features/snapshots/words.en";
 import {
   diskColumns,
   storage,
   storageOperationTypes,
   storagePages,
   storagePhrases,
-} from "@/features/storage/words.en";
+} from "@/features/storage/disks/words.en";
+import { iscsiTarget, targetOperationTypes, targetPhrases } from "@/features/storage/iscsi-target/words.en";
+import {
+  remoteSite,
+  remoteSiteOperationTypes,
+  remoteSitePhrases,
+  remoteSiteRemedies,
+} from "@/features/storage/remote-site/words.en";
+import {
+  replicatedDiskOperationTypes,
+  replicatedDiskPhrases,
+  replicatedDiskRemedies,
+  replicatedDisks,
+} from "@/features/storage/replicated-disks/words.en";
+import {
+  sharedDiskOperationTypes,
+  sharedDiskPhrases,
+  sharedDisks,
+} from "@/features/storage/shared-disks/words.en";
+import {
+  snapshotOperationTypes,
+  snapshotPhrases,
+  snapshotRemedies,
+  snapshots,
+} from "@/features/storage/snapshots/words.en";
 import {
   folderOperationTypes,
   folderPhrases,
   folderRemedies,
   syncedFolders,
-} from "@/features/synced-folders/words.en";
+} from "@/features/storage/synced-folders/words.en";
 
 /** Texts of features. One line per feature in each list. */
 

@@ -11,12 +11,12 @@ import { readCib } from "@/compiler/cib-model/read";
 import { writeCib } from "@/compiler/cib-model/write";
 import { readDatabases } from "@/features/database-replication/agent/read-databases";
 import { readFarms } from "@/features/load-balancing/agent/read-farms";
-import { readComparison } from "@/features/replicated-disks/agent/comparisons";
-import { readOwnFile } from "@/features/replicated-disks/agent/own-file";
-import { deviceIn, portIn, settingsIn } from "@/features/replicated-disks/compiler/edit-drbd-file";
-import { readSyncedFolders } from "@/features/synced-folders/agent/read-folders";
-import { readPeers } from "@/features/synced-folders/agent/unison";
-import { foldersOf, watchedPathsOf } from "@/features/synced-folders/compiler/folders";
+import { readComparison } from "@/features/storage/replicated-disks/agent/comparisons";
+import { readOwnFile } from "@/features/storage/replicated-disks/agent/own-file";
+import { deviceIn, portIn, settingsIn } from "@/features/storage/replicated-disks/compiler/edit-drbd-file";
+import { readSyncedFolders } from "@/features/storage/synced-folders/agent/read-folders";
+import { readPeers } from "@/features/storage/synced-folders/agent/unison";
+import { foldersOf, watchedPathsOf } from "@/features/storage/synced-folders/compiler/folders";
 import { REPLACED, releasedNodes, releasesWith } from "@/released/snapshot";
 
 /** The agent's code has fixed paths. They lead into this folder. Call only code that reads: other modules are not redirected. */
@@ -46,7 +46,7 @@ print(json.dumps({"name": node.name, "peers": node.peers, "otherPrimary": node.p
 
 const ownAgents = new Map(
   readdirSync("features", { recursive: true, encoding: "utf8" }).flatMap((file) => {
-    const name = /^[^/]+\/agent\/ocf\/([^/]+)$/.exec(file)?.[1];
+    const name = /\/agent\/ocf\/([^/]+)$/.exec(file)?.[1];
     return name ? [[name, join("features", file)] as const] : [];
   }),
 );

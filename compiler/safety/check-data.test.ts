@@ -17,10 +17,10 @@ import { stateWith, withForeignClone } from "@/compiler/safety/testing/data-clus
 import { threeNodes } from "@/compiler/safety/testing/three-nodes";
 import { withDatabase } from "@/features/database-replication/compiler/with-database";
 import { importDefinition } from "@/features/definition-file/compiler/import-definition";
-import { type Link, remoteSiteJob } from "@/features/remote-site/protocol";
-import { withReplicatedDisk } from "@/features/replicated-disks/compiler/with-replicated-disk";
-import { withFolder } from "@/features/synced-folders/compiler/folders";
-import { folderSettingsSchema } from "@/features/synced-folders/protocol";
+import { type Link, remoteSiteJob } from "@/features/storage/remote-site/protocol";
+import { withReplicatedDisk } from "@/features/storage/replicated-disks/compiler/with-replicated-disk";
+import { withFolder } from "@/features/storage/synced-folders/compiler/folders";
+import { folderSettingsSchema } from "@/features/storage/synced-folders/protocol";
 import { clusterPlanSchema } from "@/protocol/cluster-plan";
 import { type Definition, groupDefinitionSchema, resourceDefinitionSchema } from "@/protocol/definition";
 import { editSchema } from "@/protocol/edit";

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { stateWith } from "@/compiler/safety/testing/data-cluster";
 import { explain } from "@/compiler/why/explain";
-import { withReplicatedDisk } from "@/features/replicated-disks/compiler/with-replicated-disk";
+import { withReplicatedDisk } from "@/features/storage/replicated-disks/compiler/with-replicated-disk";
 import { sampleDefinition } from "@/server/clusters/sample-reports";
 import { merge, well } from "@/server/clusters/testing/merged-reports";
 

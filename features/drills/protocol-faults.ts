@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { drbdNameSchema } from "@/features/replicated-disks/protocol";
+import { drbdNameSchema } from "@/features/storage/replicated-disks/protocol";
 import { adapterNameSchema, cibIdSchema, idSchema, ipAddressSchema } from "@/protocol/names";
 
 /** Faults that an agent can make on its own server for a drill. The server undoes them itself, except crash and kill. */

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { withReplicatedDisk } from "@/features/replicated-disks/compiler/with-replicated-disk";
+import { withReplicatedDisk } from "@/features/storage/replicated-disks/compiler/with-replicated-disk";
 import { FOLLOWS_SINCE } from "@/protocol/agent-protocol";
 import type { AgentHub } from "@/server/agents/agent-hub";
 import { prepareForChange } from "@/server/applications/lifecycle-steps";

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import { lossesOf, type Sources } from "@/features/failover-cost/server/losses";
 import { measuredTime } from "@/features/failover-cost/server/measured-time";
-import type { ReplicatedDisk } from "@/features/replicated-disks/protocol";
-import { folderSettingsSchema } from "@/features/synced-folders/protocol";
+import type { ReplicatedDisk } from "@/features/storage/replicated-disks/protocol";
+import { folderSettingsSchema } from "@/features/storage/synced-folders/protocol";
 
 const none: Sources = { replicatedDisks: [], sharedDisks: [], syncedFolders: [], databases: [] };
 const lossOf = (sources: Partial<Sources>) =>

@@ -1,8 +1,8 @@
 import type { ReplicatedDatabase } from "@/features/database-replication/protocol";
 import type { Loss } from "@/features/failover-cost/protocol";
-import type { ReplicatedDisk } from "@/features/replicated-disks/protocol";
-import type { SharedDisk } from "@/features/shared-disks/protocol";
-import type { SyncedFolder } from "@/features/synced-folders/protocol";
+import type { ReplicatedDisk } from "@/features/storage/replicated-disks/protocol";
+import type { SharedDisk } from "@/features/storage/shared-disks/protocol";
+import type { SyncedFolder } from "@/features/storage/synced-folders/protocol";
 import type { ClusterState } from "@/protocol/console-state";
 
 type Amount = Omit<Loss, "source">;

@@ -1,6 +1,6 @@
 import { fenceDeviceStates, fenceDeviceWorks } from "@/features/metrics/server/fence-device-works";
 import type { Scrape } from "@/features/metrics/server/scrape";
-import { protectionSchema } from "@/features/replicated-disks/protocol";
+import { protectionSchema } from "@/features/storage/replicated-disks/protocol";
 import { attentionLevelSchema } from "@/protocol/attention-level";
 import { type ClusterState, clusterStateNameSchema, nodeStateSchema } from "@/protocol/console-state";
 import type { Definition } from "@/protocol/definition";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { compile } from "@/compiler/compile";
-import { withReplicatedDisk } from "@/features/replicated-disks/compiler/with-replicated-disk";
+import { withReplicatedDisk } from "@/features/storage/replicated-disks/compiler/with-replicated-disk";
 import type { AgentHub } from "@/server/agents/agent-hub";
 import { ALPHA, BETA, sampleDefinition } from "@/server/clusters/sample-reports";
 import { type ClusterParts, participantsOf } from "@/server/operations/engine/commander";

@@ -1,0 +1,111 @@
+import { addressOf } from "@/features/storage/replicated-disks/compiler/drbd-file";
+import type { Copy } from "@/features/storage/replicated-disks/protocol-new-disk";
+import {
+  COMPARE_EVERY_MAX_DAYS,
+  COPY_LIMIT_MAX_MIB,
+  type DiskSettings,
+  type Layout,
+  layoutSchema,
+} from "@/features/storage/replicated-disks/protocol-upkeep";
+
+// Reads and changes single lines of a file of drbd-file.ts, so that lines added by an administrator stay.
+
+/** The limit is DRBD's default too. */
+export const defaultSettings: DiskSettings = {
+  mode: "synchronous",
+  copyLimitMib: 100,
+  compareEveryDays: null,
+};
+/** Under load, DRBD slows a resync to 250 KiB/s by default, which takes days for a large disk. */
+const COPY_FLOOR_MIB = 10;
+const SCHEDULE = /^# Days between comparisons: ([1-9]\d*)\n/m;
+const mibPerUnit: Record<string, number> = { M: 1, G: 1024 };
+
+const optionLine = (name: string) => new RegExp(`^[ \\t]*${name}\\s+([^;\\s]+)\\s*;`, "m");
+const deviceLine = (hostname: string) =>
+  new RegExp(`(\\bon ${hostname.replaceAll(".", "\\.")} \\{[^}]*?\\bdisk\\s+)"?([^";]+)"?;`);
+
+export function settingsIn(file: string): DiskSettings {
+  const [, rate, unit = ""] = /^(\d+)(\w?)$/.exec(optionLine("c-max-rate").exec(file)?.[1] ?? "") ?? [];
+  const mib = rate
+    ? Number(rate) * (mibPerUnit[unit.toUpperCase()] ?? 1 / 1024)
+    : defaultSettings.copyLimitMib;
+  const days = SCHEDULE.exec(file)?.[1];
+  return {
+    mode: optionLine("protocol").exec(file)?.[1] === "A" ? "asynchronous" : "synchronous",
+    copyLimitMib: Math.min(Math.max(1, Math.round(mib)), COPY_LIMIT_MAX_MIB),
+    compareEveryDays: days ? Math.min(Number(days), COMPARE_EVERY_MAX_DAYS) : null,
+  };
+}
+
+/** DRBD's options for the settings: section, name, value. */
+export const optionsOf = ({ mode, copyLimitMib }: DiskSettings): ["net" | "disk", string, string][] => [
+  ["net", "protocol", mode === "asynchronous" ? "A" : "C"],
+  // DRBD refuses resource-and-stonith with protocol A.
+  ["disk", "fencing", mode === "asynchronous" ? "resource-only" : "resource-and-stonith"],
+  ["disk", "c-max-rate", `${copyLimitMib}M`],
+  ["disk", "c-min-rate", `${Math.min(copyLimitMib, COPY_FLOOR_MIB)}M`],
+  // With the default of 50 KiB in flight, a resync stays far below the limit.
+  ["disk", "c-fill-target", "1M"],
+];
+
+export function withSettings(file: string, settings: DiskSettings): string {
+  const { compareEveryDays } = settings;
+  const schedule = compareEveryDays === null ? "" : `# Days between comparisons: ${compareEveryDays}\n`;
+  return optionsOf(settings).reduce(
+    (text, [section, name, value]) =>
+      optionLine(name).test(text)
+        ? text.replace(optionLine(name), `    ${name} ${value};`)
+        : text.replace(new RegExp(`^\\s*${section}\\s*\\{`, "m"), `$&\n    ${name} ${value};`),
+    file.replace(SCHEDULE, "").replace("\n", `\n${schedule}`),
+  );
+}
+
+const AUTHENTICATION = /^[ \t]*(?:(?:cram-hmac-alg|shared-secret)\s+(?:"[^"\n]*"|[^;\s]+)\s*;[ \t]*)+\n?/gm;
+
+export const secretIn = (file: string): string | null =>
+  /^[^#\n]*\bshared-secret\s+"?([^";]+)/m.exec(file)?.[1] ?? null;
+
+export function withSecret(file: string, secret: string | null): string {
+  const lines = secret === null ? "" : `\n    cram-hmac-alg sha256;\n    shared-secret "${secret}";`;
+  return file.replace(AUTHENTICATION, "").replace(/^\s*net\s*\{/m, `$&${lines}`);
+}
+
+export const deviceIn = (file: string, hostname: string): string | null =>
+  deviceLine(hostname).exec(file)?.[2] ?? null;
+
+export const withDevice = (file: string, hostname: string, device: string): string =>
+  file.replace(deviceLine(hostname), (_, start: string) => `${start}"${device}";`);
+
+export const portIn = (file: string): string | null => /\baddress\s[^;]*:(\d+);/.exec(file)?.[1] ?? null;
+
+const HOST_SECTION = /^([ \t]*on )(\S+)( \{[^}]*\})/gm;
+const ADDRESS = /\baddress\s+(?:ipv[46]\s+)?\[?([^\];]+?)\]?:(\d+);/;
+
+/** undefined: the file no longer has the shape that the console wrote. */
+export const layoutIn = (file: string): Layout | undefined =>
+  layoutSchema.safeParse({
+    minor: Number(/\bminor\s+(\d+);/.exec(file)?.[1]),
+    port: Number(portIn(file)),
+    copies: [...file.matchAll(HOST_SECTION)].map(([, , hostname = "", body = ""]) => ({
+      hostname,
+      device: deviceIn(file, hostname),
+      address: ADDRESS.exec(body)?.[1],
+    })),
+  }).data;
+
+/** A host that is not among `copies` gives its section to the new one. */
+export function withCopies(file: string, copies: readonly Copy[]): string {
+  const known = [...file.matchAll(HOST_SECTION)].map(([, , hostname]) => hostname);
+  const joining = copies.find(({ hostname }) => !known.includes(hostname));
+  const moved = file.replace(HOST_SECTION, (section, start: string, name: string, body: string) => {
+    const copy = copies.find(({ hostname }) => hostname === name) ?? joining;
+    if (!copy) return section;
+    return `${start}${copy.hostname}${body.replace(ADDRESS, `address ${addressOf(copy.address)}:$2;`)}`;
+  });
+  return copies.reduce((text, { hostname, device }) => withDevice(text, hostname, device), moved);
+}
+
+/** Whether the file has options that let an asynchronous copy fall further behind than the kernel's TCP buffers. */
+export const hasOwnBuffers = (file: string): boolean =>
+  /^[^#\n]*\b(sndbuf-size|rcvbuf-size|on-congestion|proxy)\b/m.test(file);

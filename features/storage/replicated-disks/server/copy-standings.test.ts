@@ -1,0 +1,151 @@
+import { describe, expect, it } from "vitest";
+import { defaultSettings } from "@/features/storage/replicated-disks/compiler/edit-drbd-file";
+import { withReplicatedDisk } from "@/features/storage/replicated-disks/compiler/with-replicated-disk";
+import type { DrbdVolume } from "@/features/storage/replicated-disks/protocol";
+import { diskNotProtected } from "@/features/storage/replicated-disks/server/disk-not-protected";
+import { replicatedDisksPart } from "@/features/storage/replicated-disks/server/replicated-disk-state";
+import type { ClusterState } from "@/protocol/console-state";
+import type { Situation } from "@/server/attention/situation";
+import { collectEvidence } from "@/server/clusters/evidence";
+import { sampleDefinition, sampleReports } from "@/server/clusters/sample-reports";
+
+const NOW = 1_000_000;
+const definition = withReplicatedDisk(sampleDefinition, { group: "Data", minor: 0, mountPoint: "/srv/data" });
+const setup = { device: "/dev/sdb", deviceBytes: 1e9, settings: defaultSettings };
+
+const alone = (disk: string, role = "Secondary", current = "a", before = "0"): DrbdVolume => ({
+  resource: "Data",
+  volume: 0,
+  role,
+  disk,
+  peers: [{ connection: "Connecting", replication: "Off", disk: "DUnknown", behindKib: null }],
+  generation: { current, before },
+  setup,
+});
+const connected = (role: string): DrbdVolume => ({
+  ...alone("UpToDate", role),
+  peers: [{ connection: "Connected", replication: "Established", disk: "UpToDate", behindKib: 0 }],
+  generation: null,
+});
+const writing = alone("UpToDate", "Primary", "b", "a");
+
+/** `stopped`: DRBD does not run. `new`: a machine without DRBD's file. `missing`: the device is gone. */
+type Node = DrbdVolume | "off" | "stopped" | "new" | "missing";
+type Moment = [alpha: Node, beta: Node, allowedOn?: string];
+
+/** The conclusion after these moments. */
+function conclusionOf(...moments: Moment[]) {
+  let previous: ClusterState | null = null;
+  for (const [alpha, beta, allowedOn = null] of moments) {
+    const reports = sampleReports(NOW);
+    for (const [index, report] of Object.values(reports).entries()) {
+      const node = index === 0 ? alpha : beta;
+      const own = { ...setup, ...(node === "missing" && { deviceBytes: null }) };
+      report.connected = node !== "off";
+      const hasFile = typeof node === "string" ? node !== "new" : node.setup;
+      Object.assign(report.host ?? {}, {
+        drbd: typeof node === "string" ? [] : [node],
+        drbdCopies: [{ resource: "Data", allowedOn, ...(node !== "off" && hasFile && { setup: own }) }],
+      });
+    }
+    const evidence = collectEvidence(definition, reports, NOW, false);
+    const { state, dataSets } = replicatedDisksPart(definition, evidence, { now: NOW, previous });
+    previous = {
+      replicatedDisks: state,
+      applications: { Data: { name: "Data", dataSets } },
+      resources: {},
+      nodes: { alpha: { name: "alpha", state: "down", agent: "silent" } },
+      fencing: { devices: { switch: { state: "online", plugs: {} } } },
+    } as unknown as ClusterState;
+  }
+  const [dataSet] = previous?.applications.Data?.dataSets ?? [];
+  return {
+    ...previous?.replicatedDisks[0],
+    standings: dataSet?.copies.map(({ standing }) => standing).join(" "),
+    behindSince: dataSet?.copies[1]?.behindSince,
+    needsChoice: dataSet?.needsChoice,
+    troubles: diskNotProtected({ cluster: previous } as unknown as Situation),
+  };
+}
+
+const well: Moment = [connected("Primary"), connected("Secondary")];
+const cut: Moment = [writing, alone("UpToDate"), "alpha"];
+
+describe("the newest copy is not decided by a node's opinion of itself (L2)", () => {
+  it.each<Node>(["off", "stopped"])(
+    "a barred copy is old while the other node is %s, whose disk is not replaced",
+    (alpha) => {
+      const told = conclusionOf([alpha, alone("UpToDate"), "alpha"]);
+      expect(told).toMatchObject({
+        state: "old-only",
+        node: null,
+        standings: "newest behind",
+        needsChoice: true,
+      });
+      expect(told.needDisk).toBeUndefined();
+    },
+  );
+
+  it("a node that returns alone makes the group wait for the other one, in one red row", () => {
+    const told = conclusionOf(well, cut, ["off", "off"], ["off", alone("Consistent")]);
+    expect(told).toMatchObject({ state: "old-only", standings: "newest behind", behindSince: NOW - 20_000 });
+    expect(told.troubles).toMatchObject([
+      {
+        level: "down",
+        phrase: { fallback: "Data is down. It waits for alpha, which has the newest data." },
+        remedies: [{ do: "power-on", node: "alpha" }, { do: "choose-data" }],
+      },
+    ]);
+  });
+
+  it("without a constraint or a memory, the newest copy is unknown (L3)", () => {
+    expect(conclusionOf(["off", alone("Consistent")])).toMatchObject({
+      standings: "unknown unknown",
+      needsChoice: true,
+      troubles: [{ phrase: { code: "attention.disk-waits-perhaps" } }],
+    });
+    expect(conclusionOf(well, [alone("Consistent"), "off"]).standings).toBe("unknown unknown");
+  });
+
+  it("a report from before the connection was lost does not make a copy current again", () => {
+    const late: Moment = ["off", connected("Secondary")];
+    expect(conclusionOf(well, cut, late).standings).toBe("newest behind");
+  });
+
+  it("a missing constraint proves nothing of a disk that may have no handler (L3)", () => {
+    const adopted = { ...alone("UpToDate"), setup: undefined };
+    expect(conclusionOf(["off", adopted]).standings).toBe("unknown unknown");
+  });
+
+  it("the generations tell which copy went on", () => {
+    expect(conclusionOf([alone("UpToDate"), alone("UpToDate", "Secondary", "b", "a")]).standings).toBe(
+      "behind newest",
+    );
+  });
+
+  it("after a split brain each copy has writes of its own", () => {
+    expect(conclusionOf([writing, alone("Outdated", "Secondary", "c", "a")])).toMatchObject({
+      standings: "unknown unknown",
+      needsChoice: true,
+    });
+  });
+});
+
+it.each<[string, Moment[], string]>([
+  ["both are connected", [well], "newest current"],
+  ["the owner has just crashed", [well, ["off", alone("UpToDate")]], "newest current"],
+  ["the standby has taken over", [well, ["off", writing, "beta"]], "behind newest"],
+  ["the old copy was chosen", [well, cut, ["off", alone("UpToDate"), "beta"]], "behind newest"],
+  ["only the standby's agent is silent", [[connected("Primary"), "off"]], "newest current"],
+  ["the disk is offline", [well, ["stopped", "stopped"]], "newest current"],
+])("no choice is needed when %s", (_, moments, standings) => {
+  expect(conclusionOf(...moments)).toMatchObject({ standings, needsChoice: false });
+});
+
+it.each<Node>(["new", "missing"])("a node whose disk is %s is offered one from the warning (L5)", (beta) => {
+  expect(conclusionOf([writing, beta, "alpha"])).toMatchObject({
+    standings: "newest absent",
+    needDisk: ["beta"],
+    troubles: [{ remedies: [{ do: "replace-disk" }] }],
+  });
+});

@@ -1,0 +1,120 @@
+import { isMadeHere, secretsDiffer } from "@/features/storage/replicated-disks/model/upkeep-offers";
+import {
+  type Protection,
+  type ReplicatedDisk,
+  undecidedStates,
+} from "@/features/storage/replicated-disks/protocol";
+import { newestCopyOf } from "@/protocol/application";
+import type { AttentionRemedy } from "@/protocol/attention";
+import { phrase } from "@/protocol/phrase";
+import type { Phrase } from "@/protocol/problem";
+import { nodeRemedies } from "@/server/attention/node-remedies";
+import type { FindTrouble, Situation, Trouble } from "@/server/attention/situation";
+
+/** Replicated disks whose newest data is on one node alone, or on none that answers. */
+export const diskNotProtected: FindTrouble = (situation) =>
+  situation.cluster.replicatedDisks.flatMap((disk): Trouble[] => {
+    const told = awaitedNode(disk, situation) ?? protectionOf(disk);
+    const about = { kind: "resource", name: disk.name } as const;
+    return told ? [{ kind: "disk-not-protected", about, since: disk.unprotectedSince ?? null, ...told }] : [];
+  });
+
+type Told = Pick<Trouble, "level" | "phrase" | "causes" | "remedies">;
+
+/** No node can use the disk until another one returns. */
+function awaitedNode(disk: ReplicatedDisk, situation: Situation): Told | null {
+  if (disk.state !== "old-only" && disk.state !== "copying") return null;
+  if (disk.copies.some(({ usable, inUse }) => usable || inUse)) return null;
+  const { applications, nodes, resources } = situation.cluster;
+  if (resources[disk.name]?.promotedOn?.length) return null;
+  for (const { name: group, dataSets } of Object.values(applications)) {
+    const dataSet = dataSets.find(
+      ({ kind, resource }) => kind === "replicated-disk" && resource === disk.name,
+    );
+    if (!dataSet) continue;
+    const newest = newestCopyOf(dataSet);
+    const awaited = (newest ? [newest] : dataSet.copies.filter(({ standing }) => standing !== "absent"))
+      .map(({ place }) => place)
+      .filter((place) => !disk.copies.some(({ node }) => node === place));
+    if (awaited.length === 0) return null;
+    const params = { group, node: awaited.join(", ") };
+    const isChoosable = disk.state === "old-only";
+    return {
+      level: "down",
+      phrase: phrase(newest ? "attention.disk-waits" : "attention.disk-waits-perhaps", params),
+      causes: isChoosable ? [phrase("attention.disk-start-newest")] : [],
+      remedies: [
+        ...awaited.flatMap((node) => (nodes[node] ? nodeRemedies(nodes[node], situation) : [])),
+        ...(isChoosable ? [{ do: "choose-data", resource: disk.name } as const] : []),
+      ],
+    };
+  }
+  return null;
+}
+
+function protectionOf(disk: ReplicatedDisk): Told | null {
+  const said = sentences[disk.state]?.(disk);
+  const [what, ...causes] = [
+    ...(said ?? []),
+    ...(disk.lacking ?? []).map((node) => phrase("reason.node-lacks-data", { node, disk: disk.name })),
+    ...(secretsDiffer(disk) ? [phrase("attention.disk-secrets-differ", { disk: disk.name })] : []),
+  ];
+  if (!what) return null;
+  const isStopped =
+    disk.state === "suspended" || (undecidedStates.includes(disk.state) && disk.node === null);
+  const remedies = remediesOf(disk);
+  const needsDisk = !["disk-failed", "suspended"].includes(disk.state) && remedies[0]?.do === "replace-disk";
+  return {
+    level: isStopped ? "down" : "at-risk",
+    phrase: what,
+    causes: needsDisk
+      ? [phrase("attention.disk-needs-disk", { nodes: disk.needDisk?.join(", ") ?? "" })]
+      : causes,
+    remedies,
+  };
+}
+
+function remediesOf(disk: ReplicatedDisk): AttentionRemedy[] {
+  const { state, name: resource, needDisk } = disk;
+  if (undecidedStates.includes(state)) return [{ do: "choose-data", resource }];
+  if (!isMadeHere(disk)) return [];
+  if (state === "differs") return [{ do: "repair-copies", resource }];
+  return needDisk ? [{ do: "replace-disk", resource }] : [];
+}
+
+/** What it means, then what to do about it where DRBD does not do it by itself. */
+const sentences: Partial<Record<Protection, (disk: ReplicatedDisk) => [Phrase, ...Phrase[]]>> = {
+  copying: ({ name: disk, node, behindKib }) => [
+    phrase("attention.disk-copying", {
+      disk,
+      node: node ?? "?",
+      megabytes: Math.ceil((behindKib ?? 0) / 1024),
+    }),
+  ],
+  alone: ({ name: disk, node }) => [phrase("attention.disk-alone", { disk, node: node ?? "?" })],
+  apart: ({ name: disk, node, drbd, apartOn }) => [
+    phrase("attention.disk-alone", { disk, node: node ?? "?" }),
+    phrase("attention.disk-connect", { resource: drbd, nodes: apartOn?.join(", ") ?? "?" }),
+  ],
+  "both-changed": ({ name: disk, node, copies }) => [
+    phrase("attention.disk-both-changed", { disk }),
+    node === null
+      ? phrase("attention.disk-none-used")
+      : copies.some((copy) => copy.usable && !copy.inUse)
+        ? phrase("attention.disk-old-served")
+        : phrase("attention.disk-no-failover", { node }),
+  ],
+  "old-only": ({ name: disk, copies }) => [
+    phrase("attention.disk-old-only", { disk, nodes: copies.map(({ node }) => node).join(", ") }),
+    phrase("attention.disk-start-newest"),
+  ],
+  "disk-failed": ({ name: disk }) => [phrase("attention.disk-failed", { disk })],
+  suspended: ({ name: disk, drbd, node, suspendedBy = [] }) => [
+    phrase("reason.disk-suspended", { disk }),
+    ...(["user", "no-data", "fencing", "quorum"] as const)
+      .filter((cause) => suspendedBy.includes(cause))
+      .map((cause) => phrase(`attention.disk-suspended-${cause}`, { drbd, node: node ?? "?" })),
+  ],
+  differs: ({ name: disk }) => [phrase("attention.disk-differs", { disk })],
+  incomplete: ({ name: disk }) => [phrase("attention.disk-incomplete", { disk })],
+};

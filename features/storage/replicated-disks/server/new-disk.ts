@@ -1,0 +1,166 @@
+import { randomUUID } from "node:crypto";
+import {
+  groupOf,
+  withReplicatedDisk,
+} from "@/features/storage/replicated-disks/compiler/with-replicated-disk";
+import { newDiskPackages, SAFE_SET_UP_SINCE } from "@/features/storage/replicated-disks/protocol-new-disk";
+import {
+  type CheckedCopy,
+  checkDisks,
+  checkRequest,
+  requireDifferentDisks,
+} from "@/features/storage/replicated-disks/server/check-new-disk";
+import { newSecret } from "@/features/storage/replicated-disks/server/peer-secret";
+import { fileSystemPackages } from "@/protocol/file-system";
+import type { RequestOf } from "@/protocol/operation";
+import { phrase, problemError } from "@/protocol/phrase";
+import { revisionReason } from "@/protocol/revision-summary";
+import type { FeatureOperationParts } from "@/server/feature-parts";
+import type { RequireUnusedDisks } from "@/server/operations/checks/unused-disks";
+import type { ExecutorParts, OperationKinds } from "@/server/operations/engine/operation-kind";
+import type { OperationRun } from "@/server/operations/engine/operation-run";
+import { Rollback } from "@/server/operations/engine/rollback";
+import { settleAll } from "@/server/operations/engine/settle-all";
+import { changeDefinition } from "@/server/operations/steps/change-definition";
+import { installOn } from "@/server/operations/steps/on-all-nodes";
+import { waitOnline } from "@/server/operations/steps/wait-resources";
+
+type Request = RequestOf<"replicated-disk.create">;
+
+const FIRST_PORT = 7789;
+const CONNECTED_WITHIN_S = 30;
+const cancelled = { leaves: "cancelled.new-disk" } as const;
+
+export const newDiskOperations = (
+  { clusters }: Pick<FeatureOperationParts, "clusters">,
+  requireUnused: RequireUnusedDisks,
+): Pick<OperationKinds, "replicated-disk.create"> => ({
+  "replicated-disk.create": {
+    subject: ({ name }) => name,
+    isResumable: true,
+    async execute(run, given, parts) {
+      const request: Request = given.source ? { ...given, fileSystem: "ext4" } : given;
+      const wanted = await run.once("request", () => checkRequest(run, request, parts));
+      const check = async (copies: typeof wanted) => {
+        const checked = await checkDisks(run, request, copies);
+        requireDifferentDisks(checked, (serverId) => clusters.report(serverId).host);
+        const disks = checked.map(({ node, device, path, hasData }) => ({
+          node: node.name,
+          device: path ?? device,
+          hasData,
+        }));
+        await requireUnused(run, parts, request.clusterId, disks);
+        return checked;
+      };
+      let copies = await run.once("disks", async () => {
+        await installOn(
+          run,
+          wanted.map(({ node }) => node),
+          [...newDiskPackages, fileSystemPackages[request.fileSystem]],
+        );
+        return check(wanted);
+      });
+      const source = copies.find(({ hasData }) => hasData);
+      if (source)
+        copies = await run.once("shrunk", async () => {
+          await shrink(run, source);
+          // Hours may have passed.
+          return check(copies);
+        });
+      // The remaining steps cannot be repeated. After a restart of the console, Undo Set-Up takes them back.
+      const attempt = randomUUID();
+      if ((await run.once("set-up", async () => attempt)) !== attempt)
+        throw problemError({ code: "disk.set-up-interrupted", params: { disk: request.name } });
+      run.mayEnd(cancelled);
+      await run.complete(() => createDisk(run, request, parts, copies));
+    },
+  },
+});
+
+const shrink = (run: OperationRun, { node, device, uuid = "" }: CheckedCopy) =>
+  run.step(phrase("step.shrink", { device, node: node.name }), { node: node.name }, async () => {
+    const { damage } = await run.job(node, "drbd.shrink", { device, uuid }, { cancelled });
+    if (damage) throw problemError({ code: "disk.shrink-interrupted", params: { device, ...damage } });
+  });
+
+async function createDisk(
+  run: OperationRun,
+  request: Request,
+  parts: ExecutorParts,
+  copies: readonly CheckedCopy[],
+): Promise<void> {
+  const { clusterId, name: group, mountPoint, fileSystem, source, owner, failoverLimit } = request;
+  if (copies.some(({ version }) => version === 9))
+    await run.check(phrase("step.check-replicated-disk", { disk: group }), {}, async () => ({
+      state: "warning",
+      finding: phrase("finding.drbd-untested"),
+    }));
+  const minor = firstFree(
+    0,
+    copies.flatMap(({ minors }) => minors),
+  );
+  const port = firstFree(
+    FIRST_PORT,
+    copies.flatMap(({ ports }) => ports),
+  );
+  const authentication = copies.some(({ node }) => run.isOlderThan(node, SAFE_SET_UP_SINCE))
+    ? {}
+    : { secret: newSecret() };
+  const described = copies.map(({ hostname, device, address }) => ({ hostname, device, address }));
+
+  const rollback = new Rollback();
+  try {
+    // In turn: if two nodes have one disk without a unique name, the second then finds it used.
+    for (const { node, device, hasData } of copies) {
+      rollback.add(() =>
+        hasData
+          ? run.task(node, "drbd.release-copy", { drbd: group }, 90)
+          : run.task(node, "drbd.remove-copy", { drbd: group, device }, 90),
+      );
+      const title = phrase("step.make-copy", { device, node: node.name });
+      await run.step(title, { node: node.name }, () =>
+        run.task(
+          node,
+          "drbd.make-copy",
+          { drbd: group, minor, port, copies: described, hasData, ...authentication },
+          130,
+        ),
+      );
+    }
+    const first = copies.find(({ node }) => node.name === source) ?? copies[0];
+    if (first)
+      await run.step(
+        phrase(source ? "step.copy-existing" : "step.format-disk", { disk: group }),
+        { node: first.node.name },
+        () =>
+          run.task(
+            first.node,
+            "drbd.format",
+            { drbd: group, seconds: CONNECTED_WITHIN_S, fileSystem, hasData: first.node.name === source },
+            600,
+          ),
+      );
+    await onEach(copies, ({ node }) => run.task(node, "drbd.hand-over", { drbd: group, mountPoint }, 90));
+    const disk = { group, minor, mountPoint, fileSystem, owner, failoverLimit };
+    const { stored, on } = await changeDefinition(
+      ...([
+        run,
+        parts,
+        clusterId,
+        revisionReason("revised.replicated-disk-created", { name: group }),
+      ] as const),
+      (before) => withReplicatedDisk(before, disk),
+    );
+    rollback.clear();
+    const resources = groupOf(disk).resources.map(({ name }) => name);
+    await waitOnline(run, on, resources, { name: group, stored, stateOf: parts.stateOf });
+  } catch (thrown) {
+    throw await rollback.after(thrown);
+  }
+}
+
+function firstFree(from: number, used: readonly number[]): number {
+  return used.includes(from) ? firstFree(from + 1, used) : from;
+}
+
+const onEach = <T>(items: readonly T[], work: (item: T) => Promise<unknown>) => settleAll(items.map(work));

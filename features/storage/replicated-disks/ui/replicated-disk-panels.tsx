@@ -1,0 +1,120 @@
+"use client";
+import { useLocale, useTranslations } from "use-intl";
+import { useInstant } from "@/components/i18n/use-instant";
+import { Badge, type Tone } from "@/components/ui/badge";
+import { Panel } from "@/components/ui/panel";
+import { sizeText } from "@/components/ui/size-text";
+import { VerbButton } from "@/components/verbs/verb-button";
+import {
+  isMadeHere,
+  lacksSecret,
+  settingsDiffer,
+} from "@/features/storage/replicated-disks/model/upkeep-offers";
+import type { ReplicatedDisk } from "@/features/storage/replicated-disks/protocol";
+import { undecidedStates } from "@/features/storage/replicated-disks/protocol";
+import { useStateText } from "@/features/storage/replicated-disks/ui/use-state-text";
+import type { ClusterState } from "@/protocol/console-state";
+import { isKernelName } from "@/protocol/disk-names";
+
+const verbs = [
+  "replication-settings",
+  "compare-copies",
+  "repair-copies",
+  "grow-disk",
+  "replace-disk",
+] as const;
+
+/** On the Storage page: each replicated disk with its copies and commands. */
+export function ReplicatedDiskPanels({ cluster }: { cluster: ClusterState }) {
+  const t = useTranslations("replicatedDisks.panel");
+  const stateText = useStateText();
+  return cluster.replicatedDisks.map((disk) => (
+    <Panel
+      key={disk.drbd}
+      title={t("title", { disk: disk.name })}
+      badge={<Badge tone={toneOf(disk)}>{stateText(disk)}</Badge>}
+    >
+      <Facts disk={disk} />
+      {undecidedStates.includes(disk.state) ? (
+        <VerbButton
+          id="choose-data"
+          on={{ kind: "resource", clusterId: cluster.id, name: disk.name }}
+          look="primary"
+          className="self-start"
+        />
+      ) : null}
+      {isMadeHere(disk) ? (
+        <div className="flex flex-wrap gap-2">
+          {verbs.map((id) => (
+            <VerbButton key={id} id={id} on={{ kind: "resource", clusterId: cluster.id, name: disk.name }} />
+          ))}
+          <VerbButton
+            id="delete-replicated-disk"
+            on={{ kind: "group", clusterId: cluster.id, name: cluster.resources[disk.name]?.group ?? "" }}
+          />
+        </div>
+      ) : null}
+    </Panel>
+  ));
+}
+
+function toneOf({ state, details }: ReplicatedDisk): Tone {
+  if (state === "protected") return details?.asynchronous ? "busy" : "good";
+  if (state === "suspended" || undecidedStates.includes(state)) return "bad";
+  return state === "unknown" ? "unknown" : "warn";
+}
+
+function Facts({ disk }: { disk: ReplicatedDisk }) {
+  const t = useTranslations("replicatedDisks.panel");
+  const locale = useLocale();
+  const instant = useInstant();
+  const { copies, details } = disk;
+  const settings = copies.find(({ setup }) => setup)?.setup?.settings;
+  const last = details?.lastComparison;
+  const inFlight = details?.asynchronous?.inFlight;
+  return (
+    <ul className="break-words text-ink-soft">
+      {copies.map(({ node, inUse, usable, failed, setup }) => (
+        <li key={node}>
+          {t(`copy.${failed ? "failed" : inUse ? "inUse" : usable ? "standby" : "behind"}`, { node })}
+          {setup ? ` · ${setup.device}` : null}
+        </li>
+      ))}
+      {disk.lacking
+        ?.filter((node) => !copies.some((copy) => copy.node === node))
+        .map((node) => (
+          <li key={node}>{t("copy.behind", { node })}</li>
+        ))}
+      {disk.needDisk
+        ?.filter((node) => !copies.some((copy) => copy.node === node))
+        .map((node) => (
+          <li key={node}>{t("copy.missing", { node })}</li>
+        ))}
+      {details?.bytes ? <li>{t("size", { size: sizeText(details.bytes, locale) })}</li> : null}
+      {inFlight ? (
+        <li>{t("inFlight", { size: sizeText(inFlight.bytes, locale), seconds: inFlight.seconds })}</li>
+      ) : null}
+      {settings ? <li>{t("limit", { limit: settings.copyLimitMib })}</li> : null}
+      {settings?.compareEveryDays ? <li>{t("schedule", { days: settings.compareEveryDays })}</li> : null}
+      {last ? (
+        <li>
+          {t(last.differentKib > 0 ? "different" : "equal", {
+            at: instant(last.at),
+            size: sizeText(last.differentKib * 1024, locale),
+          })}
+        </li>
+      ) : null}
+      {settings && !last ? <li>{t("neverCompared")}</li> : null}
+      {copies.map(({ node, setup }) =>
+        setup && isKernelName(setup.device) ? (
+          <li key={node} className="text-bad">
+            {t("kernelName", { node, device: setup.device, drbd: disk.drbd })}
+          </li>
+        ) : null,
+      )}
+      {lacksSecret(disk) ? <li className="text-bad">{t("noSecret")}</li> : null}
+      {disk.version9 ? <li>{t("version9")}</li> : null}
+      {settingsDiffer(disk) ? <li className="text-bad">{t("settingsDiffer")}</li> : null}
+    </ul>
+  );
+}

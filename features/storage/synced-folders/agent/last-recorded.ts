@@ -1,0 +1,12 @@
+import { readdir, stat } from "node:fs/promises";
+import { ifMissing } from "@/agent/if-missing";
+import { placesOf } from "@/features/storage/synced-folders/agent/places";
+
+/** When Unison last recorded what this node has in common with another; null: never. */
+export async function lastRecordedAt(id: string): Promise<number | null> {
+  const { records } = placesOf(id);
+  const archives = (await readdir(records)).filter((name) => /^ar[0-9a-f]{32}$/.test(name));
+  const found = await Promise.all(archives.map((name) => stat(`${records}/${name}`).catch(ifMissing(null))));
+  const times = found.flatMap((each) => each?.mtimeMs ?? []);
+  return times.length > 0 ? Math.floor(Math.max(...times)) : null;
+}

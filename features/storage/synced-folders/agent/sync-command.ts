@@ -1,0 +1,165 @@
+import { once } from "node:events";
+import { renameSync, writeFileSync } from "node:fs";
+import { mkdir } from "node:fs/promises";
+import { uptime } from "node:os";
+import { dirname } from "node:path";
+import { setTimeout as pause } from "node:timers/promises";
+import { findDatabases } from "@/features/storage/synced-folders/agent/check-folder";
+import { PlacementKeeper } from "@/features/storage/synced-folders/agent/keep-placement";
+import { placesOf } from "@/features/storage/synced-folders/agent/places";
+import { Rounds } from "@/features/storage/synced-folders/agent/round";
+import { walk } from "@/features/storage/synced-folders/agent/tree";
+import { readPeers } from "@/features/storage/synced-folders/agent/unison";
+import { type Folder, parseFolder } from "@/features/storage/synced-folders/compiler/folders";
+import { requireOrdinaryFolder } from "@/features/storage/synced-folders/compiler/paths";
+import { databaseExcludes } from "@/features/storage/synced-folders/model/database-excludes";
+import { GRACE_SECONDS } from "@/features/storage/synced-folders/model/is-behind";
+import type { Question, Transfer } from "@/features/storage/synced-folders/protocol-safety";
+import type { Phrase } from "@/protocol/problem";
+
+const ROUNDS_REMEMBERED = 5;
+/** A round that takes longer shows its progress. */
+const PUBLISH_EVERY_MS = 3000;
+const WAITS_FOR_THIS_NODE = ["reason.folder-held", "reason.folder-own-file-system"];
+const RETRY_SECONDS = 2;
+/** A round that takes longer makes its peer count as behind until it ends. */
+const LONG_ROUND_MS = 10 * 60_000;
+/** Keeps Unison's command line short. */
+const LEFT_OUT_MAX = 400;
+const FIND_DATABASES_EVERY_MS = 5 * 60_000;
+
+/** Times are seconds since boot, which no change of the clock affects. */
+export interface Progress {
+  node: string;
+  /** When the last complete round began. */
+  syncedAt: number | null;
+  /** For each of the last rounds, the longest that a change waited for it. */
+  waits: number[];
+  problem: Phrase | null;
+  /** Missing in rounds that an agent before protocol 14 started. */
+  isGuarded?: true;
+  question?: Question;
+  transfer?: Transfer;
+  /** A database file that appeared in the folder after it was checked. */
+  database?: string;
+  /** Why the placement could not be written. */
+  placementFailure?: string | null;
+}
+
+export const syncFolderCommand = {
+  name: "sync-folder",
+  about: "keeps a folder equal on all nodes; its resource runs it",
+  async run(): Promise<string> {
+    const folder = parseFolder((name) => process.env[`OCF_RESKEY_${name}`]);
+    if (!folder) throw new Error("The parameters of the synchronised folder are invalid.");
+    requireOrdinaryFolder(folder.settings.directory);
+    await mkdir(dirname(folder.settings.directory), { recursive: true });
+    const stopping = new AbortController();
+    process.once("SIGTERM", () => stopping.abort());
+    const peers = (await readPeers(folder.id)).map(({ node, addresses }) => {
+      const progress: Progress = { node, syncedAt: null, waits: [], problem: null, isGuarded: true };
+      return { addresses, progress };
+    });
+    const all = peers.map(({ progress }) => progress);
+    const file = placesOf(folder.id).progress;
+    const publish = () => {
+      writeFileSync(`${file}.new`, JSON.stringify(all));
+      renameSync(`${file}.new`, file);
+    };
+    publish();
+    const { excludes } = folder.settings;
+    const leaveOutDatabases = async () => {
+      const files = await walk({ ...folder.settings, excludes }, Number.POSITIVE_INFINITY);
+      const found = await findDatabases(files);
+      const leftOut = databaseExcludes(found, new Set(files.map(({ path }) => path)));
+      folder.settings.excludes = [...excludes, ...leftOut.slice(0, LEFT_OUT_MAX)];
+      for (const { progress } of peers) progress.database = found[0];
+    };
+    // Beside the rounds, so that it does not delay the first one after a failover.
+    const search = () => void leaveOutDatabases().catch((thrown) => console.error(String(thrown)));
+    search();
+    setInterval(search, FIND_DATABASES_EVERY_MS);
+    const keeper = await PlacementKeeper.start(
+      folder.id,
+      peers.map(({ progress }) => progress.node),
+    );
+    await Promise.all(peers.map((peer) => keepEqual(folder, peer, all, keeper, publish, stopping.signal)));
+    // The other nodes may all have been evicted.
+    if (!stopping.signal.aborted) await once(stopping.signal, "abort");
+    return "Synchronisation has stopped.";
+  },
+};
+
+/** Runs rounds until it is stopped, and then a last one. */
+async function keepEqual(
+  folder: Folder,
+  { addresses, progress }: { addresses: string[]; progress: Progress },
+  all: Progress[],
+  keeper: PlacementKeeper,
+  publish: () => void,
+  signal: AbortSignal,
+): Promise<void> {
+  const { node } = progress;
+  let failures = 0;
+  let deliveredAt = uptime();
+  const behind = () =>
+    ({ node, is: "behind", since: Math.round(Date.now() - (uptime() - deliveredAt) * 1000) }) as const;
+  let transfer: Transfer;
+  const rounds = new Rounds({
+    onDamage() {
+      progress.syncedAt = null;
+      return keeper.record(behind());
+    },
+    hasOtherCopy: () =>
+      all.some(
+        (each) =>
+          each !== progress &&
+          keeper.mayMerge(each.node) &&
+          (!each.problem || WAITS_FOR_THIS_NODE.includes(each.problem.code)),
+      ),
+    onProgress(now) {
+      transfer = now;
+    },
+  });
+  for (;;) {
+    const isLast = signal.aborted;
+    const begun = uptime();
+    const address = addresses[failures % addresses.length] ?? "";
+    const tooLong = setTimeout(() => keeper.record(behind()).catch(console.error), LONG_ROUND_MS);
+    const route = { ...folder, node, address, isLasting: true };
+    transfer = { percent: null, secondsLeft: null };
+    const showing = setInterval(() => {
+      progress.transfer = transfer;
+      publish();
+    }, PUBLISH_EVERY_MS);
+    const { problem, isDelivered, question } = await rounds.run(route, keeper.mayMerge(node));
+    clearInterval(showing);
+    clearTimeout(tooLong);
+    if (isDelivered) deliveredAt = begun;
+    const age = uptime() - deliveredAt;
+    await keeper.record(
+      isDelivered === false && age > folder.settings.pauseSeconds + GRACE_SECONDS
+        ? behind()
+        : { node, is: isDelivered ? "current" : "undecided" },
+    );
+    if (problem && !progress.problem) console.error(`${progress.node}: ${problem.fallback}`);
+    if (problem) failures += question ? 0 : 1;
+    else {
+      // An outage that is over says nothing about the next rounds.
+      const since = progress.problem ? null : progress.syncedAt;
+      const wait = uptime() - (since ?? begun - folder.settings.pauseSeconds);
+      progress.waits = [...progress.waits, wait].slice(-ROUNDS_REMEMBERED);
+      progress.syncedAt = begun;
+    }
+    progress.problem = problem;
+    progress.question = question;
+    progress.transfer = undefined;
+    progress.placementFailure = keeper.failure;
+    publish();
+    if (isLast) return;
+    await pause((problem ? RETRY_SECONDS : folder.settings.pauseSeconds) * 1000, null, { signal }).catch(
+      () => null,
+    );
+    if (signal.aborted && problem) return;
+  }
+}

@@ -1,0 +1,108 @@
+import { readFile } from "node:fs/promises";
+import { ifMissing } from "@/agent/if-missing";
+import { type CommandOutput, runCommand } from "@/agent/run-command";
+import { sshOptions } from "@/agent/ssh/client";
+import { placesOf } from "@/features/storage/synced-folders/agent/places";
+import type { Folder } from "@/features/storage/synced-folders/compiler/folders";
+import { CONFLICT_NAME, excludeExpression } from "@/features/storage/synced-folders/compiler/paths";
+import { MISLEADING_PATH } from "@/features/storage/synced-folders/model/plan";
+import { type Peer, peerSchema } from "@/features/storage/synced-folders/protocol";
+
+const CONNECT_MS = 120_000;
+const CHATTER =
+  /^\s*(\[(BGN|END)\]|Looking for|Waiting for|Reconciling|Propagating|Saving sync|Unison \d|Connected)/i;
+
+/** The way from this node to a peer's copy of a folder. */
+export interface Route extends Folder {
+  node: string;
+  address: string;
+  /** Keeps the SSH connection open for the next round. */
+  isLasting: boolean;
+}
+
+export const readPeers = async (id: string): Promise<Peer[]> =>
+  peerSchema.array().parse(JSON.parse(await readFile(placesOf(id).peers, "utf8")));
+
+/** null: this node has no peers yet. A peer that connects earlier leaves an empty file, as a mount point (folder_server.py). */
+export async function readPeersIfAny(id: string): Promise<Peer[] | null> {
+  const text = await readFile(placesOf(id).peers, "utf8").catch(ifMissing(""));
+  return text ? peerSchema.array().parse(JSON.parse(text)) : null;
+}
+
+export function sshArguments({ id, settings, node, address, isLasting }: Route): string[] {
+  const { key, knownHosts, runtime } = placesOf(id);
+  const options = {
+    HostName: address,
+    HostKeyAlias: node.toLowerCase(),
+    User: "root",
+    ConnectTimeout: 5,
+    ServerAliveInterval: 3,
+    // The path of a socket is limited to 108 bytes.
+    ...(isLasting && {
+      ControlMaster: "auto",
+      ControlPersist: 60,
+      ControlPath: `${runtime}/${address.slice(-24)}`,
+    }),
+  };
+  return ["-Fnone", ...sshOptions({ keyFile: key, knownHosts, port: settings.port }, options)];
+}
+
+export function unisonArguments(route: Route): string[] {
+  const { directory, excludes, owners } = route.settings;
+  return [
+    directory,
+    `ssh://peer/${directory}`,
+    "-sshargs",
+    sshArguments(route).join(" "),
+    "-log=false",
+    "-times",
+    "-owner",
+    "-group",
+    `-numericids=${owners === "numbers"}`,
+    // A crash leaves locks behind. Pacemaker makes sure that only one node starts rounds.
+    "-ignorelocks",
+    "-ignore",
+    `Regex ${MISLEADING_PATH}`,
+    ...[...excludes, CONFLICT_NAME].flatMap((pattern) => ["-ignore", `Regex ${excludeExpression(pattern)}`]),
+  ];
+}
+
+export const testConnection = (route: Route): Promise<CommandOutput> =>
+  runCommand(
+    "unison",
+    [...unisonArguments(route), "-batch", "-terse", "-testserver", "-servercmd", "test-connection"],
+    {
+      accept: "any",
+      timeoutMs: CONNECT_MS,
+      environment: { UNISON: placesOf(route.id).records },
+    },
+  );
+
+/** Makes the peer move its conflict copies out of the folder, and flush the folder to its disk. */
+export async function settlePeer(route: Route): Promise<void> {
+  await runCommand("ssh", [...sshArguments(route), "peer", "settle"], {
+    // Only peers with an older agent read it.
+    input: route.settings.directory,
+    timeoutMs: 0,
+  });
+}
+
+/** Whether the peer got everything but pipes, sockets and files that were being written. It can then take over. */
+export function hasDelivered({ exitCode, stdout }: CommandOutput): boolean {
+  const count = (text: RegExp) => stdout.match(text)?.length ?? 0;
+  const busy = count(/^has been modified during synchronization/gm);
+  return exitCode < 2 || (exitCode === 2 && busy > 0 && busy === count(/^Failed \[/gm));
+}
+
+/** The lines of Unison or SSH that say what went wrong. */
+export function reasonOf({ stdout, stderr }: CommandOutput): string {
+  const lines = `${stderr}\n${stdout}`.split(/[\r\n]+/).filter((line) => line.trim() && !CHATTER.test(line));
+  const first = Math.max(
+    0,
+    lines.findIndex((line) => /^(ssh:|Failed|Fatal|Error|\s+skipped:)|denied|verification failed/.test(line)),
+  );
+  return lines
+    .slice(first, first + 2)
+    .join(" ")
+    .slice(0, 400);
+}

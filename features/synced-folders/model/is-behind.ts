@@ -1,9 +1,0 @@
-import type { FolderCopy, FolderSettings } from "@/features/synced-folders/protocol";
-
-/** A round fails whenever a file changes during its transfer, so a short delay is normal. */
-export const GRACE_SECONDS = 30;
-
-export const isBehind = (
-  { behindSeconds, problem }: FolderCopy,
-  { pauseSeconds }: FolderSettings,
-): boolean => (behindSeconds === null ? problem !== null : behindSeconds > pauseSeconds + GRACE_SECONDS);
