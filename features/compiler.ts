@@ -7,12 +7,12 @@ import { checkOtherEdits, requireNoDiskWitness } from "@/features/disk-witness/c
 import { withDiskWitness } from "@/features/disk-witness/compiler/edit-disk-witness";
 import { farmClaims } from "@/features/load-balancing/compiler/farm-claims";
 import { farmsOnNodes } from "@/features/load-balancing/compiler/follow-nodes";
-import { pairConflicts, partnerFields, withPartner } from "@/features/mutual-standby/compiler/pairs";
-import { withCapacity, withPriority } from "@/features/priorities/compiler/edit-priorities";
-import { priorityFields } from "@/features/priorities/compiler/read-priorities";
-import { failuresWithRoom, priorityConflicts } from "@/features/priorities/compiler/room";
+import { withCapacity, withPriority } from "@/features/planning/compiler/edit-priorities";
+import { pairConflicts, partnerFields, withPartner } from "@/features/planning/compiler/pairs";
+import { placementConflicts } from "@/features/planning/compiler/placement-conflicts";
+import { priorityFields } from "@/features/planning/compiler/read-priorities";
+import { failuresWithRoom, priorityConflicts } from "@/features/planning/compiler/room";
 import type { ApplicationKind } from "@/features/protocol";
-import { placementConflicts } from "@/features/rule-conflicts/compiler/placement-conflicts";
 import { targetClaims } from "@/features/storage/iscsi-target/compiler/target-claims";
 import { withSiteRolesOf } from "@/features/storage/remote-site/compiler/keep-role";
 import { changesLink } from "@/features/storage/remote-site/compiler/link-changes";

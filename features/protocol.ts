@@ -69,7 +69,6 @@ import {
   definitionFileCancellations,
   definitionFileOperations,
 } from "@/features/definition-file/protocol";
-import { dependencyMapApi } from "@/features/dependency-map/protocol";
 import {
   diskWitnessAttention,
   diskWitnessDecision,
@@ -109,13 +108,6 @@ import {
 } from "@/features/maintenance-windows/protocol";
 import { metricsApi } from "@/features/metrics/protocol";
 import {
-  standbyApi,
-  standbyAttention,
-  standbyEdits,
-  standbyRemedies,
-  standbyTasks,
-} from "@/features/mutual-standby/protocol";
-import {
   notificationAudit,
   notificationConfiguration,
   notificationEnvironment,
@@ -136,21 +128,29 @@ import {
   performanceRemedies,
 } from "@/features/performance/protocol";
 import { planningPage } from "@/features/planning/page";
+import { conflictApi } from "@/features/planning/protocol-conflicts";
+import { dependencyMapApi } from "@/features/planning/protocol-map";
+import {
+  scheduledMoveApi,
+  scheduledMoveAttention,
+  scheduledMoveAudit,
+  scheduledMoveRemedies,
+} from "@/features/planning/protocol-moves";
 import {
   capacityAttributes,
   priorityApi,
   priorityAttention,
   priorityEdits,
   priorityRemedies,
-} from "@/features/priorities/protocol";
-import { retentionApi, retentionAudit } from "@/features/retention/protocol";
-import { conflictApi } from "@/features/rule-conflicts/protocol";
+} from "@/features/planning/protocol-priorities";
 import {
-  scheduledMoveApi,
-  scheduledMoveAttention,
-  scheduledMoveAudit,
-  scheduledMoveRemedies,
-} from "@/features/scheduled-moves/protocol";
+  standbyApi,
+  standbyAttention,
+  standbyEdits,
+  standbyRemedies,
+  standbyTasks,
+} from "@/features/planning/protocol-standby";
+import { retentionApi, retentionAudit } from "@/features/retention/protocol";
 import { storagePage } from "@/features/storage/disks/page";
 import {
   storageCancellations,

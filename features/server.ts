@@ -31,7 +31,6 @@ import {
 import { databaseLifecycle } from "@/features/database-replication/server/lifecycle";
 import { definitionFileHandlers } from "@/features/definition-file/server/definition-file-handlers";
 import { importOperations } from "@/features/definition-file/server/import-operation";
-import { groupRuleHandlers } from "@/features/dependency-map/server/group-rule-handlers";
 import { diskWitnessLost } from "@/features/disk-witness/server/disk-witness-lost";
 import { diskWitnessSettings } from "@/features/disk-witness/server/disk-witness-settings";
 import { diskWitnessPart } from "@/features/disk-witness/server/disk-witness-state";
@@ -57,7 +56,6 @@ import {
   startMaintenanceWindows,
 } from "@/features/maintenance-windows/server/maintenance-windows";
 import { metricHandlers } from "@/features/metrics/server/metric-handlers";
-import { standbyHandlers, startMutualStandby } from "@/features/mutual-standby/server/mutual-standby";
 import { notificationHandlers, startNotifications } from "@/features/notifications/server/notifications";
 import { patchingOperations } from "@/features/patching/server/patching-operations";
 import { plannedUpdates } from "@/features/patching/server/planned-updates";
@@ -73,17 +71,19 @@ import {
   performanceHandlers,
   startPerformance,
 } from "@/features/performance/server/performance";
-import { groupsWithoutRoom } from "@/features/priorities/compiler/room";
-import { capacitySettings, noCapacity, priorityHandlers } from "@/features/priorities/server/priorities";
-import type { ApplicationKind } from "@/features/protocol";
-import { keptFrom, retentionHandlers, startRetention } from "@/features/retention/server/retention";
-import { conflictHandlers } from "@/features/rule-conflicts/server/conflict-handlers";
+import { groupsWithoutRoom } from "@/features/planning/compiler/room";
+import { conflictHandlers } from "@/features/planning/server/conflict-handlers";
+import { groupRuleHandlers } from "@/features/planning/server/group-rule-handlers";
+import { standbyHandlers, startMutualStandby } from "@/features/planning/server/mutual-standby";
+import { capacitySettings, noCapacity, priorityHandlers } from "@/features/planning/server/priorities";
 import {
   deleteScheduledMoves,
   plannedMoves,
   scheduledMoveHandlers,
   startScheduledMoves,
-} from "@/features/scheduled-moves/server/scheduled-moves";
+} from "@/features/planning/server/scheduled-moves";
+import type { ApplicationKind } from "@/features/protocol";
+import { keptFrom, retentionHandlers, startRetention } from "@/features/retention/server/retention";
 import { requireUnusedDisks } from "@/features/storage/disks/server/require-unused-disks";
 import { storageOperations } from "@/features/storage/disks/server/rescan-disks";
 import { undoSetUpOperations } from "@/features/storage/disks/server/undo-set-up";

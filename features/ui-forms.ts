@@ -4,4 +4,4 @@
 export { CommandsNote as OperationNote } from "@/features/equivalent-commands/ui/commands-note";
 
 /** Beside *Apply* in forms that edit the definition. */
-export { SavePendingButton as EditAction } from "@/features/pending-changes/ui/save-pending-button";
+export { SavePendingButton as EditAction } from "@/features/planning/ui/save-pending-button";

@@ -1,10 +1,10 @@
-import { DependencyMap } from "@/features/dependency-map/ui/dependency-map";
-import { StandbyPairs } from "@/features/mutual-standby/ui/standby-pairs";
 import type { PlanningTab } from "@/features/planning/page";
+import { ConflictList } from "@/features/planning/ui/conflict-list";
+import { DependencyMap } from "@/features/planning/ui/dependency-map";
 import { PlanningPage } from "@/features/planning/ui/planning-page";
-import { PriorityTables } from "@/features/priorities/ui/priority-tables";
-import { ConflictList } from "@/features/rule-conflicts/ui/conflict-list";
-import { ScheduledMoveList } from "@/features/scheduled-moves/ui/scheduled-move-list";
+import { PriorityTables } from "@/features/planning/ui/priority-tables";
+import { ScheduledMoveList } from "@/features/planning/ui/scheduled-move-list";
+import { StandbyPairs } from "@/features/planning/ui/standby-pairs";
 import type { ClusterState } from "@/protocol/console-state";
 
 /** The tabs of the Planning page. Separate from ui.ts, so that they load with the page. */

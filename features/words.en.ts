@@ -38,7 +38,6 @@ import {
   definitionFileOperationTypes,
   definitionFilePhrases,
 } from "@/features/definition-file/words.en";
-import { dependencyMap } from "@/features/dependency-map/words.en";
 import { diskWitness, diskWitnessEditNames, diskWitnessPhrases } from "@/features/disk-witness/words.en";
 import {
   drillActions,
@@ -66,12 +65,6 @@ import {
 } from "@/features/maintenance-windows/words.en";
 import { metrics } from "@/features/metrics/words.en";
 import {
-  mutualStandby,
-  standbyEditNames,
-  standbyPhrases,
-  standbyRemedies,
-} from "@/features/mutual-standby/words.en";
-import {
   notificationActions,
   notificationPages,
   notificationPhrases,
@@ -84,28 +77,33 @@ import {
   patchingOperationTypes,
   patchingPhrases,
 } from "@/features/patching/words.en";
-import { pendingChanges } from "@/features/pending-changes/words.en";
 import {
   nodePerformance,
   performancePages,
   performancePhrases,
   performanceRemedies,
 } from "@/features/performance/words.en";
-import { planning, planningPages } from "@/features/planning/words.en";
 import {
+  conflictPhrases,
+  dependencyMap,
+  mutualStandby,
+  pendingChanges,
+  planning,
+  planningPages,
   priorities,
   priorityEditNames,
   priorityPhrases,
   priorityRemedies,
-} from "@/features/priorities/words.en";
-import { retention, retentionActions, retentionPages } from "@/features/retention/words.en";
-import { conflictPhrases, ruleConflicts } from "@/features/rule-conflicts/words.en";
-import {
+  ruleConflicts,
   scheduledMoveActions,
   scheduledMovePhrases,
   scheduledMoveRemedies,
   scheduledMoves,
-} from "@/features/scheduled-moves/words.en";
+  standbyEditNames,
+  standbyPhrases,
+  standbyRemedies,
+} from "@/features/planning/words.en";
+import { retention, retentionActions, retentionPages } from "@/features/retention/words.en";
 import {
   diskColumns,
   storage,

@@ -1,0 +1,76 @@
+import { isDeepStrictEqual } from "node:util";
+import { capacityOf, countsNeeds, rankedGroups } from "@/features/planning/compiler/read-priorities";
+import { groupsWithoutRoom } from "@/features/planning/compiler/room";
+import { CAPACITIES_SINCE_PROTOCOL } from "@/features/planning/protocol-priorities";
+import { phrase, problemError } from "@/protocol/phrase";
+import type { FindTrouble } from "@/server/attention/situation";
+import type { FeatureParts } from "@/server/feature-parts";
+import type { Handlers } from "@/server/http/api-routes";
+import type { NodeSettings } from "@/server/operations/engine/node-settings";
+
+export const priorityHandlers = ({ clusters }: FeatureParts): Pick<Handlers, "getPriorities"> => ({
+  async getPriorities({ params }) {
+    const { revision, definition } = clusters.require(params.id);
+    return {
+      revision,
+      groups: rankedGroups(definition).map(({ name, priority, needs }) => ({ name, priority, needs })),
+      nodes: definition.nodes.map(({ name, serverId }) => {
+        const { host } = clusters.report(serverId);
+        const hardware = host && {
+          memoryMib: Math.floor(host.memory.total / 1024 ** 2),
+          cpuPercent: host.cpus * 100,
+        };
+        return { name, capacity: capacityOf(definition, name), hardware };
+      }),
+    };
+  },
+});
+
+/** An older agent would write the needs without the capacities, and Pacemaker would stop the groups. */
+export const capacitySettings: NodeSettings = {
+  changes: () => [],
+  requirePossible(run, before, after) {
+    if (after.nodes.every(({ name }) => isDeepStrictEqual(capacityOf(before, name), capacityOf(after, name))))
+      return;
+    const old = after.nodes.find((node) => run.isOlderThan(node, CAPACITIES_SINCE_PROTOCOL));
+    if (old) throw problemError({ code: "priority.agent-too-old", params: { node: old.name } });
+  },
+  // The agent writes capacities together with the CIB.
+  apply: async () => async () => {},
+};
+
+/** Names groups that have no room now, or would have none after the next failure. */
+export const noCapacity: FindTrouble = ({ definition, cluster }) => {
+  const nodes = Object.values(cluster.nodes);
+  const up = nodes.filter(({ state }) => state === "up").map(({ name }) => name);
+  if (up.length === 0 || !countsNeeds(definition) || nodes.some(({ state }) => state === "unknown"))
+    return [];
+  const stopped = groupsWithoutRoom(definition, up).filter(
+    (name) => cluster.groups[name]?.nodes.length === 0,
+  );
+  const next =
+    up.length < 2
+      ? []
+      : up.flatMap((node) => {
+          const groups = groupsWithoutRoom(
+            definition,
+            up.filter((other) => other !== node),
+          ).join(", ");
+          return groups ? phrase("attention.no-room-without", { node, groups }) : [];
+        });
+  if (stopped.length + next.length === 0) return [];
+  return [
+    {
+      kind: "no-capacity",
+      level: "notice",
+      since: null,
+      causes: next,
+      about: { kind: "cluster", name: cluster.name },
+      phrase:
+        stopped.length > 0
+          ? phrase("attention.no-room", { groups: stopped.join(", ") })
+          : phrase("attention.no-spare-room"),
+      remedies: [{ do: "priorities" }],
+    },
+  ];
+};
