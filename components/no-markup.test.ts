@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { addressOf, type Place } from "@/components/frame/place";
+import { addressOf, type Place } from "@/components/place/place";
 
 const sources = ["app", "components", "features"]
   .flatMap((folder) =>

@@ -4,7 +4,7 @@ import type { ConsoleState } from "@/protocol/console-state";
 
 /** One way to open a dialog, and what is to be known of it to try it. */
 export interface TriedDialog {
-  /** The dialog's `kind` in components/verbs/table/. */
+  /** The dialog's `kind` in components/verb-table/. */
   kind: string;
   /** Where it is opened, beneath the cluster's own address (or from the console's, beginning with "/"). */
   at: string;
@@ -39,7 +39,7 @@ async function freeAddress(page: Page): Promise<string> {
 }
 
 /**
- * Every dialog that a verb opens. components/dialogs/every-dialog-is-tried.test.ts holds it to the verbs: a kind that
+ * Every dialog that a verb opens. components/verb-table/every-dialog-is-tried.test.ts holds it to the verbs: a kind that
  * is neither here nor in {@link triedElsewhere} fails.
  */
 export const triedDialogs: Record<string, TriedDialog> = {

@@ -232,7 +232,7 @@ import {
 
 /** What features add to the protocol. One line per feature in each list. */
 
-/** Pages of a cluster, by the part of their address after the cluster's (components/frame/place.ts). */
+/** Pages of a cluster, by the part of their address after the cluster's (components/place/place.ts). */
 export const clusterPages = {
   storage: storagePage,
   drills: drillPage,

@@ -1,6 +1,6 @@
 import { ChartLine, HardDrive, Percent, Siren, Split, Workflow } from "lucide-react";
 import type { ComponentType } from "react";
-import type { FeaturePage } from "@/components/frame/place";
+import type { FeaturePage } from "@/components/place/place";
 import type { Verb } from "@/components/verbs/verb";
 import { applicationVerbs } from "@/features/application-templates/ui/application-verbs";
 import { availabilityVerbs } from "@/features/availability/ui/availability-verbs";

@@ -1,9 +1,9 @@
 "use client";
 import { BellOff } from "lucide-react";
 import { useTranslations } from "use-intl";
-import { openDialog } from "@/components/dialogs/dialog-request";
-import { lazyDialog } from "@/components/dialogs/lazy-dialog";
 import { Button } from "@/components/ui/button";
+import { openDialog } from "@/components/verbs/dialog-request";
+import { lazyDialog } from "@/components/verbs/lazy-dialog";
 
 const tellEvents = lazyDialog("tell-events", () =>
   import("@/components/adopt/tell-events").then((m) => m.TellEvents),

@@ -1,8 +1,8 @@
 "use client";
 import { useTranslations } from "use-intl";
 import { useCluster } from "@/components/console/use-console";
-import { closeDialog } from "@/components/dialogs/dialog-request";
-import { EditForm } from "@/components/properties/edit-form";
+import { EditForm } from "@/components/editing/edit-form";
+import { closeDialog } from "@/components/verbs/dialog-request";
 import type { Edit } from "@/protocol/edit";
 
 const edits: Edit[] = [{ type: "tell-events" }];

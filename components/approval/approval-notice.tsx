@@ -3,7 +3,7 @@ import { UserCheck } from "lucide-react";
 import { useTranslations } from "use-intl";
 import { emergenciesFor, waitingOperations } from "@/components/approval/waiting-operations";
 import { useConsole, useYou } from "@/components/console/use-console";
-import type { Place } from "@/components/frame/place";
+import type { Place } from "@/components/place/place";
 import { Button } from "@/components/ui/button";
 import { WarningNotice } from "@/components/ui/warning-notice";
 import { useRunVerb } from "@/components/verbs/use-run-verb";

@@ -1,8 +1,8 @@
 "use client";
 import { useTranslations } from "use-intl";
 import { ChooseEmergenciesButton } from "@/components/approval/choose-emergencies-button";
-import { EmergencyNote } from "@/components/approval/emergency-note";
 import { useCluster } from "@/components/console/use-console";
+import { EmergencyNote } from "@/components/operation/emergency-note";
 import { Button } from "@/components/ui/button";
 import { useRoleReason } from "@/components/verbs/use-role-reason";
 import { useRunVerb } from "@/components/verbs/use-run-verb";

@@ -1,12 +1,12 @@
 "use client";
 import { useTranslations } from "use-intl";
-import { DangerList } from "@/components/approval/danger-list";
 import { emergenciesFor, waitingOperations } from "@/components/approval/waiting-operations";
 import { useConsole, useYou } from "@/components/console/use-console";
-import { closeDialog } from "@/components/dialogs/dialog-request";
+import { DangerList } from "@/components/operation/danger-list";
 import { OperationLine } from "@/components/operation/operation-view";
 import { Button } from "@/components/ui/button";
 import { Dialog } from "@/components/ui/dialog";
+import { closeDialog } from "@/components/verbs/dialog-request";
 
 /** Everything that waits for a second person, each with what can be decided about it. */
 export function Approvals() {

@@ -1,8 +1,8 @@
 "use client";
 import { useTranslations } from "use-intl";
-import { openDialog } from "@/components/dialogs/dialog-request";
-import { lazyDialog } from "@/components/dialogs/lazy-dialog";
 import { Button } from "@/components/ui/button";
+import { openDialog } from "@/components/verbs/dialog-request";
+import { lazyDialog } from "@/components/verbs/lazy-dialog";
 import { useRoleReason } from "@/components/verbs/use-role-reason";
 
 const dialog = lazyDialog("emergencies", () =>

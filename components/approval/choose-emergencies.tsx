@@ -1,15 +1,15 @@
 "use client";
 import { useState } from "react";
 import { useTranslations } from "use-intl";
-import { useDangerName } from "@/components/approval/use-danger-name";
 import { callApi } from "@/components/console/api-client";
 import { useCluster } from "@/components/console/use-console";
-import { closeDialog } from "@/components/dialogs/dialog-request";
+import { useDangerName } from "@/components/operation/use-danger-name";
 import { Act } from "@/components/people/act";
 import { useConfirmedChange } from "@/components/session/use-confirmed-change";
 import { Button } from "@/components/ui/button";
 import { Dialog } from "@/components/ui/dialog";
 import { Checkbox } from "@/components/ui/field";
+import { closeDialog } from "@/components/verbs/dialog-request";
 import { type EmergencyKind, emergencyKindSchema } from "@/protocol/danger";
 
 /** An owner chooses the dangers that do not wait for a second person. */

@@ -1,10 +1,10 @@
 "use client";
 import { useTranslations } from "use-intl";
-import { DangerNames } from "@/components/approval/danger-names";
 import { isYoursToAcknowledge } from "@/components/approval/waiting-operations";
 import { callApi } from "@/components/console/api-client";
 import { Queries } from "@/components/console/queries";
 import { useYou } from "@/components/console/use-console";
+import { DangerNames } from "@/components/operation/danger-names";
 import { Act } from "@/components/people/act";
 import { useConfirmedChange } from "@/components/session/use-confirmed-change";
 import { FactList } from "@/components/ui/fact-list";

@@ -2,11 +2,11 @@
 import { useState } from "react";
 import { useTranslations } from "use-intl";
 import { ChooseEmergenciesButton } from "@/components/approval/choose-emergencies-button";
-import { DangerList } from "@/components/approval/danger-list";
-import { EmergencyNote } from "@/components/approval/emergency-note";
 import { useCluster } from "@/components/console/use-console";
 import { OperationForm } from "@/components/dialogs/operation-form";
 import { TextField } from "@/components/forms/text-field";
+import { DangerList } from "@/components/operation/danger-list";
+import { EmergencyNote } from "@/components/operation/emergency-note";
 
 /** A second person's approval on or off; off waits for that approval itself. */
 export function SetApproval({ clusterId }: { clusterId: string }) {

@@ -1,4 +1,4 @@
-import type { Place } from "@/components/frame/place";
+import type { Place } from "@/components/place/place";
 import type { ConsoleState } from "@/protocol/console-state";
 import { awaitsAcknowledgement } from "@/protocol/emergency";
 import type { Operation, WaitingOperation } from "@/protocol/operation";

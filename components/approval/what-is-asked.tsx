@@ -1,6 +1,6 @@
 "use client";
 import { useTranslations } from "use-intl";
-import { ChangePreview } from "@/components/properties/change-preview";
+import { ChangePreview } from "@/components/editing/change-preview";
 import { useRoleReason } from "@/components/verbs/use-role-reason";
 import type { OperationRequest } from "@/protocol/operation";
 

@@ -2,9 +2,9 @@
 import { Check } from "lucide-react";
 import { useTranslations } from "use-intl";
 import { callApi } from "@/components/console/api-client";
-import { openDialog } from "@/components/dialogs/dialog-request";
-import { lazyDialog } from "@/components/dialogs/lazy-dialog";
 import { Button } from "@/components/ui/button";
+import { openDialog } from "@/components/verbs/dialog-request";
+import { lazyDialog } from "@/components/verbs/lazy-dialog";
 import { useRoleReason } from "@/components/verbs/use-role-reason";
 import type { Attention } from "@/protocol/attention";
 import { toProblem } from "@/protocol/problem";

@@ -4,12 +4,12 @@ import { useTranslations } from "use-intl";
 import { callApi } from "@/components/console/api-client";
 import { consoleStore } from "@/components/console/console-store";
 import { useCluster } from "@/components/console/use-console";
-import { closeDialog } from "@/components/dialogs/dialog-request";
 import { TextField } from "@/components/forms/text-field";
 import { usePhrase } from "@/components/i18n/use-phrase";
 import { ProblemView } from "@/components/operation/problem-view";
 import { Button } from "@/components/ui/button";
 import { Dialog } from "@/components/ui/dialog";
+import { closeDialog } from "@/components/verbs/dialog-request";
 import { type Problem, toProblem } from "@/protocol/problem";
 
 const HOUR_MS = 3_600_000;

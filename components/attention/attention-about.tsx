@@ -1,7 +1,7 @@
 "use client";
 import { AttentionLine } from "@/components/attention/attention-line";
 import { useCluster } from "@/components/console/use-console";
-import type { Place } from "@/components/frame/place";
+import type { Place } from "@/components/place/place";
 
 /** An object's open attention items with their buttons, above its facts. */
 export function AttentionAbout({ place }: { place: Extract<Place, { clusterId: string; name: string }> }) {

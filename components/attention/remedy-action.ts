@@ -1,5 +1,5 @@
 import type { z } from "zod";
-import type { Place } from "@/components/frame/place";
+import type { Place } from "@/components/place/place";
 import type { VerbAction, VerbId } from "@/components/verbs/verb";
 import { confirmed } from "@/components/verbs/verb-actions";
 import { draftOf } from "@/components/why/remedy-draft";

@@ -12,9 +12,9 @@ import { ElementEditor } from "@/components/configuration/element-editor";
 import { ElementPicker } from "@/components/configuration/element-picker";
 import { callApi } from "@/components/console/api-client";
 import { useCluster } from "@/components/console/use-console";
-import { EditForm } from "@/components/properties/edit-form";
-import { PropertiesPending } from "@/components/properties/properties-pending";
-import { useStored } from "@/components/properties/use-stored";
+import { EditForm } from "@/components/editing/edit-form";
+import { PropertiesPending } from "@/components/editing/properties-pending";
+import { useStored } from "@/components/editing/use-stored";
 import type { AnswerOf } from "@/protocol/api";
 
 /** Everything that was decided about a cluster, element by element, as XML: also what no other dialog shows. */

@@ -2,9 +2,9 @@
 import { GitCompareArrows } from "lucide-react";
 import { useTranslations } from "use-intl";
 import { Age } from "@/components/console/age";
-import { openDialog } from "@/components/dialogs/dialog-request";
 import { ChangeTable } from "@/components/drift/change-table";
 import { Button } from "@/components/ui/button";
+import { openDialog } from "@/components/verbs/dialog-request";
 import type { ClusterState } from "@/protocol/console-state";
 
 /** What other tools changed, field by field, and the two ways to settle it. Nothing when there is nothing. */

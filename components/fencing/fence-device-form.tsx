@@ -1,10 +1,10 @@
 "use client";
 import { type ReactNode, useState } from "react";
 import { useTranslations } from "use-intl";
+import { EditForm } from "@/components/editing/edit-form";
 import { FenceDeviceFields, fenceDeviceErrors, useFenceType } from "@/components/fencing/fence-device-fields";
 import { HeadStart } from "@/components/fencing/head-start";
 import { plugWillDo } from "@/components/fencing/plug-field";
-import { EditForm } from "@/components/properties/edit-form";
 import { holdsNoNumber } from "@/components/ui/number-field";
 import type { ClusterState } from "@/protocol/console-state";
 import type { Edit } from "@/protocol/edit";

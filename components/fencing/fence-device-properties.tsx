@@ -2,11 +2,11 @@
 import { useTranslations } from "use-intl";
 import { callApi } from "@/components/console/api-client";
 import { useCluster } from "@/components/console/use-console";
+import { ObjectFacts } from "@/components/details/object-facts";
+import { PropertiesPending } from "@/components/editing/properties-pending";
+import { useStored } from "@/components/editing/use-stored";
 import { FenceDeviceForm } from "@/components/fencing/fence-device-form";
-import { ObjectFacts } from "@/components/frame/object-facts";
-import type { Place } from "@/components/frame/place";
-import { PropertiesPending } from "@/components/properties/properties-pending";
-import { useStored } from "@/components/properties/use-stored";
+import type { Place } from "@/components/place/place";
 
 type DevicePlace = Extract<Place, { name: string }>;
 

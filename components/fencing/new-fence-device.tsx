@@ -2,6 +2,7 @@
 import { useState } from "react";
 import { useTranslations } from "use-intl";
 import { useCluster } from "@/components/console/use-console";
+import { EditForm } from "@/components/editing/edit-form";
 import { useFenceType } from "@/components/fencing/fence-device-fields";
 import {
   devicesOf,
@@ -15,7 +16,6 @@ import {
 import { FencingFields } from "@/components/fencing/fencing-fields";
 import { HeadStart } from "@/components/fencing/head-start";
 import { useNameError } from "@/components/forms/use-name-error";
-import { EditForm } from "@/components/properties/edit-form";
 import { Checkbox, Field, Input } from "@/components/ui/field";
 import { holdsNoNumber } from "@/components/ui/number-field";
 import type { ClusterState } from "@/protocol/console-state";

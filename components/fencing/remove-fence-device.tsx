@@ -2,8 +2,8 @@
 import { useState } from "react";
 import { useTranslations } from "use-intl";
 import { useCluster } from "@/components/console/use-console";
+import { EditForm } from "@/components/editing/edit-form";
 import { WithoutFencing } from "@/components/fencing/without-fencing";
-import { EditForm } from "@/components/properties/edit-form";
 
 /** Asks before a fence device goes; of the last one the cluster's name must be typed. */
 export function RemoveFenceDevice({ clusterId, device }: { clusterId: string; device: string }) {

@@ -2,8 +2,8 @@
 import { useState } from "react";
 import { useTranslations } from "use-intl";
 import { useCluster } from "@/components/console/use-console";
+import { EditForm } from "@/components/editing/edit-form";
 import { WithoutFencing } from "@/components/fencing/without-fencing";
-import { EditForm } from "@/components/properties/edit-form";
 
 /** Fencing of the whole cluster on or off; off only with its name typed. */
 export function SwitchFencing({ clusterId }: { clusterId: string }) {

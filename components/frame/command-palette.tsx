@@ -1,8 +1,8 @@
 "use client";
 import { useState } from "react";
 import { useTranslations } from "use-intl";
-import type { Place } from "@/components/frame/place";
 import { useFound } from "@/components/frame/use-found";
+import type { Place } from "@/components/place/place";
 import { Dialog } from "@/components/ui/dialog";
 import { Input } from "@/components/ui/field";
 

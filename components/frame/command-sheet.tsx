@@ -3,10 +3,10 @@ import { ChevronRight } from "lucide-react";
 import { useState } from "react";
 import { useTranslations } from "use-intl";
 import { useConsole } from "@/components/console/use-console";
-import type { Place } from "@/components/frame/place";
+import type { Place } from "@/components/place/place";
 import { nameOf } from "@/components/tree/tree-items";
 import { Sheet } from "@/components/ui/sheet";
-import { barMenu, type MenuLine, objectMenu } from "@/components/verbs/menu-shape";
+import { barMenu, type MenuLine, objectMenu } from "@/components/verb-table/menu-shape";
 import { useVerbs } from "@/components/verbs/use-verbs";
 
 /** The commands of the object shown, for touch screens. A disabled command says why. */

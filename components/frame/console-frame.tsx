@@ -4,18 +4,21 @@ import { Group, Panel, Separator } from "react-resizable-panels";
 import { useTranslations } from "use-intl";
 import { ApprovalNotice } from "@/components/approval/approval-notice";
 import { openLiveConnection } from "@/components/console/live-connection";
-import { DialogHost } from "@/components/dialogs/dialog-host";
+import { DialogHost } from "@/components/dialog-host/dialog-host";
 import { DevelopmentNotice } from "@/components/frame/development-notice";
 import { LiveBanner } from "@/components/frame/live-sign";
 import { MaintenanceNotices } from "@/components/frame/maintenance-notices";
 import { MenuBar } from "@/components/frame/menu-bar";
 import { PaletteHost } from "@/components/frame/palette-host";
 import { PhoneBar } from "@/components/frame/phone-bar";
-import { addressOf } from "@/components/frame/place";
 import { Shortcuts } from "@/components/frame/shortcuts";
 import { StatusBar } from "@/components/frame/status-bar";
 import { ToolBar } from "@/components/frame/tool-bar";
 import { useKeptLayout } from "@/components/frame/use-kept-layout";
+import { HelpButton } from "@/components/help/help-button";
+import { LeaveEndedCluster } from "@/components/past-clusters/leave-ended-cluster";
+import { FirstPasswordNotice } from "@/components/people/first-password-notice";
+import { addressOf } from "@/components/place/place";
 import {
   GoContext,
   nothingSelected,
@@ -23,18 +26,15 @@ import {
   useGoing,
   usePlace,
   useTargets,
-} from "@/components/frame/use-place";
-import { HelpButton } from "@/components/help/help-button";
-import { LeaveEndedCluster } from "@/components/past-clusters/leave-ended-cluster";
-import { FirstPasswordNotice } from "@/components/people/first-password-notice";
+} from "@/components/place/use-place";
 import { askToSignIn } from "@/components/session/sign-out";
 import { ObjectTree } from "@/components/tree/object-tree";
 import { DialogHelp } from "@/components/ui/dialog-help";
 import { watchPageFocus } from "@/components/ui/page-focus";
 import { TipHost } from "@/components/ui/tip-host";
-import { ContextMenuHost } from "@/components/verbs/context-menu-host";
+import { ContextMenuHost } from "@/components/verb-table/context-menu-host";
+import { verbTable } from "@/components/verb-table/verbs";
 import { VerbTableContext } from "@/components/verbs/verb-table-context";
-import { verbTable } from "@/components/verbs/verbs";
 import { pageNotices } from "@/features/ui";
 
 /**

@@ -2,9 +2,9 @@
 import type { ComponentProps } from "react";
 import { Group, Panel, Separator } from "react-resizable-panels";
 import { ObjectDetails } from "@/components/frame/object-details";
-import type { Place } from "@/components/frame/place";
 import { useKeptLayout } from "@/components/frame/use-kept-layout";
 import { ListPage } from "@/components/list/list-page";
+import type { Place } from "@/components/place/place";
 import { useNarrow } from "@/components/ui/use-narrow";
 
 /** A list, and beneath it what is known of the object that is selected in it. */

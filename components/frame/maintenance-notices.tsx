@@ -1,7 +1,7 @@
 "use client";
 import { useConsole } from "@/components/console/use-console";
 import { MaintenanceNotice } from "@/components/frame/maintenance-notice";
-import type { Place } from "@/components/frame/place";
+import type { Place } from "@/components/place/place";
 
 /** The notices above every page: of the cluster it is about, or of all. */
 export function MaintenanceNotices({ place }: { place: Place | null }) {

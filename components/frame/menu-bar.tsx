@@ -3,14 +3,14 @@ import { CircleUserRound, Languages, LogOut, Moon, Search, Sun } from "lucide-re
 import { useTheme } from "next-themes";
 import { useLocale, useTranslations } from "use-intl";
 import { useYou } from "@/components/console/use-console";
-import { openDialog } from "@/components/dialogs/dialog-request";
 import { LiveSign } from "@/components/frame/live-sign";
 import { MenusHost } from "@/components/frame/menus-host";
-import type { Place } from "@/components/frame/place";
 import { LANGUAGE_COOKIE } from "@/components/i18n/language";
 import { accountDialog } from "@/components/people/account-dialog";
+import type { Place } from "@/components/place/place";
 import { signOut } from "@/components/session/sign-out";
 import { Button } from "@/components/ui/button";
+import { openDialog } from "@/components/verbs/dialog-request";
 
 export function MenuBar({ targets }: { targets: readonly Place[] }) {
   const t = useTranslations("frame");

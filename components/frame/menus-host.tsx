@@ -3,7 +3,7 @@ import dynamic from "next/dynamic";
 import { useState } from "react";
 import { useTranslations } from "use-intl";
 import { type MenuId, menuClass, menuIds } from "@/components/frame/menu-ids";
-import type { Place } from "@/components/frame/place";
+import type { Place } from "@/components/place/place";
 
 const fetchMenus = () => import("@/components/frame/menus").then((m) => m.Menus);
 const Menus = dynamic(fetchMenus, { loading: () => <MenuNames /> });

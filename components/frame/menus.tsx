@@ -5,10 +5,10 @@ import type { ReactNode } from "react";
 import { useTranslations } from "use-intl";
 import { About } from "@/components/frame/about";
 import { type MenuId, menuClass } from "@/components/frame/menu-ids";
-import type { Place } from "@/components/frame/place";
+import type { Place } from "@/components/place/place";
 import { signOut } from "@/components/session/sign-out";
 import { itemClass, popupClass } from "@/components/ui/menu-parts";
-import { ActionMenuItems, BarMenuItems } from "@/components/verbs/verb-menu";
+import { ActionMenuItems, BarMenuItems } from "@/components/verb-table/verb-menu";
 
 /** The menus with what is in them. `first`: the one that was asked for before they were there. */
 export function Menus({

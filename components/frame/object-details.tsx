@@ -2,11 +2,11 @@
 import type { ReactNode } from "react";
 import { useTranslations } from "use-intl";
 import { AttentionAbout } from "@/components/attention/attention-about";
-import { ObjectFacts } from "@/components/frame/object-facts";
-import { addressOf, type Place } from "@/components/frame/place";
-import { ResourceTypeFacts } from "@/components/frame/resource-type-facts";
+import { ObjectFacts } from "@/components/details/object-facts";
+import { ResourceTypeFacts } from "@/components/details/resource-type-facts";
 import { ListPage } from "@/components/list/list-page";
 import { OperationView } from "@/components/operation/operation-view";
+import { addressOf, type Place } from "@/components/place/place";
 import { Link } from "@/components/ui/link";
 import { TabPane } from "@/components/ui/tab-pane";
 

@@ -1,7 +1,7 @@
 "use client";
 import dynamic from "next/dynamic";
 import { useEffect, useState } from "react";
-import type { Place } from "@/components/frame/place";
+import type { Place } from "@/components/place/place";
 
 const CommandPalette = dynamic(() =>
   import("@/components/frame/command-palette").then((m) => m.CommandPalette),

@@ -3,7 +3,7 @@ import { ListTree, type LucideIcon, SquareChevronUp } from "lucide-react";
 import dynamic from "next/dynamic";
 import { type ReactNode, useEffect, useState } from "react";
 import { useTranslations } from "use-intl";
-import { addressOf, type Place } from "@/components/frame/place";
+import { addressOf, type Place } from "@/components/place/place";
 import { useVerbs } from "@/components/verbs/use-verbs";
 import type { VerbId } from "@/components/verbs/verb";
 

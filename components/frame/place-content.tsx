@@ -3,9 +3,9 @@ import dynamic from "next/dynamic";
 import { type ComponentType, useEffect } from "react";
 import { useTranslations } from "use-intl";
 import { useConsole } from "@/components/console/use-console";
-import { addressOf, type FeaturePage, type Place } from "@/components/frame/place";
-import { usePlace, useSelection } from "@/components/frame/use-place";
 import type { BuiltListId } from "@/components/list/list-columns";
+import { addressOf, type FeaturePage, type Place } from "@/components/place/place";
+import { usePlace, useSelection } from "@/components/place/use-place";
 import { Spinner } from "@/components/ui/spinner";
 import { featurePages } from "@/features/ui";
 

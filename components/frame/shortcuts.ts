@@ -1,6 +1,6 @@
 "use client";
 import { useEffect } from "react";
-import type { Place } from "@/components/frame/place";
+import type { Place } from "@/components/place/place";
 import { useVerbs } from "@/components/verbs/use-verbs";
 
 const inText = (target: EventTarget | null) =>

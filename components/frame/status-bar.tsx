@@ -1,7 +1,7 @@
 "use client";
 import { useTranslations } from "use-intl";
 import { useConsole } from "@/components/console/use-console";
-import type { Place } from "@/components/frame/place";
+import type { Place } from "@/components/place/place";
 import { classNames } from "@/components/ui/class-names";
 
 interface Fact {

@@ -1,7 +1,7 @@
 "use client";
 import { Toolbar } from "@base-ui/react/toolbar";
 import { useTranslations } from "use-intl";
-import type { Place } from "@/components/frame/place";
+import type { Place } from "@/components/place/place";
 import { Tooltip } from "@/components/ui/tooltip";
 import { useVerbs } from "@/components/verbs/use-verbs";
 import type { VerbId } from "@/components/verbs/verb";

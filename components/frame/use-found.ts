@@ -2,10 +2,10 @@
 import { useMemo, useState } from "react";
 import { useTranslations } from "use-intl";
 import { useConsole } from "@/components/console/use-console";
-import { addressOf, type Place } from "@/components/frame/place";
-import { useGo } from "@/components/frame/use-place";
 import { usePlaceWords } from "@/components/frame/use-place-words";
 import type { verbs as texts } from "@/components/i18n/en/verbs";
+import { addressOf, type Place } from "@/components/place/place";
+import { useGo } from "@/components/place/use-place";
 import { type Tree, treeReader } from "@/components/tree/tree-items";
 import { useVerbLabel } from "@/components/verbs/use-verb-label";
 import { useOffer, useVerbs } from "@/components/verbs/use-verbs";

@@ -2,7 +2,7 @@
 import { useCallback } from "react";
 import { useTranslations } from "use-intl";
 import { useConsole } from "@/components/console/use-console";
-import type { Place } from "@/components/frame/place";
+import type { Place } from "@/components/place/place";
 import { nameOf } from "@/components/tree/tree-items";
 
 export interface PlaceWords {

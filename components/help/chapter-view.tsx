@@ -1,8 +1,8 @@
 "use client";
 import { useConsole } from "@/components/console/use-console";
-import type { Place } from "@/components/frame/place";
 import type { Chapter } from "@/components/help/manual";
 import { ManualText } from "@/components/help/manual-text";
+import type { Place } from "@/components/place/place";
 import type { VerbId } from "@/components/verbs/verb";
 import { VerbButton } from "@/components/verbs/verb-button";
 

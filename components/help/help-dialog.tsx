@@ -1,14 +1,14 @@
 "use client";
 import { useContext } from "react";
 import { useTranslations } from "use-intl";
-import { useOpenDialog } from "@/components/dialogs/dialog-request";
-import { usePlace } from "@/components/frame/use-place";
 import { topicsOf } from "@/components/help/help-topics";
 import { sectionFor } from "@/components/help/manual";
 import { ManualLink, ManualText } from "@/components/help/manual-text";
 import { useManual } from "@/components/help/use-manual";
+import { usePlace } from "@/components/place/use-place";
 import { Dialog } from "@/components/ui/dialog";
 import { DialogHelp } from "@/components/ui/dialog-help";
+import { useOpenDialog } from "@/components/verbs/dialog-request";
 import { VerbTableContext } from "@/components/verbs/verb-table-context";
 
 /** The manual's section for the open dialog, on top of it: its answers stay. */

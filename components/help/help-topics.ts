@@ -1,4 +1,4 @@
-import type { DialogRequest } from "@/components/dialogs/dialog-request";
+import type { DialogRequest } from "@/components/verbs/dialog-request";
 import type { Verb } from "@/components/verbs/verb";
 
 /**

@@ -1,6 +1,6 @@
 import Markdown from "markdown-to-jsx/react";
 import { type ComponentProps, memo } from "react";
-import { addressOf } from "@/components/frame/place";
+import { addressOf } from "@/components/place/place";
 
 const styled = (className: string) => ({ props: { className } });
 const cell = "border border-line px-2 py-1 text-left align-top max-md:min-w-16 max-md:wrap-anywhere";

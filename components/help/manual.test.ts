@@ -5,8 +5,8 @@ import manuals from "@/components/help/generated/manual.json";
 import { topicsOf } from "@/components/help/help-topics";
 import { type Chapter, type Section, searchManual, sectionFor } from "@/components/help/manual";
 import { ManualText } from "@/components/help/manual-text";
-import { actionsOf } from "@/components/verbs/testing/actions-of";
-import { verbTable } from "@/components/verbs/verbs";
+import { actionsOf } from "@/components/verb-table/testing/actions-of";
+import { verbTable } from "@/components/verb-table/verbs";
 
 const { en, zh, reference }: Record<"en" | "zh" | "reference", Chapter[]> = manuals;
 const sectionsOf = (manual: Chapter[]) => manual.flatMap(({ sections }) => sections);

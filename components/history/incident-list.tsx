@@ -1,9 +1,9 @@
 "use client";
 import { useTranslations } from "use-intl";
-import { addressOf } from "@/components/frame/place";
 import { GroupText, useIncidentTitle } from "@/components/history/incident-text";
 import { useExactInstant } from "@/components/history/use-moment-text";
 import { useOutageText } from "@/components/history/use-outage-text";
+import { addressOf } from "@/components/place/place";
 import { Badge, type Tone } from "@/components/ui/badge";
 import { Link } from "@/components/ui/link";
 import type { Incident } from "@/protocol/history";

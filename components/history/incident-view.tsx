@@ -1,7 +1,6 @@
 "use client";
 import { useEffect, useState } from "react";
 import { useTranslations } from "use-intl";
-import { addressOf } from "@/components/frame/place";
 import { HistoryList } from "@/components/history/history-list";
 import { useHistoryEntries, useTimeline } from "@/components/history/history-queries";
 import { incidentLanes } from "@/components/history/incident-lanes";
@@ -13,6 +12,7 @@ import { TimeAxis } from "@/components/history/time-axis";
 import { shareOf, type TimeWindow } from "@/components/history/time-window";
 import { TimelineLane } from "@/components/history/timeline-lane";
 import { useExactInstant } from "@/components/history/use-moment-text";
+import { addressOf } from "@/components/place/place";
 import { Button } from "@/components/ui/button";
 import { Link } from "@/components/ui/link";
 import type { Incident } from "@/protocol/history";

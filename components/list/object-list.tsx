@@ -10,8 +10,6 @@ import {
   useState,
 } from "react";
 import { useTranslations } from "use-intl";
-import type { Place } from "@/components/frame/place";
-import { useGo } from "@/components/frame/use-place";
 import type { How } from "@/components/list/choose-rows";
 import { type ListId, listShapes } from "@/components/list/list-columns";
 import { ListHeader } from "@/components/list/list-header";
@@ -22,6 +20,8 @@ import { useChoice } from "@/components/list/use-choice";
 import { useListLayout } from "@/components/list/use-list-layout";
 import { useRowKeys } from "@/components/list/use-row-keys";
 import { useShownRows } from "@/components/list/use-shown-rows";
+import type { Place } from "@/components/place/place";
+import { useGo } from "@/components/place/use-place";
 import { FilterBox } from "@/components/ui/filter-box";
 import { useNarrow } from "@/components/ui/use-narrow";
 import { verbContextMenu } from "@/components/verbs/context-menu-request";

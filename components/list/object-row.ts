@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
-import { addressOf, type Place } from "@/components/frame/place";
 import type { lists } from "@/components/i18n/en/lists";
+import { addressOf, type Place } from "@/components/place/place";
 
 export type ColumnId = keyof typeof lists.columns;
 export interface Cell {

@@ -1,9 +1,9 @@
 "use client";
 import { useEffect, useMemo, useState } from "react";
-import { addressOf, type Place } from "@/components/frame/place";
-import { usePlace, useSelection } from "@/components/frame/use-place";
 import { type Choice, chooseAll, chooseRow, type How } from "@/components/list/choose-rows";
 import type { ObjectRow } from "@/components/list/object-row";
+import { addressOf, type Place } from "@/components/place/place";
+import { usePlace, useSelection } from "@/components/place/use-place";
 
 /**
  * Which rows of a list are chosen. Rows with an address are the frame's selection, which menu and toolbar act on;

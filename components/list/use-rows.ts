@@ -5,10 +5,10 @@ import { callApi } from "@/components/console/api-client";
 import { useConsole } from "@/components/console/use-console";
 import { useNewestEvent } from "@/components/console/use-newest-event";
 import { fullPage, type Older, usePages } from "@/components/console/use-pages";
-import type { Place } from "@/components/frame/place";
 import type { BuiltListId } from "@/components/list/list-columns";
 import { keptRows, type ObjectRow } from "@/components/list/object-row";
 import { useRowBuilder } from "@/components/list/use-row-builder";
+import type { Place } from "@/components/place/place";
 import type { ConsoleState } from "@/protocol/console-state";
 import type { Operation } from "@/protocol/operation";
 

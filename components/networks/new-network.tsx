@@ -2,6 +2,7 @@
 import { useState } from "react";
 import { useTranslations } from "use-intl";
 import { useCluster, useConsole } from "@/components/console/use-console";
+import { EditForm } from "@/components/editing/edit-form";
 import {
   type NetworkDraft,
   ownAddresses,
@@ -10,7 +11,6 @@ import {
 } from "@/components/networks/network-draft";
 import { NetworkFields } from "@/components/networks/network-fields";
 import { useNetworkFields } from "@/components/networks/use-network-fields";
-import { EditForm } from "@/components/properties/edit-form";
 
 /** One more network for a running cluster: a subnet that all nodes are on and that it does not use yet is proposed. */
 export function NewNetwork({ clusterId }: { clusterId: string }) {

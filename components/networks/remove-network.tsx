@@ -2,7 +2,7 @@
 import { useState } from "react";
 import { useTranslations } from "use-intl";
 import { useCluster } from "@/components/console/use-console";
-import { EditForm } from "@/components/properties/edit-form";
+import { EditForm } from "@/components/editing/edit-form";
 
 /** Asks before a network leaves the cluster, and says what that means for the heartbeat and for addresses. */
 export function RemoveNetwork({ clusterId, network: name }: { clusterId: string; network: string }) {

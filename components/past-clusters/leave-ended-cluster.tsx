@@ -2,7 +2,7 @@
 import { useRouter } from "next/navigation";
 import { useEffect, useRef } from "react";
 import { useConsole } from "@/components/console/use-console";
-import { usePlace } from "@/components/frame/use-place";
+import { usePlace } from "@/components/place/use-place";
 
 /** Opens the dashboard when the cluster on the screen was destroyed or released. Renders nothing. */
 export function LeaveEndedCluster() {

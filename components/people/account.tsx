@@ -1,7 +1,6 @@
 "use client";
 import { useTranslations } from "use-intl";
 import { useYou } from "@/components/console/use-console";
-import { closeDialog } from "@/components/dialogs/dialog-request";
 import { ChangePassword } from "@/components/people/change-password";
 import { useOwnSession } from "@/components/people/own-session";
 import { ProviderLink } from "@/components/people/provider-link";
@@ -10,6 +9,7 @@ import { SessionList } from "@/components/people/session-list";
 import { OwnTokens } from "@/components/tokens/own-tokens";
 import { Button } from "@/components/ui/button";
 import { Dialog } from "@/components/ui/dialog";
+import { closeDialog } from "@/components/verbs/dialog-request";
 
 /** Who one is here, where else one is signed in, and what one signs in with. */
 export function Account() {

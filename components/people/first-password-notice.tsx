@@ -3,10 +3,10 @@ import { KeyRound } from "lucide-react";
 import { useEffect, useState } from "react";
 import { useTranslations } from "use-intl";
 import { callApi } from "@/components/console/api-client";
-import { openDialog } from "@/components/dialogs/dialog-request";
 import { accountDialog } from "@/components/people/account-dialog";
 import { Button } from "@/components/ui/button";
 import { WarningNotice } from "@/components/ui/warning-notice";
+import { openDialog } from "@/components/verbs/dialog-request";
 
 /** Reminds who came in with the password of the first start to change it. Nothing for everybody else. */
 export function FirstPasswordNotice() {

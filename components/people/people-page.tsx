@@ -2,13 +2,13 @@
 import { UserRoundPlus } from "lucide-react";
 import { useTranslations } from "use-intl";
 import { Queries } from "@/components/console/queries";
-import { openDialog } from "@/components/dialogs/dialog-request";
-import { lazyDialog } from "@/components/dialogs/lazy-dialog";
 import { DirectorySection } from "@/components/people/directory/directory-section";
 import { OpenInvitations } from "@/components/people/open-invitations";
 import { PeopleTable } from "@/components/people/people-table";
 import { AllTokens } from "@/components/tokens/all-tokens";
 import { Button } from "@/components/ui/button";
+import { openDialog } from "@/components/verbs/dialog-request";
+import { lazyDialog } from "@/components/verbs/lazy-dialog";
 import { useRoleReason } from "@/components/verbs/use-role-reason";
 
 const invite = lazyDialog("invite", () => import("@/components/people/invite").then((m) => m.Invite));

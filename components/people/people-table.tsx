@@ -2,8 +2,6 @@
 import { CircleCheck, CircleSlash } from "lucide-react";
 import { useTranslations } from "use-intl";
 import { useConsole, useYou } from "@/components/console/use-console";
-import { openDialog } from "@/components/dialogs/dialog-request";
-import { lazyDialog } from "@/components/dialogs/lazy-dialog";
 import { useInstant } from "@/components/i18n/use-instant";
 import { ProblemView } from "@/components/operation/problem-view";
 import { usePeople } from "@/components/people/people-queries";
@@ -11,6 +9,8 @@ import { Badge } from "@/components/ui/badge";
 import { Button } from "@/components/ui/button";
 import { PlainTable } from "@/components/ui/plain-table";
 import { Spinner } from "@/components/ui/spinner";
+import { openDialog } from "@/components/verbs/dialog-request";
+import { lazyDialog } from "@/components/verbs/lazy-dialog";
 import type { Person } from "@/protocol/people";
 import { toProblem } from "@/protocol/problem";
 

@@ -2,7 +2,6 @@
 import { useState } from "react";
 import { useTranslations } from "use-intl";
 import { callApi } from "@/components/console/api-client";
-import { closeDialog } from "@/components/dialogs/dialog-request";
 import { Act } from "@/components/people/act";
 import { RefusalText } from "@/components/people/directory/refusal-text";
 import { LinkShown } from "@/components/people/link-shown";
@@ -12,6 +11,7 @@ import { SessionList } from "@/components/people/session-list";
 import { Button } from "@/components/ui/button";
 import { Dialog } from "@/components/ui/dialog";
 import { Spinner } from "@/components/ui/spinner";
+import { closeDialog } from "@/components/verbs/dialog-request";
 import type { Person } from "@/protocol/people";
 import { roles } from "@/protocol/role-order";
 

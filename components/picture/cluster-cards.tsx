@@ -1,10 +1,10 @@
 "use client";
 import { GitCompareArrows } from "lucide-react";
 import { useTranslations } from "use-intl";
-import { addressOf } from "@/components/frame/place";
 import { usePhrase } from "@/components/i18n/use-phrase";
 import { ClusterPicture } from "@/components/picture/cluster-picture";
 import { WitnessLine } from "@/components/picture/witness-line";
+import { addressOf } from "@/components/place/place";
 import { StateBadge } from "@/components/state/state-badge";
 import { Badge } from "@/components/ui/badge";
 import { Link } from "@/components/ui/link";

@@ -1,8 +1,8 @@
 "use client";
 import { memo } from "react";
 import { useTranslations } from "use-intl";
-import { addressOf } from "@/components/frame/place";
 import { usePhrase } from "@/components/i18n/use-phrase";
+import { addressOf } from "@/components/place/place";
 import { StateBadge } from "@/components/state/state-badge";
 import { Badge } from "@/components/ui/badge";
 import { Link } from "@/components/ui/link";

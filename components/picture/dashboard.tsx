@@ -5,17 +5,17 @@ import { adoptClusterDialog } from "@/components/adopt/adopt-cluster-dialog";
 import { foundClusters } from "@/components/adopt/found-clusters";
 import { AttentionList } from "@/components/attention/attention-list";
 import { useConsole } from "@/components/console/use-console";
-import { openDialog } from "@/components/dialogs/dialog-request";
-import { addressOf } from "@/components/frame/place";
 import { usePhrase } from "@/components/i18n/use-phrase";
 import { OperationLine } from "@/components/operation/operation-view";
 import { ClusterCards } from "@/components/picture/cluster-cards";
 import { MANY_CLUSTERS, worstClusterFirst } from "@/components/picture/cluster-search";
 import { ManyClusters } from "@/components/picture/many-clusters";
+import { addressOf } from "@/components/place/place";
 import { StateBadge } from "@/components/state/state-badge";
 import { Button } from "@/components/ui/button";
 import { Link } from "@/components/ui/link";
 import { Tooltip } from "@/components/ui/tooltip";
+import { openDialog } from "@/components/verbs/dialog-request";
 import { useRoleReason } from "@/components/verbs/use-role-reason";
 import { VerbButton } from "@/components/verbs/verb-button";
 import { dashboardHints } from "@/features/ui";
@@ -23,7 +23,7 @@ import { type ConsoleState, serverName } from "@/protocol/console-state";
 
 /** Only an empty console shows it. */
 const FirstJoinLine = dynamic(() =>
-  import("@/components/dialogs/first-join-line").then((m) => m.FirstJoinLine),
+  import("@/components/servers/first-join-line").then((m) => m.FirstJoinLine),
 );
 
 const hints = Object.entries(dashboardHints).map(([name, load]) => ({ name, Hint: dynamic(load) }));

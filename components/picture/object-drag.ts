@@ -1,9 +1,9 @@
 import type { DragEvent } from "react";
 import { pastMoment } from "@/components/console/past-moment";
-import { openDialog } from "@/components/dialogs/dialog-request";
-import { moveGroupDialog } from "@/components/dialogs/move-group-dialog";
-import type { Place } from "@/components/frame/place";
+import { moveGroupDialog } from "@/components/groups/move-group-dialog";
+import type { Place } from "@/components/place/place";
 import { changeGroupDialog } from "@/components/shape/change-group-dialog";
+import { openDialog } from "@/components/verbs/dialog-request";
 
 const formats = {
   group: "application/x-understudy-group",

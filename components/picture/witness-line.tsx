@@ -2,7 +2,7 @@
 import { Scale } from "lucide-react";
 import { useTranslations } from "use-intl";
 import { useConsole } from "@/components/console/use-console";
-import { addressOf } from "@/components/frame/place";
+import { addressOf } from "@/components/place/place";
 import { StateBadge } from "@/components/state/state-badge";
 import { Link } from "@/components/ui/link";
 import { type ClusterState, serverName } from "@/protocol/console-state";

@@ -2,12 +2,12 @@
 import { useState } from "react";
 import { useTranslations } from "use-intl";
 import { callApi } from "@/components/console/api-client";
+import { ObjectFacts } from "@/components/details/object-facts";
+import { EditForm } from "@/components/editing/edit-form";
+import { PropertiesPending } from "@/components/editing/properties-pending";
+import { useStored } from "@/components/editing/use-stored";
 import { TextField } from "@/components/forms/text-field";
-import { ObjectFacts } from "@/components/frame/object-facts";
-import type { Place } from "@/components/frame/place";
-import { EditForm } from "@/components/properties/edit-form";
-import { PropertiesPending } from "@/components/properties/properties-pending";
-import { useStored } from "@/components/properties/use-stored";
+import type { Place } from "@/components/place/place";
 import type { AnswerOf } from "@/protocol/api";
 
 type NodePlace = Extract<Place, { name: string }>;

@@ -1,6 +1,6 @@
-import type { DialogRequest } from "@/components/dialogs/dialog-request";
-import { lazyDialog } from "@/components/dialogs/lazy-dialog";
-import type { Place } from "@/components/frame/place";
+import type { Place } from "@/components/place/place";
+import type { DialogRequest } from "@/components/verbs/dialog-request";
+import { lazyDialog } from "@/components/verbs/lazy-dialog";
 
 const ofCluster = lazyDialog("properties", () =>
   import("@/components/properties/cluster-properties").then((m) => m.ClusterProperties),
@@ -21,7 +21,7 @@ const ofFenceDevice = lazyDialog("properties", () =>
   import("@/components/fencing/fence-device-properties").then((m) => m.FenceDeviceProperties),
 );
 const ofOthers = lazyDialog("properties", () =>
-  import("@/components/dialogs/properties").then((m) => m.Properties),
+  import("@/components/properties/properties").then((m) => m.Properties),
 );
 
 export function propertiesDialog(place: Place): DialogRequest {

@@ -6,10 +6,10 @@ import { OlderButton } from "@/components/console/older-button";
 import { useCluster } from "@/components/console/use-console";
 import { fullPage, usePages } from "@/components/console/use-pages";
 import { OperationForm } from "@/components/dialogs/operation-form";
+import { ChangePreview } from "@/components/editing/change-preview";
+import { useRevisionReason } from "@/components/editing/use-revision-reason";
 import { useInstant } from "@/components/i18n/use-instant";
 import { ProblemView } from "@/components/operation/problem-view";
-import { ChangePreview } from "@/components/properties/change-preview";
-import { useRevisionReason } from "@/components/properties/use-revision-reason";
 import { Spinner } from "@/components/ui/spinner";
 import { toProblem } from "@/protocol/problem";
 

@@ -2,11 +2,8 @@
 import { useState } from "react";
 import { useTranslations } from "use-intl";
 import { useCluster, useConsole } from "@/components/console/use-console";
-import { EditForm } from "@/components/properties/edit-form";
-import {
-  type ClusterFormProps,
-  WithClusterProperties,
-} from "@/components/properties/with-cluster-properties";
+import { EditForm } from "@/components/editing/edit-form";
+import { type ClusterFormProps, WithClusterProperties } from "@/components/editing/with-cluster-properties";
 import { type Chosen, featureWitnesses } from "@/components/quorum/feature-witnesses";
 import { HeadStartChoice } from "@/components/quorum/head-start-choice";
 import { type HeadStartOffer, headStartOffer } from "@/components/quorum/head-start-offer";

@@ -1,12 +1,12 @@
 "use client";
 import type { ReactNode } from "react";
 import { useTranslations } from "use-intl";
-import { closeDialog } from "@/components/dialogs/dialog-request";
 import { ProblemView } from "@/components/operation/problem-view";
 import { PasswordAgainField } from "@/components/session/password-again-field";
 import type { ConfirmedChange } from "@/components/session/use-confirmed-change";
 import { Button } from "@/components/ui/button";
 import { Dialog } from "@/components/ui/dialog";
+import { closeDialog } from "@/components/verbs/dialog-request";
 
 interface Props<A> {
   title: string;

@@ -2,8 +2,8 @@
 import { useState } from "react";
 import { useTranslations } from "use-intl";
 import { useCluster } from "@/components/console/use-console";
+import { EditForm } from "@/components/editing/edit-form";
 import { usePhrase } from "@/components/i18n/use-phrase";
-import { EditForm } from "@/components/properties/edit-form";
 import { Field, Select } from "@/components/ui/field";
 import type { Edit } from "@/protocol/edit";
 

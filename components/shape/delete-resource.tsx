@@ -2,9 +2,9 @@
 import type { ReactNode } from "react";
 import { useTranslations } from "use-intl";
 import { callApi } from "@/components/console/api-client";
-import { EditForm } from "@/components/properties/edit-form";
-import { PropertiesPending } from "@/components/properties/properties-pending";
-import { useStored } from "@/components/properties/use-stored";
+import { EditForm } from "@/components/editing/edit-form";
+import { PropertiesPending } from "@/components/editing/properties-pending";
+import { useStored } from "@/components/editing/use-stored";
 import type { Deletion } from "@/protocol/dependencies";
 
 /** Asks before a resource is deleted, and lists everything that goes with it: that is what is confirmed. */

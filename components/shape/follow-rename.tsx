@@ -1,7 +1,7 @@
 "use client";
 import { usePathname, useRouter } from "next/navigation";
 import { useEffect } from "react";
-import { addressOf, type Place } from "@/components/frame/place";
+import { addressOf, type Place } from "@/components/place/place";
 
 /** Who was looking at a renamed object goes on looking at it. Draws nothing. */
 export function FollowRename({ from, to }: { from: Extract<Place, { name: string }>; to: string }) {

@@ -1,7 +1,7 @@
 "use client";
 import { useTranslations } from "use-intl";
 import { useCluster } from "@/components/console/use-console";
-import type { Place } from "@/components/frame/place";
+import type { Place } from "@/components/place/place";
 
 /** What a rename means for the service, in words; the cluster's own forecast is beneath. */
 export function RenameEffect({ place, next }: { place: Extract<Place, { name: string }>; next: string }) {

@@ -2,8 +2,8 @@
 import { useState } from "react";
 import { useTranslations } from "use-intl";
 import { useCluster } from "@/components/console/use-console";
-import type { Place } from "@/components/frame/place";
-import { EditForm } from "@/components/properties/edit-form";
+import { EditForm } from "@/components/editing/edit-form";
+import type { Place } from "@/components/place/place";
 import { FollowRename } from "@/components/shape/follow-rename";
 import { NameField, useRenameError } from "@/components/shape/name-field";
 import { RenameEffect } from "@/components/shape/rename-effect";

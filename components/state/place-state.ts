@@ -1,4 +1,4 @@
-import type { Place } from "@/components/frame/place";
+import type { Place } from "@/components/place/place";
 import type { StateKind } from "@/components/state/state-looks";
 import type { ConsoleState } from "@/protocol/console-state";
 

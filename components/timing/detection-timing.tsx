@@ -2,11 +2,8 @@
 import { useState } from "react";
 import { useTranslations } from "use-intl";
 import { useCluster } from "@/components/console/use-console";
-import { EditForm } from "@/components/properties/edit-form";
-import {
-  type ClusterFormProps,
-  WithClusterProperties,
-} from "@/components/properties/with-cluster-properties";
+import { EditForm } from "@/components/editing/edit-form";
+import { type ClusterFormProps, WithClusterProperties } from "@/components/editing/with-cluster-properties";
 import { CustomTiming, wrongTiming } from "@/components/timing/custom-timing";
 import { ProfileChoice } from "@/components/timing/profile-choice";
 import { TimingEffect } from "@/components/timing/timing-effect";

@@ -1,10 +1,10 @@
 "use client";
 import dynamic from "next/dynamic";
 import { useTranslations } from "use-intl";
-import { openDialog } from "@/components/dialogs/dialog-request";
 import { newTokenDialog } from "@/components/tokens/new-token-dialog";
 import { TokenList } from "@/components/tokens/token-list";
 import { Button } from "@/components/ui/button";
+import { openDialog } from "@/components/verbs/dialog-request";
 import { tokenHints } from "@/features/ui";
 
 const hints = Object.entries(tokenHints).map(([name, load]) => ({ name, Hint: dynamic(load) }));

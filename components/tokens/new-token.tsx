@@ -1,11 +1,11 @@
 "use client";
 import { useState } from "react";
 import { useTranslations } from "use-intl";
-import { DangerList } from "@/components/approval/danger-list";
 import { callApi } from "@/components/console/api-client";
 import { RefusedFields } from "@/components/forms/refused-fields";
 import { TextField } from "@/components/forms/text-field";
 import { usePhrase } from "@/components/i18n/use-phrase";
+import { DangerList } from "@/components/operation/danger-list";
 import { RightsFields } from "@/components/people/rights-fields";
 import { ShownOnceDialog } from "@/components/session/shown-once-dialog";
 import { useTokenChange } from "@/components/tokens/token-queries";

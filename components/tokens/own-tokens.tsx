@@ -1,9 +1,9 @@
 "use client";
 import { useTranslations } from "use-intl";
-import { openDialog } from "@/components/dialogs/dialog-request";
 import { newTokenDialog } from "@/components/tokens/new-token-dialog";
 import { TokenList } from "@/components/tokens/token-list";
 import { Button } from "@/components/ui/button";
+import { openDialog } from "@/components/verbs/dialog-request";
 
 /** The tokens that lend one's own rights to programs. */
 export function OwnTokens({ name }: { name: string }) {

@@ -10,8 +10,8 @@ import { defaultRangeExtractor, useVirtualizer } from "@tanstack/react-virtual";
 import { useLayoutEffect, useMemo, useRef, useState } from "react";
 import { useTranslations } from "use-intl";
 import { useConsole } from "@/components/console/use-console";
-import { addressOf, type Place } from "@/components/frame/place";
-import { useGo, usePlace } from "@/components/frame/use-place";
+import { addressOf, type Place } from "@/components/place/place";
+import { useGo, usePlace } from "@/components/place/use-place";
 import { placeState } from "@/components/state/place-state";
 import {
   filterTree,

@@ -1,6 +1,6 @@
-import { addressOf, type ClusterList, type Place, pagesAfter } from "@/components/frame/place";
 import type { lists } from "@/components/i18n/en/lists";
 import { labelsOf, MANY_CLUSTERS } from "@/components/picture/cluster-search";
+import { addressOf, type ClusterList, type Place, pagesAfter } from "@/components/place/place";
 import { type ConsoleState, serverName } from "@/protocol/console-state";
 
 /** One line of the tree; ids are addresses, so that a line stays itself while the state changes. */

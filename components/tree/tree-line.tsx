@@ -15,8 +15,8 @@ import {
   Server,
 } from "lucide-react";
 import type { MouseEvent } from "react";
-import type { Place } from "@/components/frame/place";
 import { dragProps, dropGroup, dropResource } from "@/components/picture/object-drag";
+import type { Place } from "@/components/place/place";
 import type { PlaceState } from "@/components/state/place-state";
 import { StateDot } from "@/components/state/state-dot";
 import type { TreeItem } from "@/components/tree/tree-items";

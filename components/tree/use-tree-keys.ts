@@ -1,7 +1,7 @@
 "use client";
 import type { TreeInstance } from "@headless-tree/core";
 import type { KeyboardEvent } from "react";
-import type { Place } from "@/components/frame/place";
+import type { Place } from "@/components/place/place";
 import type { TreeItem } from "@/components/tree/tree-items";
 import { useTypeAhead } from "@/components/ui/use-type-ahead";
 

@@ -1,6 +1,6 @@
 import type { MouseEvent } from "react";
 import { useSyncExternalStore } from "react";
-import type { Place } from "@/components/frame/place";
+import type { Place } from "@/components/place/place";
 
 /** The one context menu that is open, if any: what it is about and where it was asked for. */
 export interface ContextMenuRequest {

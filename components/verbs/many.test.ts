@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { exampleState } from "@/components/console/testing/example-state";
-import type { Place } from "@/components/frame/place";
+import type { Place } from "@/components/place/place";
+import { verbTable } from "@/components/verb-table/verbs";
 import { runOn, whyNotOn } from "@/components/verbs/many";
-import { verbTable } from "@/components/verbs/verbs";
 import type { ConsoleState } from "@/protocol/console-state";
 
 const [clusterId = "", cluster] = Object.entries(exampleState.clusters)[0] ?? [];

@@ -1,5 +1,5 @@
 import type { RequestDraft } from "@/components/console/request-operation";
-import type { Place } from "@/components/frame/place";
+import type { Place } from "@/components/place/place";
 import { applies, draftOf, type Verb, type VerbAction, whyNot } from "@/components/verbs/verb";
 import { type Target, targetOf } from "@/components/verbs/verb-target";
 import type { Why } from "@/components/verbs/why";

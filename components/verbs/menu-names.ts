@@ -1,4 +1,4 @@
-import type { Place } from "@/components/frame/place";
+import type { Place } from "@/components/place/place";
 
 /** Menus of the menu bar that list the same verbs for every object. */
 export type BarMenu = "file" | "view" | "drill" | "help";

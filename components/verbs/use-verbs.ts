@@ -3,7 +3,7 @@ import { useContext, useMemo } from "react";
 import { useTranslations } from "use-intl";
 import { usePast } from "@/components/console/past-moment";
 import { useConsoleView, useYou } from "@/components/console/use-console";
-import type { Place } from "@/components/frame/place";
+import type { Place } from "@/components/place/place";
 import { choicesOn, runOn, whyNotOn } from "@/components/verbs/many";
 import { useRunVerb } from "@/components/verbs/use-run-verb";
 import { useVerbLabel } from "@/components/verbs/use-verb-label";

@@ -1,6 +1,6 @@
 import type { ComponentType } from "react";
 import type { RequestDraft } from "@/components/console/request-operation";
-import { lazyDialog } from "@/components/dialogs/lazy-dialog";
+import { lazyDialog } from "@/components/verbs/lazy-dialog";
 import type { VerbAction } from "@/components/verbs/verb";
 import type { Target } from "@/components/verbs/verb-target";
 

@@ -1,6 +1,6 @@
 "use client";
 import { useContext } from "react";
-import type { Place } from "@/components/frame/place";
+import type { Place } from "@/components/place/place";
 import { Button, type ButtonProps } from "@/components/ui/button";
 import { Tooltip } from "@/components/ui/tooltip";
 import { useOffer } from "@/components/verbs/use-verbs";

@@ -1,4 +1,4 @@
-import type { Place } from "@/components/frame/place";
+import type { Place } from "@/components/place/place";
 import type { ClusterState, ConsoleState, ServerState } from "@/protocol/console-state";
 import type { You } from "@/protocol/people";
 

@@ -1,8 +1,8 @@
 import type { LucideIcon } from "lucide-react";
 import type { RequestDraft } from "@/components/console/request-operation";
-import type { DialogRequest } from "@/components/dialogs/dialog-request";
-import { clusterPageKinds, type Place } from "@/components/frame/place";
 import type { verbs as texts } from "@/components/i18n/en/verbs";
+import { clusterPageKinds, type Place } from "@/components/place/place";
+import type { DialogRequest } from "@/components/verbs/dialog-request";
 import type { MenuName, SubmenuId } from "@/components/verbs/menu-names";
 import { type Asked, roleReason } from "@/components/verbs/role-reason";
 import { groupOf, resourceOf, type Target } from "@/components/verbs/verb-target";

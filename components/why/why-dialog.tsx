@@ -1,8 +1,8 @@
 "use client";
 import { useTranslations } from "use-intl";
-import { closeDialog } from "@/components/dialogs/dialog-request";
 import { Button } from "@/components/ui/button";
 import { Dialog } from "@/components/ui/dialog";
+import { closeDialog } from "@/components/verbs/dialog-request";
 import { WhyPanel } from "@/components/why/why-panel";
 
 /** Why a group or resource is where it is, in a window of its own. */

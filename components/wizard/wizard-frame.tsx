@@ -2,10 +2,10 @@
 import { Check, Circle, CircleDot } from "lucide-react";
 import type { ReactNode } from "react";
 import { useTranslations } from "use-intl";
-import { closeDialog } from "@/components/dialogs/dialog-request";
 import { Button } from "@/components/ui/button";
 import { classNames } from "@/components/ui/class-names";
 import { Dialog } from "@/components/ui/dialog";
+import { closeDialog } from "@/components/verbs/dialog-request";
 
 export interface WizardPage {
   id: string;

@@ -1,6 +1,6 @@
 import { PlaceContent } from "@/components/frame/place-content";
 
-/** Every object's address; components/frame/place.ts says which there are. */
+/** Every object's address; components/place/place.ts says which there are. */
 export default function PlacePage() {
   return <PlaceContent />;
 }

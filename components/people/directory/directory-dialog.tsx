@@ -2,7 +2,6 @@
 import { useEffect, useRef, useState } from "react";
 import { useTranslations } from "use-intl";
 import { callApi } from "@/components/console/api-client";
-import { closeDialog } from "@/components/dialogs/dialog-request";
 import { RefusedFields } from "@/components/forms/refused-fields";
 import { ProblemView } from "@/components/operation/problem-view";
 import { Act } from "@/components/people/act";
@@ -14,6 +13,7 @@ import { PasswordAgainField } from "@/components/session/password-again-field";
 import { Button } from "@/components/ui/button";
 import { Dialog } from "@/components/ui/dialog";
 import { Field, Input } from "@/components/ui/field";
+import { closeDialog } from "@/components/verbs/dialog-request";
 import { type DirectorySettings, type DirectoryTest, destinationOf } from "@/protocol/directory";
 
 const usual: DirectorySettings = {

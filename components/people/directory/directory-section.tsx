@@ -1,13 +1,13 @@
 "use client";
 import { useTranslations } from "use-intl";
 import { callApi } from "@/components/console/api-client";
-import { openDialog } from "@/components/dialogs/dialog-request";
-import { lazyDialog } from "@/components/dialogs/lazy-dialog";
 import { useInstant } from "@/components/i18n/use-instant";
 import { ProblemView } from "@/components/operation/problem-view";
 import { useDirectory, usePeopleChange } from "@/components/people/people-queries";
 import { Button } from "@/components/ui/button";
 import { Spinner } from "@/components/ui/spinner";
+import { openDialog } from "@/components/verbs/dialog-request";
+import { lazyDialog } from "@/components/verbs/lazy-dialog";
 import { toProblem } from "@/protocol/problem";
 
 const directoryDialog = lazyDialog("directory", () =>

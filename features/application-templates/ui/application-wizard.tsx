@@ -3,10 +3,10 @@ import { useState } from "react";
 import { useTranslations } from "use-intl";
 import { useCluster, useConsole } from "@/components/console/use-console";
 import { useRequestOperation } from "@/components/console/use-request-operation";
-import { closeDialog } from "@/components/dialogs/dialog-request";
 import { isMade } from "@/components/operation/is-made";
 import { OperationProgress } from "@/components/operation/operation-progress";
 import { Button } from "@/components/ui/button";
+import { closeDialog } from "@/components/verbs/dialog-request";
 import { WizardFrame, type WizardPage } from "@/components/wizard/wizard-frame";
 import {
   type ApplicationDraft,

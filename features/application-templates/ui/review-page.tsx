@@ -1,6 +1,6 @@
 "use client";
 import { useTranslations } from "use-intl";
-import { OwnerOrder } from "@/components/dialogs/owner-order";
+import { OwnerOrder } from "@/components/forms/owner-order";
 import { ProblemView } from "@/components/operation/problem-view";
 import type { ApplicationDraft } from "@/features/application-templates/model/application-draft";
 import { type ApplicationPlan, plannedGroups } from "@/features/application-templates/model/application-plan";

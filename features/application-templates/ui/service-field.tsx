@@ -2,7 +2,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { useTranslations } from "use-intl";
 import { callApi } from "@/components/console/api-client";
-import { servicesIn } from "@/components/dialogs/resource-type-search";
+import { servicesIn } from "@/components/groups/resource-type-search";
 import { Field, Select } from "@/components/ui/field";
 import type { ApplicationDraft } from "@/features/application-templates/model/application-draft";
 import type { ClusterState } from "@/protocol/console-state";

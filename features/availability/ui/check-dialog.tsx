@@ -3,13 +3,13 @@ import { useId, useState } from "react";
 import { useTranslations } from "use-intl";
 import { callApi } from "@/components/console/api-client";
 import { useCluster } from "@/components/console/use-console";
-import { closeDialog } from "@/components/dialogs/dialog-request";
 import { ProblemView } from "@/components/operation/problem-view";
 import { useConfirmedChange } from "@/components/session/use-confirmed-change";
 import { Button } from "@/components/ui/button";
 import { Dialog } from "@/components/ui/dialog";
 import { Checkbox, Field, Input, Select } from "@/components/ui/field";
 import { NumberField } from "@/components/ui/number-field";
+import { closeDialog } from "@/components/verbs/dialog-request";
 import { blocksIdleClients } from "@/features/availability/model/default-check";
 import { type ServiceCheck, serviceCheckSchema } from "@/features/availability/protocol";
 

@@ -1,8 +1,8 @@
 "use client";
 import type { ReactNode } from "react";
 import { useLocale, useTranslations } from "use-intl";
-import { addressOf } from "@/components/frame/place";
 import { useInstant } from "@/components/i18n/use-instant";
+import { addressOf } from "@/components/place/place";
 import { Link } from "@/components/ui/link";
 import { PlainTable } from "@/components/ui/plain-table";
 import { secondsText } from "@/features/availability/model/figures";

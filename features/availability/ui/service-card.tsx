@@ -1,9 +1,9 @@
 "use client";
 import { useLocale, useTranslations } from "use-intl";
-import { openDialog } from "@/components/dialogs/dialog-request";
-import { lazyDialog } from "@/components/dialogs/lazy-dialog";
 import { Badge, type Tone } from "@/components/ui/badge";
 import { Button } from "@/components/ui/button";
+import { openDialog } from "@/components/verbs/dialog-request";
+import { lazyDialog } from "@/components/verbs/lazy-dialog";
 import { useRoleReason } from "@/components/verbs/use-role-reason";
 import { percentText, secondsText, targetOf } from "@/features/availability/model/figures";
 import type { CheckStatus, ServiceAvailability } from "@/features/availability/protocol";

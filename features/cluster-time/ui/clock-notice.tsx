@@ -1,8 +1,8 @@
 "use client";
 import { useTranslations } from "use-intl";
-import { openDialog } from "@/components/dialogs/dialog-request";
 import { Button } from "@/components/ui/button";
 import { WarningNotice } from "@/components/ui/warning-notice";
+import { openDialog } from "@/components/verbs/dialog-request";
 import { useRunVerb } from "@/components/verbs/use-run-verb";
 import type { ClusterState } from "@/protocol/console-state";
 

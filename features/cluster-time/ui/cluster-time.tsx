@@ -2,11 +2,8 @@
 import { useState } from "react";
 import { useTranslations } from "use-intl";
 import { useCluster } from "@/components/console/use-console";
-import { EditForm } from "@/components/properties/edit-form";
-import {
-  type ClusterFormProps,
-  WithClusterProperties,
-} from "@/components/properties/with-cluster-properties";
+import { EditForm } from "@/components/editing/edit-form";
+import { type ClusterFormProps, WithClusterProperties } from "@/components/editing/with-cluster-properties";
 import { ClockFacts } from "@/features/cluster-time/ui/clock-facts";
 import { draftOf, isComplete, timeOf } from "@/features/cluster-time/ui/time-draft";
 import { TimeFields } from "@/features/cluster-time/ui/time-fields";

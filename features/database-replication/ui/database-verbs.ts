@@ -1,5 +1,5 @@
-import { lazyDialog } from "@/components/dialogs/lazy-dialog";
 import { clusterReady } from "@/components/verbs/availability";
+import { lazyDialog } from "@/components/verbs/lazy-dialog";
 import type { Verb } from "@/components/verbs/verb";
 import { clusterDialog } from "@/components/verbs/verb-actions";
 import type { Target } from "@/components/verbs/verb-target";

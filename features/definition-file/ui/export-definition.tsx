@@ -1,10 +1,10 @@
 "use client";
 import { useTranslations } from "use-intl";
 import { useCluster } from "@/components/console/use-console";
-import { closeDialog } from "@/components/dialogs/dialog-request";
 import { Button } from "@/components/ui/button";
 import { Dialog } from "@/components/ui/dialog";
 import { DownloadLink } from "@/components/ui/download-link";
+import { closeDialog } from "@/components/verbs/dialog-request";
 import { definitionFileApi } from "@/features/definition-file/protocol";
 
 /** Says what the file contains before it is saved. */

@@ -1,4 +1,4 @@
-import { lazyDialog } from "@/components/dialogs/lazy-dialog";
+import { lazyDialog } from "@/components/verbs/lazy-dialog";
 
 export const startDrillDialog = lazyDialog("start-drill", () =>
   import("@/features/drills/ui/start-drill").then((m) => m.StartDrill),

@@ -1,4 +1,4 @@
-import type { Place } from "@/components/frame/place";
+import type { Place } from "@/components/place/place";
 import {
   type Drill,
   type DrillFailure,

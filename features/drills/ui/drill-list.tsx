@@ -1,8 +1,8 @@
 "use client";
 import { useTranslations } from "use-intl";
 import { useDuration } from "@/components/console/use-age";
-import { addressOf } from "@/components/frame/place";
 import { useExactInstant } from "@/components/history/use-moment-text";
+import { addressOf } from "@/components/place/place";
 import { Link } from "@/components/ui/link";
 import { type Drill, verdictOf, worstOutage } from "@/features/drills/protocol";
 import { useFailureText } from "@/features/drills/ui/use-failure-text";

@@ -1,11 +1,11 @@
 "use client";
 import { useTranslations } from "use-intl";
 import { useCluster } from "@/components/console/use-console";
-import { closeDialog } from "@/components/dialogs/dialog-request";
 import { OperationForm } from "@/components/dialogs/operation-form";
-import type { Place } from "@/components/frame/place";
-import { useGo } from "@/components/frame/use-place";
+import type { Place } from "@/components/place/place";
+import { useGo } from "@/components/place/use-place";
 import { Button } from "@/components/ui/button";
+import { closeDialog } from "@/components/verbs/dialog-request";
 import type { DrillPlan } from "@/features/drills/protocol";
 import { confirmationOf, nodeToType, planOf } from "@/features/drills/ui/drill-draft";
 import { DrillFields } from "@/features/drills/ui/drill-fields";

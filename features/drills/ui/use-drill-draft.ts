@@ -1,6 +1,6 @@
 "use client";
 import { useEffect, useState } from "react";
-import type { Place } from "@/components/frame/place";
+import type { Place } from "@/components/place/place";
 import type { DrillPlan } from "@/features/drills/protocol";
 import { type DrillDraft, draftOf, firstDraft, withMeasuredPorts } from "@/features/drills/ui/drill-draft";
 import { useDrills } from "@/features/drills/ui/drill-queries";

@@ -1,11 +1,11 @@
 "use client";
 import type { ReactNode } from "react";
 import { useTranslations } from "use-intl";
-import { DialogButton } from "@/components/dialogs/dialog-button";
 import { usePhrase } from "@/components/i18n/use-phrase";
 import { Badge } from "@/components/ui/badge";
 import { Panel } from "@/components/ui/panel";
 import { PlainTable } from "@/components/ui/plain-table";
+import { DialogButton } from "@/components/verbs/dialog-button";
 import { pageList } from "@/features/load-balancing/model/pages";
 import type { Farm, LiveFarm, Traffic } from "@/features/load-balancing/protocol";
 import {

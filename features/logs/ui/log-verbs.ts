@@ -1,4 +1,4 @@
-import type { Place } from "@/components/frame/place";
+import type { Place } from "@/components/place/place";
 import { always } from "@/components/verbs/availability";
 import { inCluster, type Verb } from "@/components/verbs/verb";
 

@@ -3,7 +3,6 @@ import { useId, useState } from "react";
 import { useTranslations } from "use-intl";
 import { callApi } from "@/components/console/api-client";
 import { useCluster } from "@/components/console/use-console";
-import { closeDialog } from "@/components/dialogs/dialog-request";
 import { localText } from "@/components/forms/local-text";
 import { ProblemView } from "@/components/operation/problem-view";
 import { useConfirmedChange } from "@/components/session/use-confirmed-change";
@@ -11,6 +10,7 @@ import { Button } from "@/components/ui/button";
 import { Dialog } from "@/components/ui/dialog";
 import { Checkbox, Field, Input } from "@/components/ui/field";
 import { NumberField } from "@/components/ui/number-field";
+import { closeDialog } from "@/components/verbs/dialog-request";
 import {
   LONGEST_WINDOW_MINUTES,
   REASON_MAX,

@@ -3,7 +3,7 @@ import { BellOff, X } from "lucide-react";
 import { useState } from "react";
 import { useTranslations } from "use-intl";
 import { Queries } from "@/components/console/queries";
-import { addressOf } from "@/components/frame/place";
+import { addressOf } from "@/components/place/place";
 import { readKept, writeKept } from "@/components/ui/kept";
 import { Link } from "@/components/ui/link";
 import { useRoleReason } from "@/components/verbs/use-role-reason";

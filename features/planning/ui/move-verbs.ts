@@ -1,5 +1,5 @@
-import { lazyDialog } from "@/components/dialogs/lazy-dialog";
 import { changeable } from "@/components/verbs/availability";
+import { lazyDialog } from "@/components/verbs/lazy-dialog";
 import { inCluster, type Verb } from "@/components/verbs/verb";
 
 const dialog = lazyDialog("schedule-move", () =>

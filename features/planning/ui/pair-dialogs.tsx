@@ -2,9 +2,9 @@
 import { useState } from "react";
 import { useTranslations } from "use-intl";
 import { useCluster } from "@/components/console/use-console";
-import { closeDialog } from "@/components/dialogs/dialog-request";
-import { EditForm } from "@/components/properties/edit-form";
+import { EditForm } from "@/components/editing/edit-form";
 import { Checkbox, Field, Select } from "@/components/ui/field";
+import { closeDialog } from "@/components/verbs/dialog-request";
 import type { ClusterState } from "@/protocol/console-state";
 import { CLUSTER_GROUP } from "@/protocol/definition";
 import type { Edit } from "@/protocol/edit";

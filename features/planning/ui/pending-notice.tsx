@@ -3,10 +3,10 @@ import { ListChecks } from "lucide-react";
 import { useEffect } from "react";
 import { useTranslations } from "use-intl";
 import { useOperation } from "@/components/console/use-console";
-import { openDialog } from "@/components/dialogs/dialog-request";
-import { lazyDialog } from "@/components/dialogs/lazy-dialog";
 import { Button } from "@/components/ui/button";
 import { WarningNotice } from "@/components/ui/warning-notice";
+import { openDialog } from "@/components/verbs/dialog-request";
+import { lazyDialog } from "@/components/verbs/lazy-dialog";
 import { usePendingChanges } from "@/features/planning/ui/use-pending-changes";
 
 const reviewDialog = lazyDialog("pending-changes", () =>

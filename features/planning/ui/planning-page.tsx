@@ -3,7 +3,7 @@ import type { ComponentType } from "react";
 import { useTranslations } from "use-intl";
 import { Queries } from "@/components/console/queries";
 import { useCluster } from "@/components/console/use-console";
-import { addressOf } from "@/components/frame/place";
+import { addressOf } from "@/components/place/place";
 import { Link } from "@/components/ui/link";
 import { type PlanningTab, planningTabs } from "@/features/planning/page";
 import type { ClusterState } from "@/protocol/console-state";

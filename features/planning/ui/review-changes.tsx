@@ -1,10 +1,10 @@
 "use client";
 import { useState } from "react";
 import { useTranslations } from "use-intl";
-import { closeDialog } from "@/components/dialogs/dialog-request";
+import { EditForm } from "@/components/editing/edit-form";
 import { useOperationName } from "@/components/operation/use-operation-name";
-import { EditForm } from "@/components/properties/edit-form";
 import { Button } from "@/components/ui/button";
+import { closeDialog } from "@/components/verbs/dialog-request";
 import { combinedEdits, type PendingChange } from "@/features/planning/model/pending-change";
 import { usePendingChanges } from "@/features/planning/ui/use-pending-changes";
 import type { Operation } from "@/protocol/operation";

@@ -2,8 +2,8 @@
 import { useState } from "react";
 import { useTranslations } from "use-intl";
 import { makeId } from "@/components/console/make-id";
-import { closeDialog } from "@/components/dialogs/dialog-request";
 import { Button } from "@/components/ui/button";
+import { closeDialog } from "@/components/verbs/dialog-request";
 import {
   combinedEdits,
   MOST_EDITS,

@@ -3,16 +3,16 @@ import { useId, useState } from "react";
 import { useTranslations } from "use-intl";
 import { callApi } from "@/components/console/api-client";
 import { useCluster } from "@/components/console/use-console";
-import { closeDialog } from "@/components/dialogs/dialog-request";
-import { moveTargets } from "@/components/dialogs/move-targets";
 import { WhatWillHappen } from "@/components/dialogs/what-will-happen";
 import { localText } from "@/components/forms/local-text";
+import { moveTargets } from "@/components/groups/move-targets";
 import { useInstant } from "@/components/i18n/use-instant";
 import { ProblemView } from "@/components/operation/problem-view";
 import { useConfirmedChange } from "@/components/session/use-confirmed-change";
 import { Button } from "@/components/ui/button";
 import { Dialog } from "@/components/ui/dialog";
 import { Field, Input, Select } from "@/components/ui/field";
+import { closeDialog } from "@/components/verbs/dialog-request";
 import { LATE_MINUTES, type MoveRequest } from "@/features/planning/protocol-moves";
 
 /** The next 02:00 by the browser's clock. */

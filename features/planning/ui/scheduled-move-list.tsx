@@ -2,10 +2,10 @@
 import { useQuery } from "@tanstack/react-query";
 import { useTranslations } from "use-intl";
 import { callApi } from "@/components/console/api-client";
-import { addressOf } from "@/components/frame/place";
 import { useInstant } from "@/components/i18n/use-instant";
 import { usePhrase } from "@/components/i18n/use-phrase";
 import { ProblemView } from "@/components/operation/problem-view";
+import { addressOf } from "@/components/place/place";
 import { useConfirmedChange } from "@/components/session/use-confirmed-change";
 import { Badge } from "@/components/ui/badge";
 import { Button } from "@/components/ui/button";

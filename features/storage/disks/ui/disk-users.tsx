@@ -1,7 +1,7 @@
 "use client";
 import type { KeyboardEvent } from "react";
 import { useTranslations } from "use-intl";
-import { addressOf, type Place } from "@/components/frame/place";
+import { addressOf, type Place } from "@/components/place/place";
 import { Badge } from "@/components/ui/badge";
 import { Link } from "@/components/ui/link";
 import type { User } from "@/features/storage/disks/model/claims";

@@ -1,8 +1,8 @@
 "use client";
 import { useTranslations } from "use-intl";
-import { closeDialog } from "@/components/dialogs/dialog-request";
 import { Button } from "@/components/ui/button";
 import { Dialog } from "@/components/ui/dialog";
+import { closeDialog } from "@/components/verbs/dialog-request";
 import { VerbButton } from "@/components/verbs/verb-button";
 import { DiskPicture } from "@/features/storage/disks/ui/disk-picture";
 

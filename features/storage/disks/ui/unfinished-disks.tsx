@@ -2,10 +2,10 @@
 import { useTranslations } from "use-intl";
 import { useConsole } from "@/components/console/use-console";
 import { useNodeReports } from "@/components/console/use-node-reports";
-import { DialogButton } from "@/components/dialogs/dialog-button";
 import { OperationForm } from "@/components/dialogs/operation-form";
 import { hasEnded } from "@/components/operation/operation-progress";
 import { WarningNotice } from "@/components/ui/warning-notice";
+import { DialogButton } from "@/components/verbs/dialog-button";
 
 /** A notice for each disk whose set-up was interrupted. */
 export function UnfinishedDisks({ clusterId }: { clusterId: string }) {

@@ -1,9 +1,9 @@
 "use client";
 import { useTranslations } from "use-intl";
 import { useNodeReports } from "@/components/console/use-node-reports";
-import { DialogButton } from "@/components/dialogs/dialog-button";
 import { StateBadge } from "@/components/state/state-badge";
 import { Panel } from "@/components/ui/panel";
+import { DialogButton } from "@/components/verbs/dialog-button";
 import { TARGET_AGENT } from "@/features/storage/iscsi-target/protocol";
 import { TargetAccess } from "@/features/storage/iscsi-target/ui/target-access";
 import type { ClusterState } from "@/protocol/console-state";

@@ -1,8 +1,8 @@
 "use client";
 import { useTranslations } from "use-intl";
-import { DialogButton } from "@/components/dialogs/dialog-button";
 import { ReasonForm } from "@/components/dialogs/reason-form";
 import { useInstant } from "@/components/i18n/use-instant";
+import { DialogButton } from "@/components/verbs/dialog-button";
 import type { RemoteLink } from "@/features/storage/remote-site/protocol";
 import { timeOf } from "@/features/storage/snapshots/protocol";
 import type { ClusterState } from "@/protocol/console-state";

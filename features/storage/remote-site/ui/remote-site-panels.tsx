@@ -1,13 +1,13 @@
 "use client";
 import { useTranslations } from "use-intl";
 import { useCluster } from "@/components/console/use-console";
-import { DialogButton } from "@/components/dialogs/dialog-button";
 import { OperationForm } from "@/components/dialogs/operation-form";
 import { ReasonForm } from "@/components/dialogs/reason-form";
 import { useInstant } from "@/components/i18n/use-instant";
 import { usePhrase } from "@/components/i18n/use-phrase";
 import { Badge } from "@/components/ui/badge";
 import { Panel } from "@/components/ui/panel";
+import { DialogButton } from "@/components/verbs/dialog-button";
 import { endIn } from "@/features/storage/remote-site/model/link-ends";
 import { siteCopies } from "@/features/storage/remote-site/model/site-copies";
 import type { RemoteLink } from "@/features/storage/remote-site/protocol";

@@ -1,6 +1,6 @@
 import type { ComponentType } from "react";
-import { lazyDialog } from "@/components/dialogs/lazy-dialog";
 import { clusterReady } from "@/components/verbs/availability";
+import { lazyDialog } from "@/components/verbs/lazy-dialog";
 import type { Verb } from "@/components/verbs/verb";
 import type { Why } from "@/components/verbs/why";
 import { isMadeHere } from "@/features/storage/replicated-disks/model/upkeep-offers";

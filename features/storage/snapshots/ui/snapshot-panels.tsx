@@ -1,11 +1,11 @@
 "use client";
 import { useLocale, useTranslations } from "use-intl";
-import { DialogButton } from "@/components/dialogs/dialog-button";
 import { OperationForm } from "@/components/dialogs/operation-form";
 import { useInstant } from "@/components/i18n/use-instant";
 import { usePhrase } from "@/components/i18n/use-phrase";
 import { Panel } from "@/components/ui/panel";
 import { sizeText } from "@/components/ui/size-text";
+import { DialogButton } from "@/components/verbs/dialog-button";
 import { unfinishedRollback } from "@/features/storage/snapshots/model/rollback";
 import { keptCount } from "@/features/storage/snapshots/model/schedule";
 import { causesOf, type SnapshotDisk } from "@/features/storage/snapshots/protocol";

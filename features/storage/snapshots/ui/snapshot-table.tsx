@@ -1,10 +1,10 @@
 "use client";
 import { useLocale, useTranslations } from "use-intl";
-import { DialogButton } from "@/components/dialogs/dialog-button";
 import { OperationForm } from "@/components/dialogs/operation-form";
 import { useInstant } from "@/components/i18n/use-instant";
 import { PlainTable } from "@/components/ui/plain-table";
 import { sizeText } from "@/components/ui/size-text";
+import { DialogButton } from "@/components/verbs/dialog-button";
 import { isPinned } from "@/features/storage/snapshots/model/rollback";
 import { enlargedSize } from "@/features/storage/snapshots/model/room";
 import type { Snapshot, SnapshotDisk, StoreFacts } from "@/features/storage/snapshots/protocol";

@@ -1,5 +1,5 @@
-import { lazyDialog } from "@/components/dialogs/lazy-dialog";
 import { clusterReady } from "@/components/verbs/availability";
+import { lazyDialog } from "@/components/verbs/lazy-dialog";
 import { inCluster, type Verb } from "@/components/verbs/verb";
 import type { Target } from "@/components/verbs/verb-target";
 import { unfinishedRollback } from "@/features/storage/snapshots/model/rollback";

@@ -1,11 +1,11 @@
 "use client";
 import { useLocale, useTranslations } from "use-intl";
-import { DialogButton } from "@/components/dialogs/dialog-button";
 import { useInstant } from "@/components/i18n/use-instant";
 import { usePhrase } from "@/components/i18n/use-phrase";
 import { Badge } from "@/components/ui/badge";
 import { Panel } from "@/components/ui/panel";
 import { sizeText } from "@/components/ui/size-text";
+import { DialogButton } from "@/components/verbs/dialog-button";
 import { isBehind } from "@/features/storage/synced-folders/model/is-behind";
 import { openDecisions } from "@/features/storage/synced-folders/model/open-decisions";
 import type { SyncedFolder } from "@/features/storage/synced-folders/protocol";

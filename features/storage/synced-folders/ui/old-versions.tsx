@@ -2,12 +2,12 @@
 import { useState } from "react";
 import { useTranslations } from "use-intl";
 import { useCluster } from "@/components/console/use-console";
-import { openDialog } from "@/components/dialogs/dialog-request";
 import { OperationForm } from "@/components/dialogs/operation-form";
 import { ReasonForm } from "@/components/dialogs/reason-form";
 import { Button } from "@/components/ui/button";
 import { Choice } from "@/components/ui/choice";
 import { Checkbox, Field, Input } from "@/components/ui/field";
+import { openDialog } from "@/components/verbs/dialog-request";
 import type { SyncedFolder } from "@/features/storage/synced-folders/protocol";
 import { KEYS_MAX, type VersionQuery } from "@/features/storage/synced-folders/protocol-safety";
 import { type Selection, VersionList } from "@/features/storage/synced-folders/ui/version-list";

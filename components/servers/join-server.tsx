@@ -1,0 +1,21 @@
+"use client";
+import { useTranslations } from "use-intl";
+import { JoinLine } from "@/components/servers/join-line";
+import { Button } from "@/components/ui/button";
+import { Dialog } from "@/components/ui/dialog";
+import { closeDialog } from "@/components/verbs/dialog-request";
+
+export function JoinServer() {
+  const t = useTranslations("dialogs");
+  return (
+    <Dialog
+      open
+      onClose={closeDialog}
+      title={t("join.title")}
+      width="large"
+      footer={<Button onClick={closeDialog}>{t("close")}</Button>}
+    >
+      <JoinLine />
+    </Dialog>
+  );
+}

@@ -1,0 +1,23 @@
+import { creationVerbs } from "@/components/verb-table/creation-verbs";
+import { fencingVerbs } from "@/components/verb-table/fencing-verbs";
+import { groupVerbs } from "@/components/verb-table/group-verbs";
+import { lifecycleVerbs } from "@/components/verb-table/lifecycle-verbs";
+import { nodeVerbs } from "@/components/verb-table/node-verbs";
+import { pageVerbs } from "@/components/verb-table/page-verbs";
+import { settingsVerbs } from "@/components/verb-table/settings-verbs";
+import { viewVerbs } from "@/components/verb-table/view-verbs";
+import type { Verb } from "@/components/verbs/verb";
+import { featureVerbs } from "@/features/ui";
+
+/** Every verb. Submenus and the palette list them in this order. */
+export const verbTable: readonly Verb[] = [
+  ...creationVerbs,
+  ...groupVerbs,
+  ...nodeVerbs,
+  ...fencingVerbs,
+  ...lifecycleVerbs,
+  ...pageVerbs,
+  ...settingsVerbs,
+  ...featureVerbs,
+  ...viewVerbs,
+];
