@@ -28,6 +28,19 @@ const featurePart = (part, allowed) => ({
   },
 });
 
+/** Folders of components/ that all screens share, the lowest first. */
+const shared = "ui i18n console place forms state verbs operation session dialogs drift editing".split(" ");
+const sharedLayers = shared.map((folder, at) => ({
+  name: `components-${folder}-imports-only-lower-folders`,
+  severity: "error",
+  // An operation's progress shows its approval, and the buttons of its next steps.
+  from: {
+    path: `^components/${folder}/`,
+    pathNot: ["\\.test\\.tsx?$", "^components/operation/(operation-progress|next-step-buttons)\\.tsx$"],
+  },
+  to: { path: "^components/", pathNot: `^components/(${shared.slice(0, at + 1).join("|")})/` },
+}));
+
 module.exports = {
   forbidden: [
     only("protocol", []),
@@ -35,6 +48,16 @@ module.exports = {
     only("agent", ["protocol", "compiler"]),
     only("server", ["protocol", "compiler"]),
     only("components", ["protocol"]),
+    ...sharedLayers,
+    {
+      name: "only-the-frame-puts-the-screens-together",
+      severity: "error",
+      from: {
+        path: "^(components|features)/",
+        pathNot: ["^components/(frame|verb-table|dialog-host)/", "\\.test\\.tsx?$"],
+      },
+      to: { path: "^components/(frame|verb-table|dialog-host)/" },
+    },
     only("app", ["components", "protocol"]),
     { ...only("cli", []), from: { path: "^cli/", pathNot: "^cli/cib/|\\.test\\.ts$" } },
     only("cli", ["protocol", "compiler"]),
