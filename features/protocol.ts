@@ -11,14 +11,12 @@ import { availabilityPage } from "@/features/availability/page";
 import {
   availabilityApi,
   availabilityAttention,
-  availabilityAudit,
   availabilityConfiguration,
   availabilityEnvironment,
   availabilityRemedies,
 } from "@/features/availability/protocol";
 import {
   backupAttention,
-  backupAudit,
   backupConfiguration,
   backupEnvironment,
   backupSettings,
@@ -29,7 +27,6 @@ import {
   CLOUD_FENCE_TYPE,
   cloudApi,
   cloudAttention,
-  cloudAudit,
   cloudRange,
   cloudState,
   cloudTasks,
@@ -65,7 +62,6 @@ import {
 } from "@/features/database-replication/protocol";
 import {
   definitionFileApi,
-  definitionFileAudit,
   definitionFileCancellations,
   definitionFileOperations,
 } from "@/features/definition-file/protocol";
@@ -81,15 +77,14 @@ import {
 } from "@/features/disk-witness/protocol";
 import { drillPage } from "@/features/drills/page";
 import { drillCancellations, drillOperations } from "@/features/drills/protocol";
-import { drillApi, drillAudit, type SharedSchemas } from "@/features/drills/protocol-api";
+import { drillApi, type SharedSchemas } from "@/features/drills/protocol-api";
 import { drillPackages, drillTasks } from "@/features/drills/protocol-faults";
-import { commandApi, commandAudit } from "@/features/equivalent-commands/protocol";
+import { commandApi } from "@/features/equivalent-commands/protocol";
 import { failoverCostApi } from "@/features/failover-cost/protocol";
 import { farmPage } from "@/features/load-balancing/page";
 import {
   farmApi,
   farmAttention,
-  farmAudit,
   farmCancellations,
   farmOperations,
   farmPackages,
@@ -103,19 +98,16 @@ import { logsApi, logTasks } from "@/features/logs/protocol";
 import {
   maintenanceWindowApi,
   maintenanceWindowAttention,
-  maintenanceWindowAudit,
   maintenanceWindowRemedies,
 } from "@/features/maintenance-windows/protocol";
 import { metricsApi } from "@/features/metrics/protocol";
 import {
-  notificationAudit,
   notificationConfiguration,
   notificationEnvironment,
   notificationsApi,
 } from "@/features/notifications/protocol";
 import {
   patchingApi,
-  patchingAudit,
   patchingCancellations,
   patchingOperations,
   patchingTasks,
@@ -133,7 +125,6 @@ import { dependencyMapApi } from "@/features/planning/protocol-map";
 import {
   scheduledMoveApi,
   scheduledMoveAttention,
-  scheduledMoveAudit,
   scheduledMoveRemedies,
 } from "@/features/planning/protocol-moves";
 import {
@@ -150,7 +141,7 @@ import {
   standbyRemedies,
   standbyTasks,
 } from "@/features/planning/protocol-standby";
-import { retentionApi, retentionAudit } from "@/features/retention/protocol";
+import { retentionApi } from "@/features/retention/protocol";
 import { storagePage } from "@/features/storage/disks/page";
 import {
   storageCancellations,
@@ -219,7 +210,6 @@ import {
 import {
   folderApi,
   folderAttention,
-  folderAudit,
   folderCancellations,
   folderOperations,
   folderPackages,
@@ -298,23 +288,6 @@ export const featureConfiguration = (environment: object) => {
     ...availabilityConfiguration(known),
   };
 };
-
-/** What endpoints that change something are in the audit; null: it only reads. */
-export const featureAudit = {
-  ...backupAudit,
-  ...retentionAudit,
-  ...definitionFileAudit,
-  ...drillAudit,
-  ...availabilityAudit,
-  ...maintenanceWindowAudit,
-  ...notificationAudit,
-  ...patchingAudit,
-  ...folderAudit,
-  ...scheduledMoveAudit,
-  ...commandAudit,
-  ...farmAudit,
-  ...cloudAudit,
-} as const;
 
 /** Requests of operations. */
 export const featureOperations = [

@@ -28,6 +28,7 @@ export type AdoptionPreview = z.infer<typeof adoptionPreviewSchema>;
 export const adoptionApi = {
   /** What adopting the cluster on these servers would record, and its risks. Changes nothing. */
   previewAdoption: {
+    audit: "run.read",
     method: "post",
     path: "/api/v1/drafts/adoption",
     params: z.strictObject({}),

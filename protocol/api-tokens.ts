@@ -43,6 +43,7 @@ export const apiTokensApi = {
   /** One's own; an owner's answer has everybody's and the services'. Those that have expired, for a month more. */
   listApiTokens: {
     inPerson: true,
+    audit: null,
     method: "get",
     path: "/api/v1/api-tokens",
     params: none,
@@ -52,6 +53,7 @@ export const apiTokensApi = {
   },
   createApiToken: {
     inPerson: true,
+    audit: "api-token.create",
     method: "post",
     path: "/api/v1/api-tokens",
     params: none,
@@ -61,6 +63,7 @@ export const apiTokensApi = {
   },
   createServiceToken: {
     inPerson: true,
+    audit: "api-token.create-service",
     method: "post",
     path: "/api/v1/service-tokens",
     params: none,
@@ -71,6 +74,7 @@ export const apiTokensApi = {
   /** It opens nothing from now on. */
   revokeApiToken: {
     inPerson: true,
+    audit: "api-token.revoke",
     method: "delete",
     path: "/api/v1/api-tokens/{id}",
     params: z.strictObject({ id: idSchema }),

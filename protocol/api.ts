@@ -74,6 +74,7 @@ export const revisionEntrySchema = z.strictObject({
 export const api = {
   health: {
     open: true,
+    audit: null,
     method: "get",
     path: "/healthz",
     params: none,
@@ -89,6 +90,7 @@ export const api = {
   },
   /** The same state that browsers get live, once; for scripts. */
   getState: {
+    audit: null,
     method: "get",
     path: "/api/v1/state",
     params: none,
@@ -99,6 +101,7 @@ export const api = {
   /** 202: it waits for a second person's approval, and nothing was done. */
   requestOperation: {
     mayWait: true,
+    audit: "operation",
     method: "post",
     path: "/api/v1/operations",
     params: none,
@@ -108,6 +111,7 @@ export const api = {
   },
   /** Why the console would refuse this operation now, as far as it knows without asking the nodes. Changes nothing. */
   judgeOperation: {
+    audit: null,
     method: "post",
     path: "/api/v1/drafts/operation-verdicts",
     params: none,
@@ -116,6 +120,7 @@ export const api = {
     answer: z.strictObject({ refusal: problemSchema.nullable() }),
   },
   listOperations: {
+    audit: null,
     method: "get",
     path: "/api/v1/operations",
     params: none,
@@ -130,6 +135,7 @@ export const api = {
     answer: z.array(operationSchema),
   },
   getOperation: {
+    audit: null,
     method: "get",
     path: "/api/v1/operations/{id}",
     params: z.strictObject({ id: idSchema }),
@@ -141,6 +147,7 @@ export const api = {
   ...cancellationApi,
   /** A new join token and the line that uses it. The secret is shown here once. */
   createJoinToken: {
+    audit: "token.create",
     method: "post",
     path: "/api/v1/join-tokens",
     params: none,
@@ -150,6 +157,7 @@ export const api = {
   },
   /** Newest first, those of the last day and all that can still be used. */
   listJoinTokens: {
+    audit: null,
     method: "get",
     path: "/api/v1/join-tokens",
     params: none,
@@ -158,6 +166,7 @@ export const api = {
     answer: z.array(joinTokenSchema),
   },
   revokeJoinToken: {
+    audit: "token.revoke",
     method: "delete",
     path: "/api/v1/join-tokens/{id}",
     params: z.strictObject({ id: idSchema }),
@@ -167,6 +176,7 @@ export const api = {
   },
   /** Forgets a joined server that is in no cluster: its certificate is refused from then on. */
   forgetServer: {
+    audit: "server.forget",
     method: "delete",
     path: "/api/v1/servers/{id}",
     params: z.strictObject({ id: idSchema }),
@@ -175,6 +185,7 @@ export const api = {
     answer: none,
   },
   listFenceTypes: {
+    audit: "run.read",
     method: "get",
     path: "/api/v1/servers/{id}/fence-types",
     params: z.strictObject({ id: idSchema }),
@@ -183,6 +194,7 @@ export const api = {
     answer: z.strictObject({ types: z.array(z.string()) }),
   },
   describeFenceType: {
+    audit: "run.read",
     method: "get",
     path: "/api/v1/servers/{id}/fence-types/{type}",
     params: z.strictObject({ id: idSchema, type: fenceTypeNameSchema }),
@@ -191,6 +203,7 @@ export const api = {
     answer: agentMetadataSchema,
   },
   listResourceTypes: {
+    audit: "run.read",
     method: "get",
     path: "/api/v1/clusters/{id}/resource-types",
     params: z.strictObject({ id: idSchema }),
@@ -199,6 +212,7 @@ export const api = {
     answer: z.strictObject({ types: z.array(resourceTypeSchema) }),
   },
   describeResourceType: {
+    audit: "run.read",
     method: "get",
     path: "/api/v1/clusters/{id}/resource-types/{type}",
     params: z.strictObject({ id: idSchema, type: resourceTypeNameSchema }),
@@ -208,6 +222,7 @@ export const api = {
   },
   /** The agent's own validate-all on every reachable node. */
   validateResource: {
+    audit: "run.resource-check",
     method: "post",
     path: "/api/v1/clusters/{id}/resource-validations",
     params: z.strictObject({ id: idSchema }),
@@ -227,6 +242,7 @@ export const api = {
     }),
   },
   simulate: {
+    audit: "run.read",
     method: "post",
     path: "/api/v1/clusters/{id}/simulations",
     params: z.strictObject({ id: idSchema }),
@@ -236,6 +252,7 @@ export const api = {
   },
   /** Why a group or resource runs where it does, or nowhere: from the live cluster's scheduler and configuration. */
   explain: {
+    audit: "run.read",
     method: "get",
     path: "/api/v1/clusters/{id}/why/{name}",
     params: z.strictObject({ id: idSchema, name: cibIdSchema }),
@@ -244,6 +261,7 @@ export const api = {
     answer: explanationSchema,
   },
   getDefinition: {
+    audit: null,
     method: "get",
     path: "/api/v1/clusters/{id}/definition",
     params: z.strictObject({ id: idSchema }),
@@ -253,6 +271,7 @@ export const api = {
   },
   /** Newest first. Without `limit`, all that are kept. */
   listRevisions: {
+    audit: null,
     method: "get",
     path: "/api/v1/clusters/{id}/revisions",
     params: z.strictObject({ id: idSchema }),
@@ -262,6 +281,7 @@ export const api = {
   },
   /** What was decided after a revision: who, why, and the configuration then against now. Problem `revision.unknown`. */
   changesSinceRevision: {
+    audit: null,
     method: "get",
     path: "/api/v1/clusters/{id}/revisions/{revision}/changes-since",
     params: z.strictObject({ id: idSchema, revision: revisionInPath }),
@@ -276,6 +296,7 @@ export const api = {
   },
   /** What protects a cluster. Problem `cluster.unknown`. */
   getClusterSecurity: {
+    audit: "run.read",
     method: "get",
     path: "/api/v1/clusters/{id}/security",
     params: z.strictObject({ id: idSchema }),
@@ -285,6 +306,7 @@ export const api = {
   },
   /** A group's properties with the revision they are of. Problem `object.unknown`. */
   getGroupProperties: {
+    audit: null,
     method: "get",
     path: "/api/v1/clusters/{id}/groups/{name}/properties",
     params: z.strictObject({ id: idSchema, name: cibIdSchema }),
@@ -293,6 +315,7 @@ export const api = {
     answer: z.strictObject({ revision: z.number(), properties: groupPropertiesSchema }),
   },
   getClusterProperties: {
+    audit: null,
     method: "get",
     path: "/api/v1/clusters/{id}/properties",
     params: z.strictObject({ id: idSchema }),
@@ -301,6 +324,7 @@ export const api = {
     answer: z.strictObject({ revision: z.number(), properties: clusterPropertiesSchema }),
   },
   getNodeProperties: {
+    audit: null,
     method: "get",
     path: "/api/v1/clusters/{id}/nodes/{name}/properties",
     params: z.strictObject({ id: idSchema, name: nodeNameSchema }),
@@ -310,6 +334,7 @@ export const api = {
   },
   /** A fence device as it was decided, secrets by name only, and the levels of all nodes. Problem `object.unknown`. */
   getFenceDevice: {
+    audit: null,
     method: "get",
     path: "/api/v1/clusters/{id}/fence-devices/{name}",
     params: z.strictObject({ id: idSchema, name: cibIdSchema }),
@@ -319,6 +344,7 @@ export const api = {
   },
   /** A network's properties with the revision they are of. Problem `network.unknown`. */
   getNetworkProperties: {
+    audit: null,
     method: "get",
     path: "/api/v1/clusters/{id}/networks/{name}/properties",
     params: z.strictObject({ id: idSchema, name: objectNameSchema }),
@@ -328,6 +354,7 @@ export const api = {
   },
   /** The cluster options that its Pacemaker knows. */
   describeClusterOptions: {
+    audit: "run.read",
     method: "get",
     path: "/api/v1/clusters/{id}/cluster-options",
     params: z.strictObject({ id: idSchema }),
@@ -336,6 +363,7 @@ export const api = {
     answer: agentMetadataSchema,
   },
   getResourceProperties: {
+    audit: null,
     method: "get",
     path: "/api/v1/clusters/{id}/resources/{name}/properties",
     params: z.strictObject({ id: idSchema, name: cibIdSchema }),
@@ -345,6 +373,7 @@ export const api = {
   },
   /** What a resource depends on and what depends on it, whoever said so. */
   getDependencies: {
+    audit: null,
     method: "get",
     path: "/api/v1/clusters/{id}/resources/{name}/dependencies",
     params: z.strictObject({ id: idSchema, name: cibIdSchema }),
@@ -354,6 +383,7 @@ export const api = {
   },
   /** What deleting a resource would take along. Problem `object.unknown`. */
   getDeletion: {
+    audit: null,
     method: "get",
     path: "/api/v1/clusters/{id}/resources/{name}/deletion",
     params: z.strictObject({ id: idSchema, name: cibIdSchema }),
@@ -363,6 +393,7 @@ export const api = {
   },
   /** Everything decided about the cluster, an element each, also what no dialog edits. */
   listConfigurationElements: {
+    audit: null,
     method: "get",
     path: "/api/v1/clusters/{id}/configuration",
     params: z.strictObject({ id: idSchema }),
@@ -372,6 +403,7 @@ export const api = {
   },
   /** One of them as XML, without secret values. Problem `object.unknown`. */
   getConfigurationElement: {
+    audit: null,
     method: "get",
     path: "/api/v1/clusters/{id}/configuration/{section}/{element}",
     params: z.strictObject({ id: idSchema, section: sectionNameSchema, element: elementIdSchema }),
@@ -381,6 +413,7 @@ export const api = {
   },
   /** What edits, or going back to a revision, would change, and what the cluster would do. Nothing is changed. */
   previewChange: {
+    audit: "run.read",
     method: "post",
     path: "/api/v1/clusters/{id}/previews",
     params: z.strictObject({ id: idSchema }),
@@ -403,6 +436,7 @@ export const api = {
   },
   /** What a definition becomes, secrets masked; for the review page. Problem `definition.invalid` lists fields. */
   compileDraft: {
+    audit: null,
     method: "post",
     path: "/api/v1/drafts/compiled",
     params: none,
@@ -413,6 +447,7 @@ export const api = {
   ...adoptionApi,
   /** Whether an address is free, asked from these servers; and the first free one at or after it. */
   checkAddress: {
+    audit: "run.address-check",
     method: "post",
     path: "/api/v1/drafts/address-checks",
     params: none,
@@ -429,6 +464,7 @@ export const api = {
     }),
   },
   listEvents: {
+    audit: null,
     method: "get",
     path: "/api/v1/events",
     params: none,
@@ -455,6 +491,7 @@ export const api = {
   ...attentionApi,
   ...featureApi({ operation: operationSchema, incident: incidentSchema, request: operationRequestSchema }),
   whoAmI: {
+    audit: null,
     method: "get",
     path: "/api/v1/session",
     params: none,
@@ -485,6 +522,14 @@ export const api = {
     mayWait?: boolean;
     /** Its answer goes out as a file to download, not as JSON. */
     file?: boolean;
+    /**
+     * Its action in the audit.
+     * - `operation`: recorded by the operation's type.
+     * - `run.read`: nodes run fixed programs that only read. Recorded once an hour for each person, endpoint and cluster.
+     * - any other `run.…`: nodes run a program over the caller's text, or send a request. Recorded also if that failed.
+     * - null: it changes nothing, and no node works for it.
+     */
+    audit: string | null;
     method: "get" | "post" | "put" | "delete";
     path: string;
     params: z.ZodType;

@@ -21,6 +21,7 @@ export const approvalApi = {
   approveOperation: {
     ...ofOperation,
     inPerson: true,
+    audit: "approval.approve",
     path: "/api/v1/operations/{id}/approval",
     body: none,
   },
@@ -28,17 +29,20 @@ export const approvalApi = {
   refuseOperation: {
     ...ofOperation,
     inPerson: true,
+    audit: "approval.refuse",
     path: "/api/v1/operations/{id}/refusal",
     body: z.strictObject({ reason: textSchema.max(500).default("") }),
   },
   /** By who asked for it. Problems `approval.not-yours`, `approval.not-waiting`. */
   withdrawOperation: {
     ...ofOperation,
+    audit: "approval.withdraw",
     path: "/api/v1/operations/{id}/withdrawal",
     body: none,
   },
   /** Every danger, with the operations that can have it. */
   listDangers: {
+    audit: null,
     method: "get",
     path: "/api/v1/dangers",
     params: none,
@@ -49,6 +53,7 @@ export const approvalApi = {
   /** Replaces the dangers that do not wait for a second person on this cluster. */
   setEmergencies: {
     inPerson: true,
+    audit: "emergency.choose",
     method: "put",
     path: "/api/v1/clusters/{id}/emergencies",
     params: z.strictObject({ id: idSchema }),
@@ -60,6 +65,7 @@ export const approvalApi = {
   acknowledgeEmergency: {
     ...ofOperation,
     inPerson: true,
+    audit: "emergency.acknowledge",
     path: "/api/v1/operations/{id}/acknowledgement",
     body: none,
   },

@@ -13,6 +13,7 @@ export const attentionApi = {
    * `attention.past`.
    */
   acknowledgeAttention: {
+    audit: "attention.acknowledge",
     method: "post",
     path: "/api/v1/clusters/{id}/acknowledgements",
     params,
@@ -27,6 +28,7 @@ export const attentionApi = {
   },
   /** Returns the item to its place in the list. */
   withdrawAcknowledgement: {
+    audit: "attention.withdraw-acknowledgement",
     method: "post",
     path: "/api/v1/clusters/{id}/acknowledgements/withdrawal",
     params,

@@ -1,5 +1,4 @@
 import { z } from "zod";
-import { featureAudit } from "@/features/protocol";
 import { fileAnswerSchema, instantInQuery } from "@/protocol/history";
 import { cursorSchema, idSchema, instantSchema, textSchema } from "@/protocol/names";
 
@@ -17,61 +16,6 @@ export const auditOutcomeSchema = z.enum([
 ]);
 export type AuditOutcome = z.infer<typeof auditOutcomeSchema>;
 
-/** What people do besides operations, which are recorded by their type. */
-export const auditActions = [
-  "token.create",
-  "token.revoke",
-  "api-token.create",
-  "api-token.create-service",
-  "api-token.revoke",
-  "server.join",
-  "server.forget",
-  "approval.approve",
-  "approval.refuse",
-  "approval.withdraw",
-  "emergency.choose",
-  "emergency.start",
-  "emergency.acknowledge",
-  "operation.cancel",
-  ...Object.values(featureAudit).filter((action) => action !== null && action !== "run.read"),
-  "run.resource-check",
-  "run.application-check",
-  "run.address-check",
-  "run.support-bundle",
-  "run.read",
-  "run.approve-maintenance",
-  "schedule.drop",
-  "audit.throttle",
-  "attention.acknowledge",
-  "attention.withdraw-acknowledgement",
-  "session.sign-in",
-  "session.provider-sign-in",
-  "session.sign-out",
-  "session.second-factor",
-  "session.set-second-factor",
-  "session.confirm-password",
-  "session.confirm-by-provider",
-  "session.change-password",
-  "session.end",
-  "person.invite",
-  "person.withdraw-invitation",
-  "person.join",
-  "person.change-rights",
-  "person.disable",
-  "person.password-link",
-  "person.remove-second-factor",
-  "person.link-provider",
-  "person.unlink-provider",
-  "directory.change",
-  "directory.remove",
-  "directory.test",
-  "directory.check",
-  "directory.grant",
-  "directory.revoke",
-  "console.read",
-  "console.watch",
-] as const;
-
 /** Who asked for what, and what became of it. Never changed, never taken away. */
 export const auditEntrySchema = z.strictObject({
   /** Counts from 1 without a gap. */
@@ -81,7 +25,7 @@ export const auditEntrySchema = z.strictObject({
   user: z.string().nullable(),
   /** Where the request came from: the peer's address. */
   address: z.string(),
-  /** An operation's type or one of {@link auditActions}. */
+  /** An operation's type or one of `auditActions`. */
   action: z.string(),
   clusterId: idSchema.nullable(),
   operationId: idSchema.nullable(),
@@ -138,6 +82,7 @@ const none = z.strictObject({});
 export const auditApi = {
   /** Newest first. `next`: give it as `before` for the following page; null: this is the last. */
   listAudit: {
+    audit: null,
     method: "get",
     path: "/api/v1/audit",
     params: none,
@@ -151,6 +96,7 @@ export const auditApi = {
   /** The same as a file. Problem `history.too-much` above 100 000 lines. */
   exportAudit: {
     file: true,
+    audit: null,
     method: "get",
     path: "/api/v1/audit/export",
     params: none,
@@ -160,6 +106,7 @@ export const auditApi = {
   },
   /** Reads the whole chain again and says whether it holds. */
   verifyAudit: {
+    audit: null,
     method: "get",
     path: "/api/v1/audit/verification",
     params: none,

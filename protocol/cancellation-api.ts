@@ -11,6 +11,7 @@ export const cancellationApi = {
    * is withdrawn. Problems `operation.not-cancellable`, `operation.ended`, `approval.not-yours`.
    */
   cancelOperation: {
+    audit: "operation.cancel",
     method: "post",
     path: "/api/v1/operations/{id}/cancellation",
     params: z.strictObject({ id: idSchema }),

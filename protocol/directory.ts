@@ -96,14 +96,21 @@ const directory = { path: "/api/v1/directory", params: none, query: none } as co
 
 /** The endpoints about LDAP and Active Directory, part of the table in api.ts. */
 export const directoryApi = {
-  getDirectory: { ...directory, method: "get", body: none, answer: directoryStateSchema },
+  getDirectory: { ...directory, audit: null, method: "get", body: none, answer: directoryStateSchema },
   /** Saves only settings that work, and applies them to everybody before it answers. */
-  changeDirectory: { ...directory, method: "put", body: draftSchema, answer: directoryStateSchema },
+  changeDirectory: {
+    ...directory,
+    audit: "directory.change",
+    method: "put",
+    body: draftSchema,
+    answer: directoryStateSchema,
+  },
   /** The directory's people lose their sessions, tokens and roles. */
-  removeDirectory: { ...directory, method: "delete", body: none, answer: none },
+  removeDirectory: { ...directory, audit: "directory.remove", method: "delete", body: none, answer: none },
   /** Tries settings without saving them. `name`: a person to look up, as typed at sign-in. */
   testDirectory: {
     ...directory,
+    audit: "directory.test",
     method: "post",
     path: "/api/v1/directory/tests",
     body: draftSchema.extend({ name: line(255).default("") }),
@@ -112,6 +119,7 @@ export const directoryApi = {
   /** Compares the directory's people with the directory now, as the console does every minute. */
   checkDirectory: {
     ...directory,
+    audit: "directory.check",
     method: "post",
     path: "/api/v1/directory/checks",
     body: none,

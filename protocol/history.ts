@@ -169,6 +169,7 @@ const body = z.strictObject({});
 export const historyApi = {
   /** Events and operations, newest first. `next`: give it as `before` for the following page; null: this is the last. */
   listHistory: {
+    audit: null,
     method: "get",
     path: "/api/v1/clusters/{id}/history",
     params,
@@ -182,6 +183,7 @@ export const historyApi = {
   /** The same as a file. Problem `history.too-much` above 100 000 lines. */
   exportHistory: {
     file: true,
+    audit: null,
     method: "get",
     path: "/api/v1/clusters/{id}/history/export",
     params,
@@ -191,6 +193,7 @@ export const historyApi = {
   },
   /** The cluster's state as it was. Never guessed: where the console did not watch, it is not known. */
   getStateAt: {
+    audit: null,
     method: "get",
     path: "/api/v1/clusters/{id}/state-at",
     params,
@@ -199,6 +202,7 @@ export const historyApi = {
     answer: stateAtSchema,
   },
   getTimeline: {
+    audit: null,
     method: "get",
     path: "/api/v1/clusters/{id}/timeline",
     params,
@@ -208,6 +212,7 @@ export const historyApi = {
   },
   /** Newest first. */
   listIncidents: {
+    audit: null,
     method: "get",
     path: "/api/v1/clusters/{id}/incidents",
     params,

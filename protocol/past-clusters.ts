@@ -20,6 +20,7 @@ const none = z.strictObject({});
 export const pastClustersApi = {
   /** Only clusters that the user may see, the latest first. Without `limit`, all. */
   listPastClusters: {
+    audit: null,
     method: "get",
     path: "/api/v1/past-clusters",
     params: none,
@@ -29,6 +30,7 @@ export const pastClustersApi = {
   },
   /** Problem `cluster.unknown`. */
   getPastCluster: {
+    audit: null,
     method: "get",
     path: "/api/v1/past-clusters/{id}",
     params: z.strictObject({ id: idSchema }),

@@ -90,9 +90,17 @@ const toOpen = { params: none, query: none };
 
 /** The endpoints about people, part of the table in api.ts. */
 export const peopleApi = {
-  listPeople: { method: "get", path: "/api/v1/people", ...toOpen, body: none, answer: z.array(personSchema) },
+  listPeople: {
+    audit: null,
+    method: "get",
+    path: "/api/v1/people",
+    ...toOpen,
+    body: none,
+    answer: z.array(personSchema),
+  },
   /** Problem `person.last-owner`: somebody must be left who may do this. */
   changeRights: {
+    audit: "person.change-rights",
     method: "put",
     path: "/api/v1/people/{id}/rights",
     params: ofPerson,
@@ -102,6 +110,7 @@ export const peopleApi = {
   },
   /** Disabling ends all sessions; the person, and what it did, stays on record. */
   disablePerson: {
+    audit: "person.disable",
     method: "put",
     path: "/api/v1/people/{id}/disabled",
     params: ofPerson,
@@ -111,6 +120,7 @@ export const peopleApi = {
   },
   /** A link by which the person sets a new password; the old one holds until then. */
   createPasswordLink: {
+    audit: "person.password-link",
     method: "post",
     path: "/api/v1/people/{id}/password-links",
     params: ofPerson,
@@ -120,6 +130,7 @@ export const peopleApi = {
   },
   listSessions: {
     inPerson: true,
+    audit: null,
     method: "get",
     path: "/api/v1/people/{id}/sessions",
     params: ofPerson,
@@ -129,6 +140,7 @@ export const peopleApi = {
   },
   endSession: {
     inPerson: true,
+    audit: "session.end",
     method: "delete",
     path: "/api/v1/people/{id}/sessions/{session}",
     params: ofPerson.extend({ session: sessionIdSchema }),
@@ -138,6 +150,7 @@ export const peopleApi = {
   },
   /** For who lost it: the password alone is enough again, and every session ends. */
   removeSecondFactor: {
+    audit: "person.remove-second-factor",
     method: "delete",
     path: "/api/v1/people/{id}/second-factor",
     params: ofPerson,
@@ -147,6 +160,7 @@ export const peopleApi = {
   },
   /** Its account at the identity provider opens nothing any more, and its other sessions end. Problem `provider.only-way`. */
   unlinkProvider: {
+    audit: "person.unlink-provider",
     method: "delete",
     path: "/api/v1/people/{id}/provider-link",
     inPerson: true,
@@ -156,6 +170,7 @@ export const peopleApi = {
     answer: none,
   },
   listInvitations: {
+    audit: null,
     method: "get",
     path: "/api/v1/invitations",
     ...toOpen,
@@ -163,6 +178,7 @@ export const peopleApi = {
     answer: z.array(invitationSchema),
   },
   createInvitation: {
+    audit: "person.invite",
     method: "post",
     path: "/api/v1/invitations",
     ...toOpen,
@@ -174,6 +190,7 @@ export const peopleApi = {
     answer: withLink,
   },
   withdrawInvitation: {
+    audit: "person.withdraw-invitation",
     method: "delete",
     path: "/api/v1/invitations/{id}",
     params: ofPerson,
@@ -184,6 +201,7 @@ export const peopleApi = {
   /** Whom an invitation is for. A post, so that the secret is in no address. */
   readInvitation: {
     open: true,
+    audit: null,
     method: "post",
     path: "/api/v1/invitation-lookups",
     ...toOpen,
@@ -193,6 +211,7 @@ export const peopleApi = {
   /** Sets the password and uses the invitation up. Signing in is the next step. */
   acceptInvitation: {
     open: true,
+    audit: "person.join",
     method: "post",
     path: "/api/v1/invitation-acceptances",
     ...toOpen,
@@ -202,6 +221,7 @@ export const peopleApi = {
   /** The password again, for what is dangerous; good for a few minutes, in this session alone. */
   confirmPassword: {
     inPerson: true,
+    audit: "session.confirm-password",
     method: "post",
     path: "/api/v1/session/confirmations",
     ...toOpen,
@@ -211,6 +231,7 @@ export const peopleApi = {
   /** One's own password. Ends one's other sessions. */
   changePassword: {
     inPerson: true,
+    audit: "session.change-password",
     method: "put",
     path: "/api/v1/session/password",
     ...toOpen,

@@ -2,7 +2,7 @@
 import { useCallback } from "react";
 import { useTranslations } from "use-intl";
 import { operationType } from "@/components/operation/operation-type";
-import { auditActions } from "@/protocol/audit";
+import { auditActions } from "@/protocol/audit-actions";
 import { operationTypeSchema } from "@/protocol/operation";
 
 type Own = (typeof auditActions)[number];

@@ -145,6 +145,7 @@ export const applicationAttention = { "starts-at-boot": "fence-device-failed" } 
 export const applicationApi = {
   /** What is missing on the nodes for an application that is to be made. Changes nothing. */
   checkApplication: {
+    audit: "run.application-check",
     method: "post",
     path: "/api/v1/clusters/{id}/application-check",
     params: z.strictObject({ id: idSchema }),

@@ -104,6 +104,7 @@ const none = z.strictObject({});
 export const availabilityApi = {
   /** The availability of every service in a year, month or day; by default in the current month. */
   getAvailability: {
+    audit: null,
     method: "get",
     path: "/api/v1/clusters/{id}/availability",
     params,
@@ -113,6 +114,7 @@ export const availabilityApi = {
   },
   /** Changes how a group's service is asked. */
   setServiceCheck: {
+    audit: "service-check.change",
     method: "put",
     path: "/api/v1/clusters/{id}/groups/{name}/service-check",
     params: params.extend({ name: cibIdSchema }),
@@ -121,8 +123,6 @@ export const availabilityApi = {
     answer: none,
   },
 } as const;
-
-export const availabilityAudit = { setServiceCheck: "service-check.change" } as const;
 export const availabilityAttention = { "service-silent": "group-partial" } as const;
 export const availabilityRemedies = [z.strictObject({ do: z.literal("availability") })] as const;
 

@@ -52,6 +52,7 @@ const none = z.strictObject({});
 /** The endpoints of backups. */
 export const backupsApi = {
   getBackups: {
+    audit: null,
     method: "get",
     path: "/api/v1/backups",
     params: none,
@@ -68,6 +69,7 @@ export const backupsApi = {
   },
   /** Backs up now, to the place of the plan. Problems `backup.not-set-up`, `backup.running`. */
   startBackup: {
+    audit: "backup.start",
     method: "post",
     path: "/api/v1/backups",
     params: none,
@@ -78,6 +80,7 @@ export const backupsApi = {
   /** Secrets that are not given stay, unless the place changes. The place is tried first. */
   changeBackupPlan: {
     inPerson: true,
+    audit: "backup.change-plan",
     method: "put",
     path: "/api/v1/backup-plan",
     params: none,
@@ -96,12 +99,6 @@ export const backupEnvironment = {
 export const backupConfiguration = (known: { UNDERSTUDY_BACKUP_HOSTS: string[] }) => ({
   backupHosts: known.UNDERSTUDY_BACKUP_HOSTS,
 });
-
-/** What the endpoints that change something are in the audit. */
-export const backupAudit = {
-  startBackup: "backup.start",
-  changeBackupPlan: "backup.change-plan",
-} as const;
 
 /** Its kind of attention items, and the platform's kind that it is listed after. */
 export const backupAttention = { "backup-overdue": "drift" } as const;

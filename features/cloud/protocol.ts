@@ -98,6 +98,7 @@ export const cloudTasks = {
 export const cloudApi = {
   /** Has a server ask the given metadata service for its instance id, zone and region. */
   identifyInstance: {
+    audit: "run.instance-lookup",
     method: "post",
     path: "/api/v1/servers/{id}/cloud-identity",
     params: z.strictObject({ id: idSchema }),
@@ -106,7 +107,6 @@ export const cloudApi = {
     answer: identitySchema,
   },
 } as const;
-export const cloudAudit = { identifyInstance: "run.instance-lookup" } as const;
 
 export const cloudState = {
   cloud: z

@@ -16,6 +16,7 @@ export const definitionFileApi = {
   /** The newest revision as a file, without passwords. */
   exportDefinition: {
     file: true,
+    audit: null,
     method: "get",
     path: "/api/v1/clusters/{id}/definition-file",
     params,
@@ -29,6 +30,7 @@ export const definitionFileApi = {
   },
   /** What `definition.import` would change, and what the cluster would do then. Changes nothing. */
   previewImport: {
+    audit: "run.read",
     method: "post",
     path: "/api/v1/clusters/{id}/import-previews",
     params,
@@ -45,8 +47,6 @@ export const definitionFileApi = {
     }),
   },
 } as const;
-
-export const definitionFileAudit = { previewImport: "run.read" } as const;
 
 export const definitionFileOperations = [
   /** Replaces groups, resources, constraints and options with those of a file. */

@@ -27,6 +27,7 @@ export const drillApi = <Operation extends z.ZodType, Incident extends z.ZodType
   ({
     /** Newest first. Without `limit`, 200. */
     listDrills: {
+      audit: null,
       method: "get",
       path: "/api/v1/clusters/{id}/drills",
       params,
@@ -36,6 +37,7 @@ export const drillApi = <Operation extends z.ZodType, Incident extends z.ZodType
     },
     /** With its steps, and what the nodes recorded of it as incidents. Problem `drill.unknown`. */
     getDrill: {
+      audit: null,
       method: "get",
       path: "/api/v1/clusters/{id}/drills/{drill}",
       params: params.extend({ drill: idSchema }),
@@ -49,6 +51,7 @@ export const drillApi = <Operation extends z.ZodType, Incident extends z.ZodType
     },
     /** Whether a drill may run now: asked of the cluster and of the servers it concerns. Changes nothing. */
     checkDrill: {
+      audit: "run.read",
       method: "post",
       path: "/api/v1/clusters/{id}/drill-checks",
       params,
@@ -57,6 +60,7 @@ export const drillApi = <Operation extends z.ZodType, Incident extends z.ZodType
       answer: drillCheckSchema,
     },
     listDrillSchedules: {
+      audit: null,
       method: "get",
       path: "/api/v1/clusters/{id}/drill-schedules",
       params,
@@ -68,6 +72,7 @@ export const drillApi = <Operation extends z.ZodType, Incident extends z.ZodType
     scheduleDrill: {
       // It runs later by the rights of a person.
       inPerson: true,
+      audit: "drill.schedule",
       method: "post",
       path: "/api/v1/clusters/{id}/drill-schedules",
       params,
@@ -83,6 +88,7 @@ export const drillApi = <Operation extends z.ZodType, Incident extends z.ZodType
     },
     /** Problem `drill-schedule.unknown`. */
     removeDrillSchedule: {
+      audit: "drill.remove-schedule",
       method: "delete",
       path: "/api/v1/clusters/{id}/drill-schedules/{schedule}",
       params: params.extend({ schedule: idSchema }),
@@ -91,10 +97,3 @@ export const drillApi = <Operation extends z.ZodType, Incident extends z.ZodType
       answer: z.strictObject({}),
     },
   }) as const;
-
-/** Names in the audit. */
-export const drillAudit = {
-  scheduleDrill: "drill.schedule",
-  removeDrillSchedule: "drill.remove-schedule",
-  checkDrill: "run.read",
-} as const;

@@ -19,6 +19,7 @@ export const commandApi = <Request extends z.ZodType>(request: Request) =>
   ({
     /** The commands of pcs and crm for an operation on this cluster. Changes nothing. */
     previewCommands: {
+      audit: null,
       method: "post",
       path: "/api/v1/clusters/{id}/commands",
       params,
@@ -28,6 +29,7 @@ export const commandApi = <Request extends z.ZodType>(request: Request) =>
     },
     /** The same for a recorded operation. */
     getOperationCommands: {
+      audit: null,
       method: "get",
       path: "/api/v1/operations/{id}/commands",
       params,
@@ -36,5 +38,3 @@ export const commandApi = <Request extends z.ZodType>(request: Request) =>
       answer: scriptsSchema,
     },
   }) as const;
-
-export const commandAudit = { previewCommands: null } as const;

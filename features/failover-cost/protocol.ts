@@ -26,6 +26,7 @@ export type ReadFailoverCosts = (clusterId: string) => FailoverCost[];
 export const failoverCostApi = {
   /** What each running group would lose if its node failed now, and how soon it would be back. */
   listFailoverCosts: {
+    audit: null,
     method: "get",
     path: "/api/v1/clusters/{id}/failover-costs",
     params: z.strictObject({ id: idSchema }),

@@ -90,6 +90,7 @@ export const farmApi = {
   /** The farms with their traffic, read from the servers now. */
   listFarms: {
     ...ofCluster,
+    audit: "run.read",
     method: "get",
     path: "/api/v1/clusters/{id}/farms",
     body: z.strictObject({}),
@@ -98,13 +99,13 @@ export const farmApi = {
   /** Tests servers and network for a new farm, and recommends a mechanism. Changes nothing. */
   checkFarm: {
     ...ofCluster,
+    audit: "run.farm-check",
     method: "post",
     path: "/api/v1/clusters/{id}/farm-check",
     body: z.strictObject({ address: ipAddressSchema, settings: settingsSchema }),
     answer: findingsSchema,
   },
 } as const;
-export const farmAudit = { checkFarm: "run.farm-check" } as const;
 
 const request = { id: idSchema, clusterId: idSchema };
 const ofFarm = { ...request, resource: cibIdSchema };

@@ -134,6 +134,7 @@ const fileName = z.string().regex(/^[\w.-]+$/);
 export const logsApi = {
   /** The newest lines of all nodes, merged by true time, oldest first. What looks like a secret is masked. */
   readLogs: {
+    audit: "run.read",
     method: "get",
     path: "/api/v1/clusters/{id}/logs",
     params,
@@ -150,6 +151,7 @@ export const logsApi = {
   /** The same as a text file. */
   exportLogs: {
     file: true,
+    audit: "run.read",
     method: "get",
     path: "/api/v1/clusters/{id}/logs/export",
     params,
@@ -164,6 +166,7 @@ export const logsApi = {
   /** A ZIP file for support: logs, configuration, state, history and versions, secrets masked. */
   downloadSupportBundle: {
     file: true,
+    audit: "run.support-bundle",
     method: "get",
     path: "/api/v1/clusters/{id}/support-bundle",
     params,
@@ -177,6 +180,7 @@ export const logsApi = {
   },
   /** What a resource's service says of its configuration now, on every node. Problem `object.unknown`. */
   checkServiceConfiguration: {
+    audit: "run.read",
     method: "get",
     path: "/api/v1/clusters/{id}/resources/{name}/configuration-check",
     params: params.extend({ name: cibIdSchema }),

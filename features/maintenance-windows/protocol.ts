@@ -39,6 +39,7 @@ const none = z.strictObject({});
 export const maintenanceWindowApi = {
   /** Past, current and planned windows, the latest first. Without `limit`, all that are kept. */
   listMaintenanceWindows: {
+    audit: null,
     method: "get",
     path,
     params,
@@ -48,6 +49,7 @@ export const maintenanceWindowApi = {
   },
   /** Problems `maintenance-window.overlaps`, `maintenance-window.too-many`. `unmanaged` is refused for tokens: it needs a person's rights later. */
   addMaintenanceWindow: {
+    audit: "maintenance-window.add",
     method: "post",
     path,
     params,
@@ -57,6 +59,7 @@ export const maintenanceWindowApi = {
   },
   /** Ends a current window now, or removes a planned one. A past one stays. Problem `maintenance-window.unknown`. */
   endMaintenanceWindow: {
+    audit: "maintenance-window.end",
     method: "delete",
     path: "/api/v1/clusters/{id}/maintenance-windows/{window}",
     params: params.extend({ window: idSchema }),
@@ -64,11 +67,6 @@ export const maintenanceWindowApi = {
     body: none,
     answer: none,
   },
-} as const;
-
-export const maintenanceWindowAudit = {
-  addMaintenanceWindow: "maintenance-window.add",
-  endMaintenanceWindow: "maintenance-window.end",
 } as const;
 
 export const maintenanceWindowAttention = { "maintenance-window": "maintenance" } as const;

@@ -7,6 +7,7 @@ export const metricsApi = {
   /** What the caller may see, in Prometheus' text format. docs/reference/metrics.md describes the metrics. */
   readMetrics: {
     file: true,
+    audit: null,
     method: "get",
     path: "/metrics",
     params: none,

@@ -127,6 +127,7 @@ const params = z.strictObject({ id: idSchema });
 export const notificationsApi = {
   /** By name. */
   listNotificationChannels: {
+    audit: null,
     method: "get",
     path: "/api/v1/notification-channels",
     params: none,
@@ -135,6 +136,7 @@ export const notificationsApi = {
     answer: z.array(notificationChannelSchema),
   },
   createNotificationChannel: {
+    audit: "notification-channel.create",
     method: "post",
     path: "/api/v1/notification-channels",
     params: none,
@@ -144,6 +146,7 @@ export const notificationsApi = {
   },
   /** Its kind stays. Problem `notification-channel.unknown`. */
   changeNotificationChannel: {
+    audit: "notification-channel.change",
     method: "put",
     path: "/api/v1/notification-channels/{id}",
     params,
@@ -153,6 +156,7 @@ export const notificationsApi = {
   },
   /** With its deliveries; what waits is not sent any more. */
   removeNotificationChannel: {
+    audit: "notification-channel.remove",
     method: "delete",
     path: "/api/v1/notification-channels/{id}",
     params,
@@ -162,6 +166,7 @@ export const notificationsApi = {
   },
   /** Sends a test message at once and answers what became of it. */
   testNotificationChannel: {
+    audit: "notification-channel.test",
     method: "post",
     path: "/api/v1/notification-channels/{id}/tests",
     params,
@@ -176,6 +181,7 @@ export const notificationsApi = {
   },
   /** Newest first. */
   listNotificationDeliveries: {
+    audit: null,
     method: "get",
     path: "/api/v1/notification-deliveries",
     params: none,
@@ -197,11 +203,3 @@ export const notificationEnvironment = {
 export const notificationConfiguration = (known: { UNDERSTUDY_NOTIFICATION_HOSTS: string[] }) => ({
   notificationHosts: known.UNDERSTUDY_NOTIFICATION_HOSTS,
 });
-
-/** What the endpoints that change something are in the audit. */
-export const notificationAudit = {
-  createNotificationChannel: "notification-channel.create",
-  changeNotificationChannel: "notification-channel.change",
-  removeNotificationChannel: "notification-channel.remove",
-  testNotificationChannel: "notification-channel.test",
-} as const;

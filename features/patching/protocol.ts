@@ -87,6 +87,7 @@ const none = z.strictObject({});
 export const patchingApi = {
   /** The time for which updates are scheduled; null: none. */
   getUpdateWindow: {
+    audit: null,
     method: "get",
     path,
     params,
@@ -98,6 +99,7 @@ export const patchingApi = {
   setUpdateWindow: {
     // It runs later by the rights of a person.
     inPerson: true,
+    audit: "updates.schedule",
     method: "put",
     path,
     params,
@@ -106,6 +108,7 @@ export const patchingApi = {
     answer: none,
   },
   removeUpdateWindow: {
+    audit: "updates.remove-schedule",
     method: "delete",
     path,
     params,
@@ -115,6 +118,7 @@ export const patchingApi = {
   },
   /** Reads the package lists of every node again, and answers what would be updated. Installs nothing. */
   checkUpdates: {
+    audit: "run.update-check",
     method: "post",
     path: "/api/v1/clusters/{id}/update-checks",
     params,
@@ -122,13 +126,6 @@ export const patchingApi = {
     body: none,
     answer: z.strictObject({ nodes: z.array(nodeUpdatesSchema) }),
   },
-} as const;
-
-/** Names in the audit. */
-export const patchingAudit = {
-  setUpdateWindow: "updates.schedule",
-  removeUpdateWindow: "updates.remove-schedule",
-  checkUpdates: "run.update-check",
 } as const;
 
 /** The first agent protocol with the tasks below. */

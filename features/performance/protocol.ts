@@ -35,6 +35,7 @@ const none = z.strictObject({});
 export const performanceApi = {
   /** One sample per minute of the last day, oldest first, by the console's clock. */
   getNodePerformance: {
+    audit: null,
     method: "get",
     path: "/api/v1/clusters/{id}/nodes/{name}/performance",
     params: z.strictObject({ id: idSchema, name: nodeNameSchema }),

@@ -7,6 +7,7 @@ const none = z.strictObject({});
 export const conflictApi = {
   /** Rules of a cluster that contradict each other. Previews have new ones among their warnings. */
   listRuleConflicts: {
+    audit: null,
     method: "get",
     path: "/api/v1/clusters/{id}/rule-conflicts",
     params: z.strictObject({ id: idSchema }),

@@ -7,6 +7,7 @@ const none = z.strictObject({});
 export const dependencyMapApi = {
   /** Order and colocation rules between groups. */
   listGroupRules: {
+    audit: null,
     method: "get",
     path: "/api/v1/clusters/{id}/group-rules",
     params: z.strictObject({ id: idSchema }),

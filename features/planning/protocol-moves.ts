@@ -27,6 +27,7 @@ const none = z.strictObject({});
 export const scheduledMoveApi = {
   /** Planned moves, and those of the last 30 days; the earliest first. */
   listScheduledMoves: {
+    audit: null,
     method: "get",
     path,
     params,
@@ -37,6 +38,7 @@ export const scheduledMoveApi = {
   /** It runs with the rights that the person has at that time. */
   scheduleMove: {
     inPerson: true,
+    audit: "scheduled-move.add",
     method: "post",
     path,
     params,
@@ -46,6 +48,7 @@ export const scheduledMoveApi = {
   },
   /** Cancels a planned move, or removes an ended one from the list. Problem `scheduled-move.unknown`. */
   removeScheduledMove: {
+    audit: "scheduled-move.remove",
     method: "delete",
     path: "/api/v1/clusters/{id}/scheduled-moves/{move}",
     params: params.extend({ move: idSchema }),
@@ -53,11 +56,6 @@ export const scheduledMoveApi = {
     body: none,
     answer: none,
   },
-} as const;
-
-export const scheduledMoveAudit = {
-  scheduleMove: "scheduled-move.add",
-  removeScheduledMove: "scheduled-move.remove",
 } as const;
 export const scheduledMoveAttention = { "scheduled-move": "drift" } as const;
 export const scheduledMoveRemedies = [z.strictObject({ do: z.literal("scheduled-moves") })] as const;

@@ -53,6 +53,7 @@ const none = z.strictObject({});
 export const priorityApi = {
   /** Priorities and needs of groups, the most important first, and capacities of nodes. */
   getPriorities: {
+    audit: null,
     method: "get",
     path: "/api/v1/clusters/{id}/priorities",
     params: z.strictObject({ id: idSchema }),

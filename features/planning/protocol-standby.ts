@@ -71,6 +71,7 @@ const none = z.strictObject({});
 export const standbyApi = {
   /** Pairs, and the measured use of groups. A cluster without pairs is measured only for a minute after this request. */
   getMutualStandby: {
+    audit: null,
     method: "get",
     path: "/api/v1/clusters/{id}/mutual-standby",
     params: z.strictObject({ id: idSchema }),

@@ -40,6 +40,7 @@ const none = z.strictObject({});
 export const retentionApi = {
   /** How long history is kept. */
   getRetention: {
+    audit: null,
     method: "get",
     path: "/api/v1/retention",
     params: none,
@@ -49,6 +50,7 @@ export const retentionApi = {
   },
   /** How many records these limits would delete now. Changes nothing. */
   previewRetention: {
+    audit: null,
     method: "post",
     path: "/api/v1/retention-previews",
     params: none,
@@ -59,6 +61,7 @@ export const retentionApi = {
   /** Deletion begins within a minute, and cannot be undone. */
   changeRetention: {
     inPerson: true,
+    audit: "retention.change",
     method: "put",
     path: "/api/v1/retention",
     params: none,
@@ -67,5 +70,3 @@ export const retentionApi = {
     answer: retentionSchema,
   },
 } as const;
-
-export const retentionAudit = { previewRetention: null, changeRetention: "retention.change" } as const;

@@ -4,7 +4,6 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { api, type EndpointName } from "@/protocol/api";
 import type { AuditEntry } from "@/protocol/audit";
-import { auditedEndpoints } from "@/server/audit/audited-endpoints";
 import { createHandlers } from "@/server/http/api-handlers";
 import { ConsoleUnderTest, eventually } from "@/server/testing/console-under-test";
 import { joinedCluster } from "@/server/testing/joined-cluster";
@@ -169,7 +168,7 @@ describe("the audit", () => {
         if (runTask.mock.calls.length > 0) working.push(name);
       }
       expect(working).toContain("listResourceTypes");
-      expect(working.filter((name) => auditedEndpoints[name] === null)).toEqual([]);
+      expect(working.filter((name) => api[name].audit === null)).toEqual([]);
     });
   });
 

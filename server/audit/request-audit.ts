@@ -1,12 +1,12 @@
 import { createHash } from "node:crypto";
 import { api, type EndpointName } from "@/protocol/api";
-import type { AuditEntry, auditActions } from "@/protocol/audit";
+import type { AuditEntry } from "@/protocol/audit";
+import type { auditActions } from "@/protocol/audit-actions";
 import type { JoinToken } from "@/protocol/join-tokens";
 import { idSchema } from "@/protocol/names";
 import { type Operation, operationTypeSchema } from "@/protocol/operation";
 import type { Problem } from "@/protocol/problem";
 import type { AuditLog, AuditRecord } from "@/server/audit/audit-log";
-import { auditedEndpoints } from "@/server/audit/audited-endpoints";
 import { maskedValues } from "@/server/audit/masked-values";
 import { RepeatCounter } from "@/server/audit/repeat-counter";
 
@@ -197,7 +197,7 @@ const isRun = (action: string) => action.startsWith("run.");
 
 /** What a request is in the audit; null: it only looks. */
 function actionOf({ endpoint, body }: Asked): string | null {
-  const audited = auditedEndpoints[endpoint];
+  const audited = api[endpoint].audit;
   if (audited !== "operation") return audited;
   const type = operationTypeSchema.safeParse(fieldOf(body, "type"));
   return type.success ? type.data : "operation.request";

@@ -1,5 +1,6 @@
 import { auditActions as featureActions } from "@/features/words.en";
-import type { AuditBreach, auditActions } from "@/protocol/audit";
+import type { AuditBreach } from "@/protocol/audit";
+import type { auditActions } from "@/protocol/audit-actions";
 
 type WithSlash<T extends string> = T extends `${infer A}.${infer B}` ? `${A}/${B}` : T;
 

@@ -137,6 +137,7 @@ export const remoteSiteCancellations = {
 export const remoteSiteApi = {
   /** The files that were changed last on this site's disk, without the copies that it has received. Changes nothing. */
   readNewestSiteFiles: {
+    audit: "run.read",
     method: "get",
     path: "/api/v1/clusters/{id}/resources/{name}/site-files",
     params: z.strictObject({ id: idSchema, name: resource }),

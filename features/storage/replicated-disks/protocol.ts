@@ -200,6 +200,7 @@ export type CopyContent = z.infer<typeof copyContentSchema>;
 export const replicatedDiskApi = {
   /** How far the devices below a replicated disk can grow. `room` is null if the node's agent is too old to enlarge them. */
   readDiskRoom: {
+    audit: "run.read",
     method: "get",
     path: "/api/v1/clusters/{id}/resources/{name}/room",
     params: z.strictObject({ id: idSchema, name: cibIdSchema }),
@@ -209,6 +210,7 @@ export const replicatedDiskApi = {
   },
   /** What each node wrote last to its copy of a disk that needs a decision. Changes nothing. */
   readCopies: {
+    audit: "run.read",
     method: "get",
     path: "/api/v1/clusters/{id}/resources/{name}/copies",
     params: z.strictObject({ id: idSchema, name: cibIdSchema }),

@@ -115,6 +115,7 @@ export const LIST_SECONDS = 120;
 export const safetyApi = {
   /** Lists the deleted and replaced files, or the conflict copies, that a node keeps of a synchronised folder. */
   listFolderVersions: {
+    audit: "run.read",
     method: "post",
     path: "/api/v1/clusters/{id}/folders/versions",
     params: z.strictObject({ id: idSchema }),

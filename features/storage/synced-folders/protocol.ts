@@ -257,6 +257,7 @@ export const folderApi = {
   ...safetyApi,
   /** Compares a synchronised folder or a watched path on all nodes, by content, owner and rights. Changes nothing. */
   compareFolder: {
+    audit: "run.read",
     method: "post",
     path: "/api/v1/clusters/{id}/folders/compare",
     params: z.strictObject({ id: idSchema }),
@@ -265,7 +266,6 @@ export const folderApi = {
     answer: comparisonSchema,
   },
 } as const;
-export const folderAudit = { compareFolder: "run.read", listFolderVersions: "run.read" } as const;
 
 const nothing = z.strictObject({});
 const ofFolder = z.strictObject({ id: idSchema });

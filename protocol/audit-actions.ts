@@ -1,0 +1,26 @@
+import { api } from "@/protocol/api";
+
+const ofEndpoints = Object.values(api)
+  .map(({ audit }) => audit)
+  .filter((action) => action !== null && action !== "operation");
+
+/** What people do besides operations, which are recorded by their type. */
+export const auditActions = [
+  ...new Set(ofEndpoints),
+  "server.join",
+  "emergency.start",
+  "run.approve-maintenance",
+  "schedule.drop",
+  "audit.throttle",
+  "session.sign-in",
+  "session.provider-sign-in",
+  "session.sign-out",
+  "session.second-factor",
+  "session.set-second-factor",
+  "session.confirm-by-provider",
+  "person.link-provider",
+  "directory.grant",
+  "directory.revoke",
+  "console.read",
+  "console.watch",
+] as const;
