@@ -2,7 +2,6 @@ import { z } from "zod";
 import {
   applicationApi,
   applicationAttention,
-  applicationCancellations,
   applicationOperations,
   applicationReport,
   applicationTasks,
@@ -34,7 +33,6 @@ import {
 import {
   checkTime,
   timeAttention,
-  timeCancellations,
   timeDecision,
   timeEdits,
   timeOperations,
@@ -45,14 +43,9 @@ import {
   timeState,
   timeTasks,
 } from "@/features/cluster-time/protocol";
-import {
-  consolePairCancellations,
-  consolePairOperations,
-  consolePairTasks,
-} from "@/features/console-pair/protocol";
+import { consolePairOperations, consolePairTasks } from "@/features/console-pair/protocol";
 import {
   databaseAttention,
-  databaseCancellations,
   databaseOperations,
   databasePackages,
   databaseRemedies,
@@ -60,11 +53,7 @@ import {
   databaseState,
   databaseTasks,
 } from "@/features/database-replication/protocol";
-import {
-  definitionFileApi,
-  definitionFileCancellations,
-  definitionFileOperations,
-} from "@/features/definition-file/protocol";
+import { definitionFileApi, definitionFileOperations } from "@/features/definition-file/protocol";
 import {
   diskWitnessAttention,
   diskWitnessDecision,
@@ -76,7 +65,7 @@ import {
   sbdReport,
 } from "@/features/disk-witness/protocol";
 import { drillPage } from "@/features/drills/page";
-import { drillCancellations, drillOperations } from "@/features/drills/protocol";
+import { drillOperations } from "@/features/drills/protocol";
 import { drillApi, type SharedSchemas } from "@/features/drills/protocol-api";
 import { drillPackages, drillTasks } from "@/features/drills/protocol-faults";
 import { commandApi } from "@/features/equivalent-commands/protocol";
@@ -85,7 +74,6 @@ import { farmPage } from "@/features/load-balancing/page";
 import {
   farmApi,
   farmAttention,
-  farmCancellations,
   farmOperations,
   farmPackages,
   farmRemedies,
@@ -106,12 +94,7 @@ import {
   notificationEnvironment,
   notificationsApi,
 } from "@/features/notifications/protocol";
-import {
-  patchingApi,
-  patchingCancellations,
-  patchingOperations,
-  patchingTasks,
-} from "@/features/patching/protocol";
+import { patchingApi, patchingOperations, patchingTasks } from "@/features/patching/protocol";
 import { performancePage } from "@/features/performance/page";
 import {
   loadReport,
@@ -144,22 +127,15 @@ import {
 import { retentionApi } from "@/features/retention/protocol";
 import { storagePage } from "@/features/storage/disks/page";
 import {
-  storageCancellations,
   storageOperations,
   storagePackages,
   storageReport,
   storageTasks,
 } from "@/features/storage/disks/protocol";
-import {
-  targetCancellations,
-  targetOperations,
-  targetReport,
-  targetTasks,
-} from "@/features/storage/iscsi-target/protocol";
+import { targetOperations, targetReport, targetTasks } from "@/features/storage/iscsi-target/protocol";
 import {
   remoteSiteApi,
   remoteSiteAttention,
-  remoteSiteCancellations,
   remoteSiteOperations,
   remoteSiteRemedies,
   remoteSiteReport,
@@ -171,27 +147,20 @@ import {
   drbdReport,
   replicatedDiskApi,
   replicatedDiskAttention,
-  replicatedDiskCancellations,
   replicatedDiskOperations,
   replicatedDiskRemedies,
   replicatedDiskState,
   replicatedDiskTasks,
 } from "@/features/storage/replicated-disks/protocol";
 import {
-  newDiskCancellations,
   newDiskOperations,
   newDiskPackages,
   newDiskTasks,
 } from "@/features/storage/replicated-disks/protocol-new-disk";
-import {
-  upkeepCancellations,
-  upkeepOperations,
-  upkeepTasks,
-} from "@/features/storage/replicated-disks/protocol-upkeep";
+import { upkeepOperations, upkeepTasks } from "@/features/storage/replicated-disks/protocol-upkeep";
 import {
   iscsiReport,
   sharedDiskAttention,
-  sharedDiskCancellations,
   sharedDiskOperations,
   sharedDiskPackages,
   sharedDiskState,
@@ -199,7 +168,6 @@ import {
 } from "@/features/storage/shared-disks/protocol";
 import {
   snapshotAttention,
-  snapshotCancellations,
   snapshotOperations,
   snapshotPackages,
   snapshotRemedies,
@@ -210,7 +178,6 @@ import {
 import {
   folderApi,
   folderAttention,
-  folderCancellations,
   folderOperations,
   folderPackages,
   folderRemedies,
@@ -309,27 +276,6 @@ export const featureOperations = [
   ...databaseOperations,
   ...farmOperations,
 ] as const;
-
-/** Whether each operation can be cancelled. */
-export const featureCancellations = {
-  ...applicationCancellations,
-  ...consolePairCancellations,
-  ...timeCancellations,
-  ...definitionFileCancellations,
-  ...drillCancellations,
-  ...replicatedDiskCancellations,
-  ...newDiskCancellations,
-  ...upkeepCancellations,
-  ...sharedDiskCancellations,
-  ...patchingCancellations,
-  ...storageCancellations,
-  ...targetCancellations,
-  ...snapshotCancellations,
-  ...remoteSiteCancellations,
-  ...folderCancellations,
-  ...databaseCancellations,
-  ...farmCancellations,
-} as const;
 
 /** Tasks of agents. `installable`: schema of the packages that agents may install; the list below is part of it. */
 export const featureTasks = <Package extends z.ZodType>(installable: Package) =>

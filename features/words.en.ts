@@ -301,7 +301,7 @@ export const editNames = {
   ...standbyEditNames,
 };
 
-/** Why operations cannot be cancelled, by the values of featureCancellations. */
+/** Why operations cannot be cancelled, by their `cancellation`. */
 export const notCancellable = {
   ...drillNotCancellable,
 };

@@ -1,18 +1,6 @@
-import { featureCancellations } from "@/features/protocol";
-import type { notCancellable } from "@/features/words.en";
+import { featureOperations } from "@/features/protocol";
 import type { OperationType } from "@/protocol/operation";
-
-/**
- * Whether operations of a type can be cancelled. `possible`: the operation ends at the next safe moment, usually while it
- * waits for the cluster. Any other value is the reason why not, and a key of the browsers' texts.
- */
-export type Cancellation =
-  | "possible"
-  | "short"
-  | "all-or-nothing"
-  | "package-manager"
-  | "engine"
-  | keyof typeof notCancellable;
+import { byType, type Cancellation } from "@/protocol/operation-entry";
 
 /** Does not compile while an operation is missing. */
 export const cancellations: Readonly<Record<OperationType, Cancellation>> = {
@@ -39,7 +27,6 @@ export const cancellations: Readonly<Record<OperationType, Cancellation>> = {
   "node.drain": "possible",
 
   "packages.install": "package-manager",
-  ...featureCancellations,
 
   "cluster.start-service": "engine",
   "cluster.stop-service": "engine",
@@ -70,6 +57,8 @@ export const cancellations: Readonly<Record<OperationType, Cancellation>> = {
   "node.resume": "short",
   "node.fence": "short",
   "node.confirm-off": "short",
+
+  ...byType(featureOperations, ({ cancellation }) => cancellation),
 };
 
 /** Whether an operation ended with this problem because it was cancelled. */

@@ -22,6 +22,7 @@ import {
   textSchema,
   typedNameSchema,
 } from "@/protocol/names";
+import type { TypeOf } from "@/protocol/operation-entry";
 import { problemSchema } from "@/protocol/problem";
 import { stepSchema } from "@/protocol/step";
 
@@ -80,7 +81,7 @@ export const operationRequestSchema = z.discriminatedUnion("type", [
     /** What the console calls it; missing: as corosync.conf does, with a number if that name is taken. */
     name: objectNameSchema.optional(),
   }),
-  ...featureOperations,
+  ...featureOperations.map(({ request }) => request),
   /** Checks of a running cluster; changes nothing, its steps are the checks. */
   z.strictObject({ ...onCluster, type: z.literal("cluster.validate") }),
   /** Edits of the definition, all together or none; refused when it is at another revision than the editor saw. */
@@ -231,7 +232,8 @@ export const operationRequestSchema = z.discriminatedUnion("type", [
 export type OperationRequest = z.infer<typeof operationRequestSchema>;
 export type OperationRequestInput = z.input<typeof operationRequestSchema>;
 export type OperationType = OperationRequest["type"];
-export type FeatureOperationType = (typeof featureOperations)[number]["shape"]["type"]["value"];
+export type FeatureOperationType = TypeOf<typeof featureOperations>;
+export type PlatformOperationType = Exclude<OperationType, FeatureOperationType>;
 export type RequestOf<T extends OperationType> = Extract<OperationRequest, { type: T }>;
 
 /** The type of an operation, for messages and tables that must cover all of them. */

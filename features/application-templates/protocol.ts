@@ -8,6 +8,7 @@ import {
   nodeNameSchema,
   objectNameSchema,
 } from "@/protocol/names";
+import { operationEntry } from "@/protocol/operation-entry";
 import { phraseSchema } from "@/protocol/problem";
 import { resourceDefinitionSchema } from "@/protocol/resource-definition";
 
@@ -171,47 +172,51 @@ const resourcesSchema = z.array(resourceDefinitionSchema).min(1).max(20);
 
 export const applicationOperations = [
   /** Adds an application to a group that exists, such as the one that mounts its disk. All of its resources, or none. */
-  z.strictObject({
-    id: idSchema,
-    clusterId: idSchema,
-    type: z.literal("application.add"),
-    group: cibIdSchema,
-    resources: resourcesSchema,
+  operationEntry({
+    request: z.strictObject({
+      id: idSchema,
+      clusterId: idSchema,
+      type: z.literal("application.add"),
+      group: cibIdSchema,
+      resources: resourcesSchema,
+    }),
+    cancellation: "possible",
+    commands: "change",
   }),
   /** Creates an application that has several groups. All of them, or none. */
-  z.strictObject({
-    id: idSchema,
-    clusterId: idSchema,
-    type: z.literal("application.create"),
-    groups: z
-      .array(
-        z.strictObject({
+  operationEntry({
+    request: z.strictObject({
+      id: idSchema,
+      clusterId: idSchema,
+      type: z.literal("application.create"),
+      groups: z
+        .array(
+          z.strictObject({
+            name: objectNameSchema,
+            preferredOwners: z.array(nodeNameSchema).max(16).default([]),
+            failoverLimit: failoverLimitSchema
+              .nullable()
+              .optional()
+              .describe("missing: it fails over as often as it happens"),
+            resources: resourcesSchema,
+          }),
+        )
+        .min(1)
+        .max(4),
+      joins: z
+        .strictObject({ group: cibIdSchema, resources: resourcesSchema })
+        .optional()
+        .describe("resources for a group that exists"),
+      servers: z
+        .strictObject({
           name: objectNameSchema,
-          preferredOwners: z.array(nodeNameSchema).max(16).default([]),
-          failoverLimit: failoverLimitSchema
-            .nullable()
-            .optional()
-            .describe("missing: it fails over as often as it happens"),
           resources: resourcesSchema,
-        }),
-      )
-      .min(1)
-      .max(4),
-    joins: z
-      .strictObject({ group: cibIdSchema, resources: resourcesSchema })
-      .optional()
-      .describe("resources for a group that exists"),
-    servers: z
-      .strictObject({
-        name: objectNameSchema,
-        resources: resourcesSchema,
-        startsAfter: z.array(cibIdSchema).max(10),
-      })
-      .optional()
-      .describe("run on every node; the new groups run only where they do"),
+          startsAfter: z.array(cibIdSchema).max(10),
+        })
+        .optional()
+        .describe("run on every node; the new groups run only where they do"),
+    }),
+    cancellation: "possible",
+    commands: "change",
   }),
 ] as const;
-export const applicationCancellations = {
-  "application.add": "possible",
-  "application.create": "possible",
-} as const;

@@ -1,6 +1,8 @@
 import { z } from "zod";
 import { idSchema, ipAddressSchema, nodeNameSchema } from "@/protocol/names";
+import { operationEntry } from "@/protocol/operation-entry";
 import type { FieldCode } from "@/protocol/phrase";
+import { sh } from "@/protocol/shell-line";
 
 /** A larger difference between clocks is reported: logs can no longer be compared. Milliseconds. */
 export const CLOCKS_APART_MS = 1000;
@@ -130,15 +132,17 @@ export const timeSettings = { time: "cluster-time" } as const;
 
 export const timeOperations = [
   /** Corrects the clock of a node in one step. */
-  z.strictObject({
-    id: idSchema,
-    clusterId: idSchema,
-    type: z.literal("node.set-clock"),
-    node: nodeNameSchema,
+  operationEntry({
+    request: z.strictObject({
+      id: idSchema,
+      clusterId: idSchema,
+      type: z.literal("node.set-clock"),
+      node: nodeNameSchema,
+    }),
+    cancellation: "short",
+    commands: ({ node }) => sh`chronyc makestep # on ${node}`,
   }),
 ] as const;
-/** Whether each operation can be cancelled. */
-export const timeCancellations = { "node.set-clock": "short" } as const;
 
 /** Packages that an agent may install for it. */
 export const timePackages = ["chrony"] as const;

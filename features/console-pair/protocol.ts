@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { idSchema, ipAddressSchema, textSchema } from "@/protocol/names";
+import { operationEntry } from "@/protocol/operation-entry";
 
 /** The first agent protocol with the tasks of this feature. */
 export const CONSOLE_PAIR_SINCE = 6;
@@ -12,14 +13,17 @@ export const CHUNK_BYTES = 1024 * 1024;
 
 export const consolePairOperations = [
   /** Replaces the console that runs in a group of this cluster with this one, and stops this one. */
-  z.strictObject({
-    id: idSchema,
-    clusterId: idSchema,
-    type: z.literal("cluster.move-console"),
-    reason: textSchema.max(500).default(""),
+  operationEntry({
+    request: z.strictObject({
+      id: idSchema,
+      clusterId: idSchema,
+      type: z.literal("cluster.move-console"),
+      reason: textSchema.max(500).default(""),
+    }),
+    cancellation: "all-or-nothing",
+    commands: "commands.none-console",
   }),
 ] as const;
-export const consolePairCancellations = { "cluster.move-console": "all-or-nothing" } as const;
 
 const portSchema = z.number().int().min(1).max(65_535);
 export const agentPortSchema = z.strictObject({ host: ipAddressSchema, port: portSchema });

@@ -9,6 +9,8 @@ import {
   subnetSchema,
   textSchema,
 } from "@/protocol/names";
+import { operationEntry } from "@/protocol/operation-entry";
+import { parameterWord, sh } from "@/protocol/shell-line";
 
 export const DATABASE_AGENT = "ocf:understudy:database";
 /** Asynchronous commits wait once a standby is 5 s behind. The rest is time for the monitor to notice. */
@@ -201,56 +203,78 @@ export const databaseRemedies = [
 const request = { id: idSchema, clusterId: idSchema };
 const ofDatabase = { ...request, resource: cibIdSchema };
 
+const askDatabase = (resource: string, action: string, place: string): string =>
+  `echo {} | OCF_RESKEY_engine=${parameterWord(resource, "engine")} /usr/lib/ocf/resource.d/understudy/database ${action} # on ${place}`;
+
 export const databaseOperations = [
   /** Copies the database of one node to all others, and makes a group with its address. */
-  z.strictObject({
-    ...request,
-    type: z.literal("database.create"),
-    name: objectNameSchema,
-    engine: engineSchema,
-    mode: modeSchema.default("synchronous"),
-    source: nodeNameSchema.describe("the node whose database is kept"),
-    network: objectNameSchema.describe("the network for replication"),
-    address: ipAddressSchema,
-    readAddress: ipAddressSchema.nullable().default(null),
-    setAside: z
-      .boolean()
-      .optional()
-      .describe("databases on the other nodes are set aside instead of refused"),
-    instance: instanceNameSchema.optional().describe("needed if the source has several, such as 15/main"),
-    admitClients: z
-      .boolean()
-      .optional()
-      .describe("false: PostgreSQL gets no rule that admits the subnet of the address"),
+  operationEntry({
+    request: z.strictObject({
+      ...request,
+      type: z.literal("database.create"),
+      name: objectNameSchema,
+      engine: engineSchema,
+      mode: modeSchema.default("synchronous"),
+      source: nodeNameSchema.describe("the node whose database is kept"),
+      network: objectNameSchema.describe("the network for replication"),
+      address: ipAddressSchema,
+      readAddress: ipAddressSchema.nullable().default(null),
+      setAside: z
+        .boolean()
+        .optional()
+        .describe("databases on the other nodes are set aside instead of refused"),
+      instance: instanceNameSchema.optional().describe("needed if the source has several, such as 15/main"),
+      admitClients: z
+        .boolean()
+        .optional()
+        .describe("false: PostgreSQL gets no rule that admits the subnet of the address"),
+    }),
+    cancellation: "possible",
+    commands: "change",
   }),
   /** Gives a node its copy. A database that it has is set aside. */
-  z.strictObject({ ...ofDatabase, type: z.literal("database.add-standby"), node: nodeNameSchema }),
+  operationEntry({
+    request: z.strictObject({ ...ofDatabase, type: z.literal("database.add-standby"), node: nodeNameSchema }),
+    cancellation: "possible",
+    commands: "commands.none-standby",
+  }),
   /** Ends the replication. Each node keeps its data. */
-  z.strictObject({ ...ofDatabase, type: z.literal("database.delete") }),
+  operationEntry({
+    request: z.strictObject({ ...ofDatabase, type: z.literal("database.delete") }),
+    cancellation: "all-or-nothing",
+    commands: "change",
+  }),
   /** Promotes a node that may lack committed transactions. */
-  z.strictObject({
-    ...ofDatabase,
-    type: z.literal("database.promote"),
-    node: nodeNameSchema,
-    acceptLoss: z.literal(true),
-    reason: textSchema.max(500).default(""),
+  operationEntry({
+    request: z.strictObject({
+      ...ofDatabase,
+      type: z.literal("database.promote"),
+      node: nodeNameSchema,
+      acceptLoss: z.literal(true),
+      reason: textSchema.max(500).default(""),
+    }),
+    cancellation: "short",
+    commands: ({ resource, node }) => askDatabase(resource, "force", sh`${node}`),
   }),
   /** Starts a new copy of the primary on a standby. */
-  z.strictObject({ ...ofDatabase, type: z.literal("database.copy"), node: nodeNameSchema }),
+  operationEntry({
+    request: z.strictObject({ ...ofDatabase, type: z.literal("database.copy"), node: nodeNameSchema }),
+    cancellation: "short",
+    commands: ({ resource, node }) => askDatabase(resource, "copy", sh`${node}`),
+  }),
   /** Removes the hazards that need no decision. The primary is not restarted. */
-  z.strictObject({ ...ofDatabase, type: z.literal("database.repair") }),
+  operationEntry({
+    request: z.strictObject({ ...ofDatabase, type: z.literal("database.repair") }),
+    cancellation: "short",
+    commands: ({ resource }) => askDatabase(resource, "repair", "each node"),
+  }),
   /** Lets the primary delete the log that it keeps for absent standbys. */
-  z.strictObject({ ...ofDatabase, type: z.literal("database.release-log") }),
+  operationEntry({
+    request: z.strictObject({ ...ofDatabase, type: z.literal("database.release-log") }),
+    cancellation: "short",
+    commands: ({ resource }) => askDatabase(resource, "release-log", "the primary"),
+  }),
 ] as const;
-export const databaseCancellations = {
-  "database.create": "possible",
-  "database.add-standby": "possible",
-  "database.repair": "short",
-  "database.delete": "all-or-nothing",
-  "database.promote": "short",
-  "database.copy": "short",
-  "database.release-log": "short",
-} as const;
 
 export const inspectionSchema = z.strictObject({
   version: z.string(),

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { configurationChangeSchema, propertyChangeSchema } from "@/protocol/configuration-change";
 import { cibIdSchema, idSchema, parametersSchema, revisionSchema } from "@/protocol/names";
+import { operationEntry } from "@/protocol/operation-entry";
 import { phraseSchema } from "@/protocol/problem";
 import { simulationSchema } from "@/protocol/simulation";
 
@@ -50,17 +51,19 @@ export const definitionFileApi = {
 
 export const definitionFileOperations = [
   /** Replaces groups, resources, constraints and options with those of a file. */
-  z.strictObject({
-    id: idSchema,
-    clusterId: idSchema,
-    type: z.literal("definition.import"),
-    expectedRevision: revisionSchema,
-    fileText,
-    secrets: z
-      .record(cibIdSchema, parametersSchema)
-      .default({})
-      .describe("resource → parameter → value, for the preview's `missingSecrets`"),
+  operationEntry({
+    request: z.strictObject({
+      id: idSchema,
+      clusterId: idSchema,
+      type: z.literal("definition.import"),
+      expectedRevision: revisionSchema,
+      fileText,
+      secrets: z
+        .record(cibIdSchema, parametersSchema)
+        .default({})
+        .describe("resource → parameter → value, for the preview's `missingSecrets`"),
+    }),
+    cancellation: "all-or-nothing",
+    commands: "change",
   }),
 ] as const;
-
-export const definitionFileCancellations = { "definition.import": "all-or-nothing" } as const;

@@ -8,6 +8,7 @@ import {
   objectNameSchema,
   typedNameSchema,
 } from "@/protocol/names";
+import { operationEntry } from "@/protocol/operation-entry";
 import { phraseSchema, problemSchema } from "@/protocol/problem";
 
 /** Duration of a failure that is undone: long enough for the cluster to react. */
@@ -58,19 +59,21 @@ export type DrillPlan = z.infer<typeof drillPlanSchema>;
 /** Operations. */
 export const drillOperations = [
   /** Causes a failure, measures the outage of each service as a client, and waits until the cluster has recovered. */
-  z.strictObject({
-    id: idSchema,
-    clusterId: idSchema,
-    type: z.literal("drill.run"),
-    plan: drillPlanSchema,
-    /** The node's name where it is to crash or to be cut off. */
-    confirmName: typedNameSchema.nullable().default(null),
-    /** When it was due; null: a person asked for it now. */
-    scheduledAt: instantSchema.nullable().default(null),
+  operationEntry({
+    request: z.strictObject({
+      id: idSchema,
+      clusterId: idSchema,
+      type: z.literal("drill.run"),
+      plan: drillPlanSchema,
+      /** The node's name where it is to crash or to be cut off. */
+      confirmName: typedNameSchema.nullable().default(null),
+      /** When it was due; null: a person asked for it now. */
+      scheduledAt: instantSchema.nullable().default(null),
+    }),
+    cancellation: "drill",
+    commands: "commands.none-drill",
   }),
 ] as const;
-
-export const drillCancellations = { "drill.run": "drill" } as const;
 
 /** The node's name that must be typed as confirmation; null: none. */
 export const nodeToConfirm = (failure: DrillFailure): string | null =>

@@ -258,6 +258,8 @@ export const drillPhrases = {
   "step.drill-replication-cut": "Cut the replication of {resource} on {node} for {seconds} s",
   "step.drill-disk-failed": "Detach the disk of {resource} on {node} for {seconds} s",
   "notification.drill-data-lost": "A drill failed: acknowledged writes were lost.",
+  "commands.none-drill":
+    "A drill causes a failure, measures the outage and undoes the failure, which pcs and crm cannot do.",
 } as const;
 
 export const drillOperationTypes = { "drill/run": "Run drill" };

@@ -26,20 +26,4 @@ export const commandPhrases = {
   "commands.none-replace":
     "pcs and crm cannot replace a node's server: with them, remove the node and add it again.",
   "commands.none-packages": "pcs and crm install no packages: use `apt-get install` on each server.",
-  "commands.none-update":
-    "No single command does this: each node in turn is drained, updated with apt-get, restarted if necessary, and resumed.",
-  "commands.none-restart":
-    "No single command does this: the node is drained, restarted with `systemctl reboot`, and resumed when it is back.",
-  "commands.none-drill":
-    "A drill causes a failure, measures the outage and undoes the failure, which pcs and crm cannot do.",
-  "commands.none-undo-disk":
-    "The steps depend on what the interrupted set-up left on each node, which only the agents have recorded.",
-  "commands.none-drbd-settings":
-    "These settings are in DRBD's files, not in Pacemaker: edit /etc/drbd.d on both nodes and run `drbdadm adjust`.",
-  "commands.none-drbd-steps":
-    "pcs and crm do not manage DRBD's data, and the `drbdadm` steps on both nodes depend on the state of each copy at that moment.",
-  "commands.none-snapshot":
-    "pcs and crm know no snapshots: the agent uses LVM or btrfs on the node that has the disk at that moment.",
-  "commands.none-sites":
-    "This coordinates two clusters and copies data between them, while pcs and crm work on one cluster.",
 } as const;

@@ -22,16 +22,4 @@ export const commandPhrases: Record<keyof typeof en.commandPhrases, string> = {
   "commands.none-restore": "此操作恢复控制台保存的配置，而 pcs 和 crm 没有这份配置。",
   "commands.none-replace": "pcs 和 crm 无法更换节点的服务器：使用它们时需先移除节点再重新添加。",
   "commands.none-packages": "pcs 和 crm 不安装软件包：请在每台服务器上使用 `apt-get install`。",
-  "commands.none-update":
-    "没有单条命令可以完成此操作：各节点依次排空、用 apt-get 更新、必要时重启，然后恢复。",
-  "commands.none-restart":
-    "没有单条命令可以完成此操作：先排空节点，用 `systemctl reboot` 重启，待其返回后再恢复。",
-  "commands.none-drill": "演练会制造故障、测量中断时间并撤销故障，pcs 和 crm 无法做到。",
-  "commands.none-undo-disk": "具体步骤取决于中断的创建过程在各节点上的遗留内容，而这只有代理记录。",
-  "commands.none-drbd-settings":
-    "这些设置位于 DRBD 的文件中，而不在 Pacemaker 中：请在两个节点上编辑 /etc/drbd.d 并执行 `drbdadm adjust`。",
-  "commands.none-drbd-steps":
-    "pcs 和 crm 不管理 DRBD 数据，而两个节点上的 `drbdadm` 步骤取决于各副本当时的状态。",
-  "commands.none-snapshot": "pcs 和 crm 不支持快照：代理会在当时持有该磁盘的节点上使用 LVM 或 btrfs。",
-  "commands.none-sites": "此操作需要协调两个群集并在其间复制数据，而 pcs 和 crm 只作用于单个群集。",
 };

@@ -17,6 +17,7 @@ import {
   revisionSchema,
   subnetSchema,
 } from "@/protocol/names";
+import { operationEntry } from "@/protocol/operation-entry";
 import { phraseSchema } from "@/protocol/problem";
 
 export const FARMS_SINCE_PROTOCOL = 8;
@@ -111,37 +112,50 @@ const request = { id: idSchema, clusterId: idSchema };
 const ofFarm = { ...request, resource: cibIdSchema };
 
 export const farmOperations = [
-  z.strictObject({
-    ...request,
-    type: z.literal("farm.create"),
-    name: objectNameSchema.max(FARM_NAME_MAX),
-    address: ipAddressSchema,
-    mechanism: mechanismSchema,
-    settings: settingsSchema,
-    failoverLimit: failoverLimitSchema
-      .nullable()
-      .optional()
-      .describe("of the group with HAProxy's address; missing or null: no limit"),
+  operationEntry({
+    request: z.strictObject({
+      ...request,
+      type: z.literal("farm.create"),
+      name: objectNameSchema.max(FARM_NAME_MAX),
+      address: ipAddressSchema,
+      mechanism: mechanismSchema,
+      settings: settingsSchema,
+      failoverLimit: failoverLimitSchema
+        .nullable()
+        .optional()
+        .describe("of the group with HAProxy's address; missing or null: no limit"),
+    }),
+    cancellation: "all-or-nothing",
+    commands: "change",
   }),
   /** Adds or removes servers, or changes rules and check, while the farm serves. */
-  z.strictObject({
-    ...ofFarm,
-    type: z.literal("farm.change"),
-    expectedRevision: revisionSchema,
-    settings: settingsSchema,
+  operationEntry({
+    request: z.strictObject({
+      ...ofFarm,
+      type: z.literal("farm.change"),
+      expectedRevision: revisionSchema,
+      settings: settingsSchema,
+    }),
+    cancellation: "all-or-nothing",
+    commands: "change",
   }),
   /** The server gets no new connections, and keeps its open ones. */
-  z.strictObject({ ...ofFarm, type: z.literal("farm.drain"), node: nodeNameSchema }),
-  z.strictObject({ ...ofFarm, type: z.literal("farm.resume"), node: nodeNameSchema }),
-  z.strictObject({ ...ofFarm, type: z.literal("farm.delete") }),
+  operationEntry({
+    request: z.strictObject({ ...ofFarm, type: z.literal("farm.drain"), node: nodeNameSchema }),
+    cancellation: "short",
+    commands: "change",
+  }),
+  operationEntry({
+    request: z.strictObject({ ...ofFarm, type: z.literal("farm.resume"), node: nodeNameSchema }),
+    cancellation: "short",
+    commands: "change",
+  }),
+  operationEntry({
+    request: z.strictObject({ ...ofFarm, type: z.literal("farm.delete") }),
+    cancellation: "all-or-nothing",
+    commands: "change",
+  }),
 ] as const;
-export const farmCancellations = {
-  "farm.create": "all-or-nothing",
-  "farm.change": "all-or-nothing",
-  "farm.drain": "short",
-  "farm.resume": "short",
-  "farm.delete": "all-or-nothing",
-} as const;
 
 export const inspectionSchema = z.strictObject({
   unheard: z.array(z.string()).describe("peers whose frames to the common MAC address did not arrive"),

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { idSchema, instantSchema, nodeNameSchema } from "@/protocol/names";
+import { operationEntry } from "@/protocol/operation-entry";
 import { problemSchema } from "@/protocol/problem";
 
 export const updateScopeSchema = z.enum(["security", "all"]);
@@ -59,26 +60,30 @@ export type UpdateWindow = z.infer<typeof updateWindowSchema>;
 
 export const patchingOperations = [
   /** Updates and, if necessary, restarts one node after the other. Each one's groups run on other nodes meanwhile. */
-  z.strictObject({
-    id: idSchema,
-    clusterId: idSchema,
-    type: z.literal("cluster.update-servers"),
-    updates: updateScopeSchema,
-    /** null: it was started by hand, and ends with the last server. */
-    window: z.strictObject(windowFields).nullable().default(null),
+  operationEntry({
+    request: z.strictObject({
+      id: idSchema,
+      clusterId: idSchema,
+      type: z.literal("cluster.update-servers"),
+      updates: updateScopeSchema,
+      /** null: it was started by hand, and ends with the last server. */
+      window: z.strictObject(windowFields).nullable().default(null),
+    }),
+    cancellation: "possible",
+    commands: "commands.none-update",
   }),
   /** Restarts a node's server. Its groups run on other nodes meanwhile. */
-  z.strictObject({
-    id: idSchema,
-    clusterId: idSchema,
-    type: z.literal("node.restart-server"),
-    node: nodeNameSchema,
+  operationEntry({
+    request: z.strictObject({
+      id: idSchema,
+      clusterId: idSchema,
+      type: z.literal("node.restart-server"),
+      node: nodeNameSchema,
+    }),
+    cancellation: "engine",
+    commands: "commands.none-restart",
   }),
 ] as const;
-export const patchingCancellations = {
-  "cluster.update-servers": "possible",
-  "node.restart-server": "engine",
-} as const;
 
 const path = "/api/v1/clusters/{id}/update-window";
 const params = z.strictObject({ id: idSchema });

@@ -81,6 +81,10 @@ export const patchingPhrases = {
   "step.restart-server": "Restart the server {node}",
   "step.join-again": "Wait until {node} is back in the cluster",
   "step.wait-healthy": "Wait until the cluster is healthy with {node}",
+  "commands.none-update":
+    "No single command does this: each node in turn is drained, updated with apt-get, restarted if necessary, and resumed.",
+  "commands.none-restart":
+    "No single command does this: the node is drained, restarted with `systemctl reboot`, and resumed when it is back.",
 } as const;
 
 export const patchingOperationTypes = {

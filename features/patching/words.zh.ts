@@ -78,6 +78,10 @@ export const patchingPhrases: Record<keyof typeof enPhrases, string> = {
   "step.restart-server": "重启服务器 {node}",
   "step.join-again": "等待 {node} 重新加入群集",
   "step.wait-healthy": "等待群集（包括 {node}）恢复正常",
+  "commands.none-update":
+    "没有单条命令可以完成此操作：各节点依次排空、用 apt-get 更新、必要时重启，然后恢复。",
+  "commands.none-restart":
+    "没有单条命令可以完成此操作：先排空节点，用 `systemctl reboot` 重启，待其返回后再恢复。",
 };
 
 export const patchingOperationTypes: typeof enOperationTypes = {

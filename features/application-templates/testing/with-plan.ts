@@ -3,7 +3,7 @@ import { applicationOperations } from "@/features/application-templates/protocol
 import { withGroups } from "@/features/application-templates/server/with-groups";
 import type { Definition } from "@/protocol/definition";
 
-const [, create] = applicationOperations;
+const [, { request: create }] = applicationOperations;
 
 /** The definition after the console has accepted the wizard's request. */
 export const withPlan = (definition: Definition, plan: ApplicationPlan): Definition =>

@@ -1,5 +1,6 @@
-import { type Command, command, joined, sh } from "@/features/equivalent-commands/compiler/command";
+import { type Command, command, joined } from "@/features/equivalent-commands/compiler/command";
 import type { OperationType, RequestOf } from "@/protocol/operation";
+import { sh } from "@/protocol/shell-line";
 
 export type Actions = { [Type in OperationType]?: (request: RequestOf<Type>) => Command };
 

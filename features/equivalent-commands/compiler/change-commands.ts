@@ -2,13 +2,7 @@ import { compile } from "@/compiler/compile";
 import { clusterOptionsOf } from "@/compiler/editing/cluster-objects";
 import { readXml } from "@/compiler/xml-document/read-xml";
 import { childElements, type XmlElement } from "@/compiler/xml-document/tree";
-import {
-  asOneChange,
-  type Command,
-  command,
-  joined,
-  sh,
-} from "@/features/equivalent-commands/compiler/command";
+import { asOneChange, type Command, command, joined } from "@/features/equivalent-commands/compiler/command";
 import {
   changedValues,
   isPlainSet,
@@ -19,6 +13,7 @@ import { resourceCommands } from "@/features/equivalent-commands/compiler/resour
 import { addElement, removeElement } from "@/features/equivalent-commands/compiler/rule-commands";
 import { nodeUtilization } from "@/features/protocol";
 import type { Definition } from "@/protocol/definition";
+import { sh } from "@/protocol/shell-line";
 
 /** The commands that turn one definition's CIB into another's. Secrets are masked. */
 export function changeCommands(before: Definition, after: Definition): Command {

@@ -3,16 +3,6 @@ import type { Tool } from "@/features/equivalent-commands/protocol";
 /** Lines of a shell script, for each tool. */
 export type Command = Record<Tool, string[]>;
 
-const quoted = (word: string): string =>
-  /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;
-
-/** A line of a script. Every inserted value is quoted as one word, a list as several. */
-export const sh = (parts: TemplateStringsArray, ...values: (string | readonly string[])[]): string =>
-  values.reduce<string>((line, value, index) => {
-    const words = [value].flat().map(quoted).join(" ");
-    return (words === "" ? line.trimEnd() : line + words) + parts[index + 1];
-  }, parts[0] ?? "");
-
 /** With one argument: a program of Pacemaker itself, the same for both tools. */
 export const command = (pcs: string | string[], crm = pcs): Command => ({
   pcs: [pcs].flat(),

@@ -1,8 +1,9 @@
 import { compile } from "@/compiler/compile";
 import { type HeartbeatLink, heartbeatLinks } from "@/compiler/corosync-conf/links";
-import { assignments, type Command, command, sh } from "@/features/equivalent-commands/compiler/command";
+import { assignments, type Command, command } from "@/features/equivalent-commands/compiler/command";
 import { changedValues, type Values } from "@/features/equivalent-commands/compiler/elements";
 import type { Definition } from "@/protocol/definition";
+import { sh } from "@/protocol/shell-line";
 
 /** Nodes, links and token timing. `before` null: a new cluster. Only pcs changes corosync.conf on all nodes. */
 export function corosyncCommands(before: Definition | null, after: Definition): Command {

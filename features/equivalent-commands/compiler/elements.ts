@@ -1,6 +1,7 @@
 import { childElements, type XmlElement } from "@/compiler/xml-document/tree";
 import { writeXml } from "@/compiler/xml-document/write-xml";
-import { type Command, command, sh } from "@/features/equivalent-commands/compiler/command";
+import { type Command, command } from "@/features/equivalent-commands/compiler/command";
+import { sh } from "@/protocol/shell-line";
 
 export type Values = Record<string, string>;
 

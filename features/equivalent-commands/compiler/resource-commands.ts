@@ -1,5 +1,5 @@
 import type { XmlElement } from "@/compiler/xml-document/tree";
-import { type Command, command, joined, sh } from "@/features/equivalent-commands/compiler/command";
+import { type Command, command, joined } from "@/features/equivalent-commands/compiler/command";
 import { byXml, idOf, onlyIn } from "@/features/equivalent-commands/compiler/elements";
 import {
   createResource,
@@ -9,6 +9,7 @@ import {
   membersIn,
   updateResource,
 } from "@/features/equivalent-commands/compiler/resource-words";
+import { sh } from "@/protocol/shell-line";
 
 /** Members before their group. */
 const withMembers = (resource: XmlElement): XmlElement[] => [

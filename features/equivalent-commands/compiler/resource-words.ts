@@ -1,12 +1,6 @@
 import { childElements, type XmlElement } from "@/compiler/xml-document/tree";
 import { writeXml } from "@/compiler/xml-document/write-xml";
-import {
-  assignments,
-  type Command,
-  command,
-  joined,
-  sh,
-} from "@/features/equivalent-commands/compiler/command";
+import { assignments, type Command, command, joined } from "@/features/equivalent-commands/compiler/command";
 import {
   attributesOf,
   byXml,
@@ -18,6 +12,7 @@ import {
   type Values,
   valuesIn,
 } from "@/features/equivalent-commands/compiler/elements";
+import { sh } from "@/protocol/shell-line";
 
 const sets = ["instance_attributes", "meta_attributes", "utilization"];
 

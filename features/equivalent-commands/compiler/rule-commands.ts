@@ -1,6 +1,7 @@
 import { childElements, type XmlElement } from "@/compiler/xml-document/tree";
-import { type Command, command, sh } from "@/features/equivalent-commands/compiler/command";
+import { type Command, command } from "@/features/equivalent-commands/compiler/command";
 import { attributesOf, byXml, compactXml, idOf } from "@/features/equivalent-commands/compiler/elements";
+import { sh } from "@/protocol/shell-line";
 
 /** Removes a constraint, a tag or another element of a section. */
 export function removeElement(section: string, element: XmlElement): Command {

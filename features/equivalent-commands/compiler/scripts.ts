@@ -10,8 +10,7 @@ import { withMaintenance } from "@/compiler/editing/maintenance";
 import { changeCommands } from "@/features/equivalent-commands/compiler/change-commands";
 import { command, joined } from "@/features/equivalent-commands/compiler/command";
 import { corosyncCommands } from "@/features/equivalent-commands/compiler/corosync-commands";
-import { CHANGE, equivalentOf } from "@/features/equivalent-commands/compiler/equivalents";
-import { nativeCommands } from "@/features/equivalent-commands/compiler/native-commands";
+import { CHANGE, equivalentOf, isNative } from "@/features/equivalent-commands/compiler/equivalents";
 import type { Scripts } from "@/features/equivalent-commands/protocol";
 import type { Definition } from "@/protocol/definition";
 import { decidedConfigurationSchema } from "@/protocol/definition";
@@ -88,7 +87,7 @@ export function scriptsOf(request: OperationRequest | null, change: DefinitionCh
     crm: hasCrm ? crm.join(" &&\n") : "",
     notes: [
       ...(reason ? [phrase(reason)] : []),
-      ...(request && request.type in nativeCommands ? [phrase("commands.native")] : []),
+      ...(request && isNative(request) ? [phrase("commands.native")] : []),
       ...(pcs.length > 0 && !hasCrm ? [phrase("commands.no-crm")] : []),
       ...(pcs.length === 0 && !reason ? [phrase("commands.unchanged")] : []),
       ...(isPartial && change ? [phrase("commands.partial")] : []),

@@ -1,24 +1,28 @@
 import { z } from "zod";
 import { fileSystemPackages } from "@/protocol/file-system";
 import { idSchema, objectNameSchema } from "@/protocol/names";
+import { operationEntry } from "@/protocol/operation-entry";
 import { unfinishedDiskSchema } from "@/protocol/unfinished-disk";
 
 export const storageOperations = [
   /** Lets every node search for new disks and new sizes. */
-  z.strictObject({ id: idSchema, clusterId: idSchema, type: z.literal("cluster.rescan-disks") }),
+  operationEntry({
+    request: z.strictObject({ id: idSchema, clusterId: idSchema, type: z.literal("cluster.rescan-disks") }),
+    cancellation: "possible",
+    commands: () => "rescan-scsi-bus.sh --resize; rescan-scsi-bus.sh # on each node",
+  }),
   /** Removes what an interrupted set-up of a cluster disk left on the nodes. */
-  z.strictObject({
-    id: idSchema,
-    clusterId: idSchema,
-    type: z.literal("cluster-disk.undo"),
-    name: objectNameSchema,
+  operationEntry({
+    request: z.strictObject({
+      id: idSchema,
+      clusterId: idSchema,
+      type: z.literal("cluster-disk.undo"),
+      name: objectNameSchema,
+    }),
+    cancellation: "short",
+    commands: "commands.none-undo-disk",
   }),
 ] as const;
-/** Whether each operation can be cancelled. */
-export const storageCancellations = {
-  "cluster.rescan-disks": "possible",
-  "cluster-disk.undo": "short",
-} as const;
 
 /** The first agent protocol with `disks.rescan`. */
 export const RESCANS_SINCE = 6;

@@ -101,6 +101,8 @@ export const storagePhrases = {
     "Only {node} has the current data of {group}, so draining would stop the group. Nothing was changed. Wait until another node has a current copy, or take the group offline first.",
   "disk.folder-taken":
     "{folder} is not a folder that only root can open. Nothing was changed. Rename it and retry.",
+  "commands.none-undo-disk":
+    "The steps depend on what the interrupted set-up left on each node, which only the agents have recorded.",
 } as const;
 
 export const storageOperationTypes = {

@@ -97,6 +97,7 @@ export const storagePhrases: Record<keyof typeof phrases, string> = {
   "disk.only-here":
     "只有 {node} 拥有 {group} 的最新数据，排空将导致该组停止。未做任何更改。请等待另一个节点拥有最新副本，或先使该组脱机。",
   "disk.folder-taken": "{folder} 不是仅 root 可访问的目录。未做任何更改。请将其重命名后重试。",
+  "commands.none-undo-disk": "具体步骤取决于中断的创建过程在各节点上的遗留内容，而这只有代理记录。",
 };
 
 export const storageOperationTypes = {

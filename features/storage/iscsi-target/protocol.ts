@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { chapSchema, iscsiNameSchema } from "@/protocol/iscsi-names";
 import { cibIdSchema, idSchema, ipAddressSchema } from "@/protocol/names";
+import { operationEntry } from "@/protocol/operation-entry";
 
 export const TARGET_AGENT = "ocf:understudy:iscsi-target";
 export const LUN_MIB = { min: 8, max: 16 * 1024 ** 2 };
@@ -15,27 +16,31 @@ const ofCluster = { id: idSchema, clusterId: idSchema };
 
 export const targetOperations = [
   /** Adds a target with one LUN, and its address, to the group of a cluster disk. */
-  z.strictObject({
-    ...ofCluster,
-    type: z.literal("iscsi-target.create"),
-    resource: cibIdSchema.describe("mounts the disk that holds the LUN"),
-    target: iscsiNameSchema.regex(/^[^A-Z]*$/, { error: "iscsi.name-invalid" }),
-    address: ipAddressSchema,
-    sizeMib,
-    ...access,
+  operationEntry({
+    request: z.strictObject({
+      ...ofCluster,
+      type: z.literal("iscsi-target.create"),
+      resource: cibIdSchema.describe("mounts the disk that holds the LUN"),
+      target: iscsiNameSchema.regex(/^[^A-Z]*$/, { error: "iscsi.name-invalid" }),
+      address: ipAddressSchema,
+      sizeMib,
+      ...access,
+    }),
+    cancellation: "all-or-nothing",
+    commands: "change",
   }),
   /** Replaces the initiators, and the CHAP secret if one is given. The target restarts. */
-  z.strictObject({
-    ...ofCluster,
-    type: z.literal("iscsi-target.set-access"),
-    resource: cibIdSchema.describe("the target"),
-    ...access,
+  operationEntry({
+    request: z.strictObject({
+      ...ofCluster,
+      type: z.literal("iscsi-target.set-access"),
+      resource: cibIdSchema.describe("the target"),
+      ...access,
+    }),
+    cancellation: "all-or-nothing",
+    commands: "change",
   }),
 ] as const;
-export const targetCancellations = {
-  "iscsi-target.create": "all-or-nothing",
-  "iscsi-target.set-access": "all-or-nothing",
-} as const;
 
 /** In a server's report: the targets that its kernel serves, whoever set them up. */
 export const targetReport = {

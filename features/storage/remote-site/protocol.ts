@@ -7,6 +7,7 @@ import {
 } from "@/features/storage/snapshots/protocol";
 import { cibIdSchema, idSchema, textSchema, typedNameSchema } from "@/protocol/names";
 import { newestFilesSchema } from "@/protocol/newest-files";
+import { operationEntry } from "@/protocol/operation-entry";
 
 /** One end of a link between disks of two clusters. */
 const linkSchema = z.strictObject({
@@ -93,46 +94,59 @@ const reason = textSchema.max(500).default("");
 
 export const remoteSiteOperations = [
   /** Makes a disk of another cluster the standby of this one, and takes its services offline. */
-  z.strictObject({
-    ...ofDisk,
-    type: z.literal("remote-site.link"),
-    standby: z.strictObject({ clusterId: idSchema, resource }),
-    everyMinutes: everyMinutesSchema,
-    port: z.number().int().min(1).max(65_535).default(22).describe("of the SSH servers of all nodes"),
-    confirmName: typedNameSchema.describe("the name of the standby's cluster"),
-    reason,
+  operationEntry({
+    request: z.strictObject({
+      ...ofDisk,
+      type: z.literal("remote-site.link"),
+      standby: z.strictObject({ clusterId: idSchema, resource }),
+      everyMinutes: everyMinutesSchema,
+      port: z.number().int().min(1).max(65_535).default(22).describe("of the SSH servers of all nodes"),
+      confirmName: typedNameSchema.describe("the name of the standby's cluster"),
+      reason,
+    }),
+    cancellation: "all-or-nothing",
+    commands: "commands.none-sites",
   }),
   /** Makes this site the active one. */
-  z.strictObject({
-    ...ofDisk,
-    type: z.literal("remote-site.switch"),
-    force: z
-      .boolean()
-      .default(false)
-      .describe(
-        "the other site is lost: start from the last copy; or no site is active, the wrong one is, or the other served later: keep this site's files",
-      ),
-    reason,
+  operationEntry({
+    request: z.strictObject({
+      ...ofDisk,
+      type: z.literal("remote-site.switch"),
+      force: z
+        .boolean()
+        .default(false)
+        .describe(
+          "the other site is lost: start from the last copy; or no site is active, the wrong one is, or the other served later: keep this site's files",
+        ),
+      reason,
+    }),
+    cancellation: "possible",
+    commands: "commands.none-sites",
   }),
   /** At the standby site: starts the services on a fresh copy and stops them again, while the active site keeps serving. */
-  z.strictObject({ ...ofDisk, type: z.literal("remote-site.rehearse") }),
+  operationEntry({
+    request: z.strictObject({ ...ofDisk, type: z.literal("remote-site.rehearse") }),
+    cancellation: "possible",
+    commands: "commands.none-sites",
+  }),
   /** Removes this end of the link, and the other end if it can be reached. */
-  z.strictObject({ ...ofDisk, type: z.literal("remote-site.unlink") }),
+  operationEntry({
+    request: z.strictObject({ ...ofDisk, type: z.literal("remote-site.unlink") }),
+    cancellation: "short",
+    commands: "commands.none-sites",
+  }),
   /** Deletes the files that this site kept when the other site's were chosen. */
-  z.strictObject({
-    ...ofDisk,
-    type: z.literal("remote-site.delete-kept-files"),
-    folder: keptFolderSchema,
-    reason,
+  operationEntry({
+    request: z.strictObject({
+      ...ofDisk,
+      type: z.literal("remote-site.delete-kept-files"),
+      folder: keptFolderSchema,
+      reason,
+    }),
+    cancellation: "all-or-nothing",
+    commands: "commands.none-sites",
   }),
 ] as const;
-export const remoteSiteCancellations = {
-  "remote-site.link": "all-or-nothing",
-  "remote-site.switch": "possible",
-  "remote-site.rehearse": "possible",
-  "remote-site.unlink": "short",
-  "remote-site.delete-kept-files": "all-or-nothing",
-} as const;
 
 export const remoteSiteApi = {
   /** The files that were changed last on this site's disk, without the copies that it has received. Changes nothing. */

@@ -125,6 +125,8 @@ export const remoteSitePhrases = {
     "This also changes {site}, where it is not an emergency. Nothing was changed. An owner must name it as an emergency on both clusters or on neither.",
   "site.needs-approval":
     "{site} requires a second person's approval. Nothing was changed. Switch it on for both clusters first.",
+  "commands.none-sites":
+    "This coordinates two clusters and copies data between them, while pcs and crm work on one cluster.",
 };
 
 export const remoteSiteOperationTypes = {

@@ -116,6 +116,7 @@ export const remoteSitePhrases: typeof en.remoteSitePhrases = {
   "site.no-emergency":
     "此操作也会更改 {site}，但该群集未将其列为紧急操作。未做任何更改。请所有者在两个群集上同时列入或同时移除。",
   "site.needs-approval": "{site} 要求第二人批准。未做任何更改。请先为两个群集都启用第二人批准。",
+  "commands.none-sites": "此操作需要协调两个群集并在其间复制数据，而 pcs 和 crm 只作用于单个群集。",
 };
 
 export const remoteSiteOperationTypes: typeof en.remoteSiteOperationTypes = {

@@ -2,6 +2,7 @@ import { z } from "zod";
 import { devicePathSchema, mountPointSchema, newDiskFields } from "@/protocol/disk-paths";
 import { fileSystemSchema } from "@/protocol/file-system";
 import { idSchema, ipAddressSchema, nodeNameSchema, objectNameSchema } from "@/protocol/names";
+import { operationEntry } from "@/protocol/operation-entry";
 import { undoFields } from "@/protocol/unfinished-disk";
 
 /** DRBD 8.4, which is in the kernels of Debian, copies between two nodes. */
@@ -15,30 +16,34 @@ export const peerSecretSchema = z.string().regex(/^[0-9a-f]{32,62}$/);
 
 export const newDiskOperations = [
   /** Makes a replicated disk out of a disk of each node, and a group that mounts it. */
-  z.strictObject({
-    id: idSchema,
-    clusterId: idSchema,
-    type: z.literal("replicated-disk.create"),
-    ...newDiskFields,
-    disks: z.array(z.strictObject({ node: nodeNameSchema, device: devicePathSchema })).length(COPIES),
-    network: objectNameSchema.describe("the network over which DRBD copies"),
-    source: nodeNameSchema
-      .nullable()
-      .default(null)
-      .describe("the node whose disk has an ext4 file system to keep; null: both are empty"),
+  operationEntry({
+    request: z.strictObject({
+      id: idSchema,
+      clusterId: idSchema,
+      type: z.literal("replicated-disk.create"),
+      ...newDiskFields,
+      disks: z.array(z.strictObject({ node: nodeNameSchema, device: devicePathSchema })).length(COPIES),
+      network: objectNameSchema.describe("the network over which DRBD copies"),
+      source: nodeNameSchema
+        .nullable()
+        .default(null)
+        .describe("the node whose disk has an ext4 file system to keep; null: both are empty"),
+    }),
+    cancellation: "possible",
+    commands: "change",
   }),
   /** Removes a disk with the group that mounts it. A current copy that was made here becomes an ordinary disk. */
-  z.strictObject({
-    id: idSchema,
-    clusterId: idSchema,
-    type: z.literal("replicated-disk.delete"),
-    name: objectNameSchema.describe("of the disk's group"),
+  operationEntry({
+    request: z.strictObject({
+      id: idSchema,
+      clusterId: idSchema,
+      type: z.literal("replicated-disk.delete"),
+      name: objectNameSchema.describe("of the disk's group"),
+    }),
+    cancellation: "all-or-nothing",
+    commands: "change",
   }),
 ] as const;
-export const newDiskCancellations = {
-  "replicated-disk.create": "possible",
-  "replicated-disk.delete": "all-or-nothing",
-} as const;
 
 /** Packages that the nodes need. */
 export const newDiskPackages = ["drbd-utils", "psmisc"] as const;

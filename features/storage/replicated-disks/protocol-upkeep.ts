@@ -2,6 +2,8 @@ import { z } from "zod";
 import { COPIES, copySchema, peerSecretSchema } from "@/features/storage/replicated-disks/protocol-new-disk";
 import { devicePathSchema } from "@/protocol/disk-paths";
 import { cibIdSchema, idSchema, nodeNameSchema, objectNameSchema, textSchema } from "@/protocol/names";
+import { operationEntry } from "@/protocol/operation-entry";
+import { parameterWord } from "@/protocol/shell-line";
 
 /** The first agent protocol with the tasks of this file. */
 export const UPKEEP_SINCE = 6;
@@ -82,56 +84,69 @@ const ofDisk = {
 };
 
 export const upkeepOperations = [
-  z.strictObject({
-    ...ofDisk,
-    type: z.literal("replicated-disk.configure"),
-    settings: diskSettingsSchema,
-    newSecret: z
-      .boolean()
-      .optional()
-      .describe("gives both nodes a new secret, with which they authenticate each other"),
+  operationEntry({
+    request: z.strictObject({
+      ...ofDisk,
+      type: z.literal("replicated-disk.configure"),
+      settings: diskSettingsSchema,
+      newSecret: z
+        .boolean()
+        .optional()
+        .describe("gives both nodes a new secret, with which they authenticate each other"),
+    }),
+    cancellation: "short",
+    commands: "commands.none-drbd-settings",
   }),
   /** Starts to compare both copies block by block. The cluster's state has the progress and the result. */
-  z.strictObject({ ...ofDisk, type: z.literal("replicated-disk.compare") }),
+  operationEntry({
+    request: z.strictObject({ ...ofDisk, type: z.literal("replicated-disk.compare") }),
+    cancellation: "short",
+    commands: ({ resource }) => `drbdadm verify ${parameterWord(resource, "drbd_resource")}`,
+  }),
   /** Overwrites the blocks that a comparison found different. */
-  z.strictObject({
-    ...ofDisk,
-    type: z.literal("replicated-disk.repair"),
-    node: nodeNameSchema.describe("whose data is kept; it must be using the disk"),
-    reason: textSchema.max(500).default(""),
+  operationEntry({
+    request: z.strictObject({
+      ...ofDisk,
+      type: z.literal("replicated-disk.repair"),
+      node: nodeNameSchema.describe("whose data is kept; it must be using the disk"),
+      reason: textSchema.max(500).default(""),
+    }),
+    cancellation: "short",
+    commands: "commands.none-drbd-steps",
   }),
   /** Grows the disk and its file system to the size of the smaller of the nodes' disks. */
-  z.strictObject({
-    ...ofDisk,
-    type: z.literal("replicated-disk.grow"),
-    sizeMib: z
-      .number()
-      .int()
-      .min(1)
-      .max(1024 ** 3)
-      .optional()
-      .describe("first enlarges smaller LVM volumes to this size"),
-    deleteSnapshots: z
-      .array(z.strictObject({ node: nodeNameSchema, name: volumeName }))
-      .max(1000)
-      .optional()
-      .describe("classic LVM snapshots that may be deleted, because they keep a volume from growing"),
+  operationEntry({
+    request: z.strictObject({
+      ...ofDisk,
+      type: z.literal("replicated-disk.grow"),
+      sizeMib: z
+        .number()
+        .int()
+        .min(1)
+        .max(1024 ** 3)
+        .optional()
+        .describe("first enlarges smaller LVM volumes to this size"),
+      deleteSnapshots: z
+        .array(z.strictObject({ node: nodeNameSchema, name: volumeName }))
+        .max(1000)
+        .optional()
+        .describe("classic LVM snapshots that may be deleted, because they keep a volume from growing"),
+    }),
+    cancellation: "all-or-nothing",
+    commands: "commands.none-drbd-steps",
   }),
   /** Gives a node an empty disk in place of a failed or missing one, and starts to copy all data to it. */
-  z.strictObject({
-    ...ofDisk,
-    type: z.literal("replicated-disk.replace"),
-    node: nodeNameSchema,
-    device: devicePathSchema,
+  operationEntry({
+    request: z.strictObject({
+      ...ofDisk,
+      type: z.literal("replicated-disk.replace"),
+      node: nodeNameSchema,
+      device: devicePathSchema,
+    }),
+    cancellation: "all-or-nothing",
+    commands: "commands.none-drbd-steps",
   }),
 ] as const;
-export const upkeepCancellations = {
-  "replicated-disk.configure": "short",
-  "replicated-disk.compare": "short",
-  "replicated-disk.repair": "short",
-  "replicated-disk.grow": "all-or-nothing",
-  "replicated-disk.replace": "all-or-nothing",
-} as const;
 
 const named = { drbd: objectNameSchema };
 const nothing = z.strictObject({});

@@ -6,6 +6,7 @@ import {
 } from "@/features/storage/replicated-disks/protocol-upkeep";
 import { cibIdSchema, idSchema, nodeNameSchema, textSchema } from "@/protocol/names";
 import { newestFilesSchema } from "@/protocol/newest-files";
+import { operationEntry } from "@/protocol/operation-entry";
 
 /** Its resource agent in the cluster. */
 export const DRBD_AGENT = "ocf:linbit:drbd";
@@ -168,20 +169,23 @@ export const replicatedDiskRemedies = [
 
 export const replicatedDiskOperations = [
   /** Keeps the data of this node, and overwrites the other copies with it as soon as they are connected. */
-  z.strictObject({
-    id: idSchema,
-    clusterId: idSchema,
-    type: z.literal("replicated-disk.keep-data"),
-    resource: cibIdSchema.describe("the disk's resource in the cluster"),
-    node: nodeNameSchema,
-    snapshot: z
-      .boolean()
-      .default(false)
-      .describe("first takes an LVM snapshot of each copy that is overwritten"),
-    reason: textSchema.max(500).default(""),
+  operationEntry({
+    request: z.strictObject({
+      id: idSchema,
+      clusterId: idSchema,
+      type: z.literal("replicated-disk.keep-data"),
+      resource: cibIdSchema.describe("the disk's resource in the cluster"),
+      node: nodeNameSchema,
+      snapshot: z
+        .boolean()
+        .default(false)
+        .describe("first takes an LVM snapshot of each copy that is overwritten"),
+      reason: textSchema.max(500).default(""),
+    }),
+    cancellation: "short",
+    commands: "commands.none-drbd-steps",
   }),
 ] as const;
-export const replicatedDiskCancellations = { "replicated-disk.keep-data": "short" } as const;
 
 /** The first agent protocol that can keep and discard data. */
 export const KEEPS_DATA_SINCE = 5;

@@ -371,6 +371,10 @@ export const replicatedDiskPhrases = {
     "The nodes did not connect within {seconds} s, so {drbd} was not created. Check the replication network, and that firewalls allow TCP ports from 7789 upwards.",
   "disk.drbd-too-new":
     "The console cannot change these settings under DRBD 9. They were not changed. Edit /etc/drbd.d/{drbd}.res and run `drbdadm adjust {drbd}` on both nodes.",
+  "commands.none-drbd-settings":
+    "These settings are in DRBD's files, not in Pacemaker: edit /etc/drbd.d on both nodes and run `drbdadm adjust`.",
+  "commands.none-drbd-steps":
+    "pcs and crm do not manage DRBD's data, and the `drbdadm` steps on both nodes depend on the state of each copy at that moment.",
 };
 
 export const replicatedDiskOperationTypes = {

@@ -336,6 +336,10 @@ export const replicatedDiskPhrases: Record<keyof typeof enPhrases, string> = {
     "节点在 {seconds} 秒内未能建立连接，{drbd} 未创建。请检查复制网络，并确认防火墙已放行 7789 起的 TCP 端口。",
   "disk.drbd-too-new":
     "控制台无法在 DRBD 9 下更改这些设置，设置保持不变。请在两个节点上编辑 /etc/drbd.d/{drbd}.res 并运行 `drbdadm adjust {drbd}`。",
+  "commands.none-drbd-settings":
+    "这些设置位于 DRBD 的文件中，而不在 Pacemaker 中：请在两个节点上编辑 /etc/drbd.d 并执行 `drbdadm adjust`。",
+  "commands.none-drbd-steps":
+    "pcs 和 crm 不管理 DRBD 数据，而两个节点上的 `drbdadm` 步骤取决于各副本当时的状态。",
 };
 
 export const replicatedDiskOperationTypes: typeof enOperationTypes = {

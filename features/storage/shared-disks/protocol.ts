@@ -3,6 +3,8 @@ import { devicePathSchema, mountPointSchema, newDiskFields } from "@/protocol/di
 import { fileSystemSchema } from "@/protocol/file-system";
 import { chapSchema, iscsiNameSchema } from "@/protocol/iscsi-names";
 import { idSchema, ipAddressSchema, objectNameSchema } from "@/protocol/names";
+import { operationEntry } from "@/protocol/operation-entry";
+import { sh } from "@/protocol/shell-line";
 import { undoFields } from "@/protocol/unfinished-disk";
 
 export const RESERVE_MAX_PERCENT = 80;
@@ -75,36 +77,53 @@ const ofCluster = { id: idSchema, clusterId: idSchema };
 
 export const sharedDiskOperations = [
   /** Logs all nodes in to a target, now and at every boot. */
-  z.strictObject({
-    ...ofCluster,
-    type: z.literal("iscsi.connect"),
-    ...portal,
-    secondAddress: ipAddressSchema
-      .nullable()
-      .default(null)
-      .describe("another way to the same array, for multipath"),
-    target: iscsiNameSchema.nullable().describe("null: the only target of the portal"),
-    secrets: z.strictObject({ chap: chapSchema.optional() }).default({}),
+  operationEntry({
+    request: z.strictObject({
+      ...ofCluster,
+      type: z.literal("iscsi.connect"),
+      ...portal,
+      secondAddress: ipAddressSchema
+        .nullable()
+        .default(null)
+        .describe("another way to the same array, for multipath"),
+      target: iscsiNameSchema.nullable().describe("null: the only target of the portal"),
+      secrets: z.strictObject({ chap: chapSchema.optional() }).default({}),
+    }),
+    cancellation: "all-or-nothing",
+    commands: ({ address, port, target }) => {
+      const portal = `${address.includes(":") ? `[${address}]` : address}:${port}`;
+      const named = target ? ["--targetname", target] : ["--portal", portal];
+      return sh`iscsiadm --mode discovery --type sendtargets --portal ${portal} && iscsiadm --mode node ${named} --login # on each node`;
+    },
   }),
-  z.strictObject({ ...ofCluster, type: z.literal("iscsi.disconnect"), target: iscsiNameSchema }),
+  operationEntry({
+    request: z.strictObject({ ...ofCluster, type: z.literal("iscsi.disconnect"), target: iscsiNameSchema }),
+    cancellation: "short",
+    commands: ({ target }) => {
+      const node = sh`iscsiadm --mode node --targetname ${target}`;
+      return `${node} --logout && ${node} --op delete # on each node`;
+    },
+  }),
   /** Formats an empty disk that all nodes see, and creates a group that mounts it. */
-  z.strictObject({
-    ...ofCluster,
-    type: z.literal("shared-disk.create"),
-    ...newDiskFields,
-    device: devicePathSchema.describe("the same on all nodes, such as /dev/disk/by-id/wwn-…"),
-    layout,
-    reservePercent,
+  operationEntry({
+    request: z.strictObject({
+      ...ofCluster,
+      type: z.literal("shared-disk.create"),
+      ...newDiskFields,
+      device: devicePathSchema.describe("the same on all nodes, such as /dev/disk/by-id/wwn-…"),
+      layout,
+      reservePercent,
+    }),
+    cancellation: "all-or-nothing",
+    commands: "change",
   }),
   /** Adds fence_scsi as the last fencing level of every node. */
-  z.strictObject({ ...ofCluster, type: z.literal("shared-disk.reserve") }),
+  operationEntry({
+    request: z.strictObject({ ...ofCluster, type: z.literal("shared-disk.reserve") }),
+    cancellation: "all-or-nothing",
+    commands: "change",
+  }),
 ] as const;
-export const sharedDiskCancellations = {
-  "iscsi.connect": "all-or-nothing",
-  "iscsi.disconnect": "short",
-  "shared-disk.create": "all-or-nothing",
-  "shared-disk.reserve": "all-or-nothing",
-} as const;
 
 export const loginSchema = z.strictObject({
   portals: z.array(z.strictObject(portal)).min(1).max(2),

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { mountPointSchema } from "@/protocol/disk-paths";
 import { cibIdSchema, idSchema, ipAddressSchema, nodeNameSchema, textSchema } from "@/protocol/names";
+import { operationEntry } from "@/protocol/operation-entry";
 import { type Phrase, problemSchema } from "@/protocol/problem";
 
 export const KEEP_MAX = 48;
@@ -175,44 +176,66 @@ const ofSnapshot = {
 };
 
 export const snapshotOperations = [
-  z.strictObject({ ...ofDisk, type: z.literal("snapshot.take") }),
-  z.strictObject({ ...ofDisk, type: z.literal("snapshot.configure"), settings: settingsSchema }),
-  /** Mounts a snapshot read-only, or unmounts it. */
-  z.strictObject({ ...ofSnapshot, type: z.literal("snapshot.mount"), mounted: z.boolean() }),
-  z.strictObject({ ...ofSnapshot, type: z.literal("snapshot.delete") }),
-  /** Doubles the room of a classic LVM snapshot, as far as its volume group allows. */
-  z.strictObject({ ...ofSnapshot, type: z.literal("snapshot.enlarge") }),
-  /** Stops the disk and its services, discards everything that was written since the snapshot, and starts them again. Also finishes an interrupted rollback. */
-  z.strictObject({
-    ...ofSnapshot,
-    type: z.literal("snapshot.roll-back"),
-    acceptCrashRisk: z
-      .boolean()
-      .optional()
-      .describe(
-        "also if the snapshot cannot be given room for a resync: a crash meanwhile may then destroy the disk",
-      ),
-    reason: textSchema.max(500).default(""),
+  operationEntry({
+    request: z.strictObject({ ...ofDisk, type: z.literal("snapshot.take") }),
+    cancellation: "short",
+    commands: "commands.none-snapshot",
   }),
-  z.strictObject({
-    ...ofDisk,
-    type: z.literal("snapshot.configure-export"),
-    settings: exportSchema.nullable(),
-    reason: textSchema.max(500).default(""),
+  operationEntry({
+    request: z.strictObject({ ...ofDisk, type: z.literal("snapshot.configure"), settings: settingsSchema }),
+    cancellation: "short",
+    commands: "change",
+  }),
+  /** Mounts a snapshot read-only, or unmounts it. */
+  operationEntry({
+    request: z.strictObject({ ...ofSnapshot, type: z.literal("snapshot.mount"), mounted: z.boolean() }),
+    cancellation: "short",
+    commands: "commands.none-snapshot",
+  }),
+  operationEntry({
+    request: z.strictObject({ ...ofSnapshot, type: z.literal("snapshot.delete") }),
+    cancellation: "short",
+    commands: "commands.none-snapshot",
+  }),
+  /** Doubles the room of a classic LVM snapshot, as far as its volume group allows. */
+  operationEntry({
+    request: z.strictObject({ ...ofSnapshot, type: z.literal("snapshot.enlarge") }),
+    cancellation: "short",
+    commands: "commands.none-snapshot",
+  }),
+  /** Stops the disk and its services, discards everything that was written since the snapshot, and starts them again. Also finishes an interrupted rollback. */
+  operationEntry({
+    request: z.strictObject({
+      ...ofSnapshot,
+      type: z.literal("snapshot.roll-back"),
+      acceptCrashRisk: z
+        .boolean()
+        .optional()
+        .describe(
+          "also if the snapshot cannot be given room for a resync: a crash meanwhile may then destroy the disk",
+        ),
+      reason: textSchema.max(500).default(""),
+    }),
+    cancellation: "all-or-nothing",
+    commands: "commands.none-snapshot",
+  }),
+  operationEntry({
+    request: z.strictObject({
+      ...ofDisk,
+      type: z.literal("snapshot.configure-export"),
+      settings: exportSchema.nullable(),
+      reason: textSchema.max(500).default(""),
+    }),
+    cancellation: "short",
+    commands: "change",
   }),
   /** Exports a new snapshot, and compares the copy with it. */
-  z.strictObject({ ...ofDisk, type: z.literal("snapshot.export") }),
+  operationEntry({
+    request: z.strictObject({ ...ofDisk, type: z.literal("snapshot.export") }),
+    cancellation: "possible",
+    commands: "commands.none-snapshot",
+  }),
 ] as const;
-export const snapshotCancellations = {
-  "snapshot.take": "short",
-  "snapshot.configure": "short",
-  "snapshot.mount": "short",
-  "snapshot.delete": "short",
-  "snapshot.enlarge": "short",
-  "snapshot.roll-back": "all-or-nothing",
-  "snapshot.configure-export": "short",
-  "snapshot.export": "possible",
-} as const;
 
 const nothing = z.strictObject({});
 const named = z.strictObject({ resource, snapshot: snapshotNameSchema });

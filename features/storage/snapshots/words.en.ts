@@ -196,6 +196,8 @@ export const snapshotPhrases = {
   "snapshot.no-destination": "The destination cannot be used: {said}",
   "snapshot.copy-differs":
     "The copy of {file} differs from the snapshot, so this copy does not count. Check the destination's disk, delete the file from the copies there, and retry.",
+  "commands.none-snapshot":
+    "pcs and crm know no snapshots: the agent uses LVM or btrfs on the node that has the disk at that moment.",
 };
 
 export const snapshotOperationTypes = {

@@ -182,6 +182,7 @@ export const snapshotPhrases: typeof en.snapshotPhrases = {
   "snapshot.no-destination": "无法使用目标位置：{said}",
   "snapshot.copy-differs":
     "{file} 的副本与快照不一致，本次副本无效。请检查目标磁盘，从已有副本中删除该文件后重试。",
+  "commands.none-snapshot": "pcs 和 crm 不支持快照：代理会在当时持有该磁盘的节点上使用 LVM 或 btrfs。",
 };
 
 export const snapshotOperationTypes: typeof en.snapshotOperationTypes = {

@@ -1,6 +1,7 @@
 // What protects a folder's files from its own rounds: file systems, questions and old versions.
 import { z } from "zod";
 import { cibIdSchema, idSchema, nodeNameSchema, textSchema } from "@/protocol/names";
+import { operationEntry } from "@/protocol/operation-entry";
 
 /** The first agent protocol with everything in this file. */
 export const SAFETY_SINCE = 14;
@@ -129,34 +130,50 @@ const ofResource = { id: idSchema, clusterId: idSchema, resource: cibIdSchema };
 const reason = textSchema.max(500).default("");
 export const safetyOperations = [
   /** Answers the question of a round that would delete or replace a large share of the files. */
-  z.strictObject({
-    ...ofResource,
-    type: z.literal("folder.answer"),
-    question: idSchema,
-    answer: answerSchema,
-    reason,
+  operationEntry({
+    request: z.strictObject({
+      ...ofResource,
+      type: z.literal("folder.answer"),
+      question: idSchema,
+      answer: answerSchema,
+      reason,
+    }),
+    cancellation: "short",
+    commands: "commands.none-console",
   }),
   /** Ties a node's copy to the file systems that are mounted there now. */
-  z.strictObject({
-    ...ofResource,
-    type: z.literal("folder.accept-file-systems"),
-    node: nodeNameSchema,
-    digest: digestSchema,
+  operationEntry({
+    request: z.strictObject({
+      ...ofResource,
+      type: z.literal("folder.accept-file-systems"),
+      node: nodeNameSchema,
+      digest: digestSchema,
+    }),
+    cancellation: "short",
+    commands: "commands.none-console",
   }),
   /** Copies old versions from `node` into the folder of the active node, which keeps the files that they replace. */
-  z.strictObject({
-    ...ofResource,
-    type: z.literal("folder.restore-versions"),
-    node: nodeNameSchema,
-    keys: keysSchema,
+  operationEntry({
+    request: z.strictObject({
+      ...ofResource,
+      type: z.literal("folder.restore-versions"),
+      node: nodeNameSchema,
+      keys: keysSchema,
+    }),
+    cancellation: "possible",
+    commands: "commands.none-console",
   }),
-  z.strictObject({
-    ...ofResource,
-    type: z.literal("folder.discard-versions"),
-    node: nodeNameSchema,
-    keys: keysSchema,
-    withOlder: z.boolean().default(false).describe("also all batches that are older than all of these"),
-    reason,
+  operationEntry({
+    request: z.strictObject({
+      ...ofResource,
+      type: z.literal("folder.discard-versions"),
+      node: nodeNameSchema,
+      keys: keysSchema,
+      withOlder: z.boolean().default(false).describe("also all batches that are older than all of these"),
+      reason,
+    }),
+    cancellation: "all-or-nothing",
+    commands: "commands.none-console",
   }),
 ] as const;
 

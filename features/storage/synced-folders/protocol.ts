@@ -12,6 +12,7 @@ import {
   transferSchema,
 } from "@/features/storage/synced-folders/protocol-safety";
 import { cibIdSchema, idSchema, ipAddressSchema, nodeNameSchema, textSchema } from "@/protocol/names";
+import { operationEntry } from "@/protocol/operation-entry";
 import { phraseSchema } from "@/protocol/problem";
 
 export const FOLDER_AGENT = "ocf:understudy:synced-folder";
@@ -179,51 +180,57 @@ export const folderRemedies = [
 const ofCluster = { id: idSchema, clusterId: idSchema };
 export const folderOperations = [
   /** Synchronises a folder of a group. For a folder that the group already has: changes the settings, and includes new nodes. */
-  z.strictObject({
-    ...ofCluster,
-    type: z.literal("folder.synchronise"),
-    group: cibIdSchema,
-    settings: roundSettingsSchema.extend(safetyChanges),
-    reason: textSchema.max(500).default("").describe("needed to raise askPercent, or to lower a limit"),
+  operationEntry({
+    request: z.strictObject({
+      ...ofCluster,
+      type: z.literal("folder.synchronise"),
+      group: cibIdSchema,
+      settings: roundSettingsSchema.extend(safetyChanges),
+      reason: textSchema.max(500).default("").describe("needed to raise askPercent, or to lower a limit"),
+    }),
+    cancellation: "all-or-nothing",
+    commands: "change",
   }),
   /** Files and conflict copies stay on all nodes. */
-  z.strictObject({
-    ...ofCluster,
-    type: z.literal("folder.remove"),
-    resource: cibIdSchema,
-    abandonData: z
-      .boolean()
-      .optional()
-      .describe("starts a waiting group without the files of nodes that do not answer"),
-    reason: textSchema.max(500).default("").describe("needed with abandonData"),
+  operationEntry({
+    request: z.strictObject({
+      ...ofCluster,
+      type: z.literal("folder.remove"),
+      resource: cibIdSchema,
+      abandonData: z
+        .boolean()
+        .optional()
+        .describe("starts a waiting group without the files of nodes that do not answer"),
+      reason: textSchema.max(500).default("").describe("needed with abandonData"),
+    }),
+    cancellation: "short",
+    commands: "change",
   }),
   /** Starts the group on a copy that is behind, because no node with a current copy is up. The other copies are set aside. */
-  z.strictObject({
-    ...ofCluster,
-    type: z.literal("folder.choose-copy"),
-    resource: cibIdSchema,
-    node: nodeNameSchema,
-    reason: textSchema.max(500).default(""),
+  operationEntry({
+    request: z.strictObject({
+      ...ofCluster,
+      type: z.literal("folder.choose-copy"),
+      resource: cibIdSchema,
+      node: nodeNameSchema,
+      reason: textSchema.max(500).default(""),
+    }),
+    cancellation: "short",
+    commands: "commands.none-console",
   }),
   /** Replaces the group's list of files and folders that must be equal on all nodes. */
-  z.strictObject({
-    ...ofCluster,
-    type: z.literal("folder.watch"),
-    group: cibIdSchema,
-    paths: watchedPathsSchema,
+  operationEntry({
+    request: z.strictObject({
+      ...ofCluster,
+      type: z.literal("folder.watch"),
+      group: cibIdSchema,
+      paths: watchedPathsSchema,
+    }),
+    cancellation: "short",
+    commands: "change",
   }),
   ...safetyOperations,
 ] as const;
-export const folderCancellations = {
-  "folder.synchronise": "all-or-nothing",
-  "folder.remove": "short",
-  "folder.choose-copy": "short",
-  "folder.watch": "short",
-  "folder.answer": "short",
-  "folder.accept-file-systems": "short",
-  "folder.restore-versions": "possible",
-  "folder.discard-versions": "all-or-nothing",
-} as const;
 
 const fileSchema = z.strictObject({
   bytes: z.number(),

@@ -4,9 +4,10 @@ import { changePrimitive } from "@/compiler/editing/find-resource";
 import { withValue } from "@/compiler/editing/name-values";
 import { requireSafe } from "@/compiler/safety/check-safety";
 import { withoutSecrets } from "@/compiler/secret-values";
-import { TARGET_AGENT, type targetCancellations } from "@/features/storage/iscsi-target/protocol";
+import { type targetOperations as entries, TARGET_AGENT } from "@/features/storage/iscsi-target/protocol";
 import type { Definition, Secrets } from "@/protocol/definition";
 import type { RequestOf } from "@/protocol/operation";
+import type { TypeOf } from "@/protocol/operation-entry";
 import { phrase, problemError } from "@/protocol/phrase";
 import { revisionReason } from "@/protocol/revision-summary";
 import type { FeatureOperationParts } from "@/server/feature-parts";
@@ -26,7 +27,7 @@ const namesIn = (group: string): [string, string] => [`${group}-Target`, `${grou
 
 export const targetOperations = ({
   hub,
-}: Pick<FeatureOperationParts, "hub">): Pick<OperationKinds, keyof typeof targetCancellations> => ({
+}: Pick<FeatureOperationParts, "hub">): Pick<OperationKinds, TypeOf<typeof entries>> => ({
   "iscsi-target.create": {
     subject: ({ target }) => target,
     async execute(run, request, parts) {

@@ -1,9 +1,13 @@
 import { endIn } from "@/features/storage/remote-site/model/link-ends";
-import { KEEPS_FILES_SINCE, type remoteSiteCancellations } from "@/features/storage/remote-site/protocol";
+import {
+  type remoteSiteOperations as entries,
+  KEEPS_FILES_SINCE,
+} from "@/features/storage/remote-site/protocol";
 import { linkSites } from "@/features/storage/remote-site/server/link-sites";
 import { requireApprovalOfBoth } from "@/features/storage/remote-site/server/require-approval";
 import { Site } from "@/features/storage/remote-site/server/site";
 import { rehearse, switchSites } from "@/features/storage/remote-site/server/switch-sites";
+import type { TypeOf } from "@/protocol/operation-entry";
 import { phrase, problemError } from "@/protocol/phrase";
 import type { FeatureOperationParts } from "@/server/feature-parts";
 import type { LiveState } from "@/server/live/live-state";
@@ -27,10 +31,7 @@ function isLeftAlone({ clusterId, resource }: DiskName, { current: { clusters } 
 export const remoteSiteOperations = ({
   hub,
   live,
-}: Pick<FeatureOperationParts, "hub" | "live">): Pick<
-  OperationKinds,
-  keyof typeof remoteSiteCancellations
-> => ({
+}: Pick<FeatureOperationParts, "hub" | "live">): Pick<OperationKinds, TypeOf<typeof entries>> => ({
   "remote-site.link": {
     targets: ({ clusterId, standby }) => [clusterId, standby.clusterId],
     check: ({ clusterId, standby }) =>

@@ -1,10 +1,11 @@
 import { isDeepStrictEqual } from "node:util";
-import type { upkeepCancellations } from "@/features/storage/replicated-disks/protocol-upkeep";
+import type { upkeepOperations as entries } from "@/features/storage/replicated-disks/protocol-upkeep";
 import { checkResource } from "@/features/storage/replicated-disks/server/data-operations";
 import { growDisk } from "@/features/storage/replicated-disks/server/grow-disk";
 import { inspectCopies, ownerOf } from "@/features/storage/replicated-disks/server/inspect-copies";
 import { renewSecret } from "@/features/storage/replicated-disks/server/peer-secret";
 import { replaceDisk } from "@/features/storage/replicated-disks/server/replace-disk";
+import type { TypeOf } from "@/protocol/operation-entry";
 import { phrase, problemError } from "@/protocol/phrase";
 import type { FeatureOperationParts } from "@/server/feature-parts";
 import type { RequireUnusedDisks } from "@/server/operations/checks/unused-disks";
@@ -17,7 +18,7 @@ const TASK_S = 200;
 export const upkeepOperations = (
   { clusters }: Pick<FeatureOperationParts, "clusters">,
   requireUnused: RequireUnusedDisks,
-): Pick<OperationKinds, keyof typeof upkeepCancellations> => ({
+): Pick<OperationKinds, TypeOf<typeof entries>> => ({
   "replicated-disk.configure": {
     check: checkResource,
     async execute(run, request, parts) {

@@ -1,7 +1,7 @@
 import { withDiskSettings } from "@/compiler/editing/disk-settings";
 import {
+  type snapshotOperations as entries,
   RESUMES_SINCE,
-  type snapshotCancellations,
   snapshotJob,
 } from "@/features/storage/snapshots/protocol";
 import { exportOperations } from "@/features/storage/snapshots/server/export-operations";
@@ -10,6 +10,7 @@ import {
   type RequireNoClients,
   rollBack,
 } from "@/features/storage/snapshots/server/roll-back";
+import type { TypeOf } from "@/protocol/operation-entry";
 import { phrase, problemError } from "@/protocol/phrase";
 import { revisionReason } from "@/protocol/revision-summary";
 import type { FeatureOperationParts } from "@/server/feature-parts";
@@ -25,7 +26,7 @@ export const snapshotOperations = (
   { hub, live }: Pick<FeatureOperationParts, "hub" | "live">,
   requireNoClients: RequireNoClients,
   records: DiskRecords,
-): Pick<OperationKinds, keyof typeof snapshotCancellations> => ({
+): Pick<OperationKinds, TypeOf<typeof entries>> => ({
   ...exportOperations(hub),
   "snapshot.take": {
     async execute(run, { clusterId, resource }, parts) {

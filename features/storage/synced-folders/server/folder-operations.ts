@@ -6,9 +6,9 @@ import { disksOverlapping } from "@/features/storage/synced-folders/compiler/fol
 import { foldersOf, withFolder, withWatchedPaths } from "@/features/storage/synced-folders/compiler/folders";
 import { overlap, requireOrdinaryFolder } from "@/features/storage/synced-folders/compiler/paths";
 import {
+  type folderOperations as entries,
   FOLDERS_SINCE,
   type FolderSettings,
-  type folderCancellations,
   folderPackages,
 } from "@/features/storage/synced-folders/protocol";
 import {
@@ -26,6 +26,7 @@ import { requireAgent, requireFolder } from "@/features/storage/synced-folders/s
 import { folderSafetyOperations } from "@/features/storage/synced-folders/server/safety-operations";
 import type { Definition } from "@/protocol/definition";
 import type { RequestOf } from "@/protocol/operation";
+import type { TypeOf } from "@/protocol/operation-entry";
 import { phrase, problemError } from "@/protocol/phrase";
 import { revisionReason } from "@/protocol/revision-summary";
 import type { AgentHub } from "@/server/agents/agent-hub";
@@ -41,7 +42,7 @@ import { waitOnline } from "@/server/operations/steps/wait-resources";
 
 export const folderOperations = ({
   hub,
-}: Pick<FeatureOperationParts, "hub">): Pick<OperationKinds, keyof typeof folderCancellations> => ({
+}: Pick<FeatureOperationParts, "hub">): Pick<OperationKinds, TypeOf<typeof entries>> => ({
   ...folderSafetyOperations(hub),
   "folder.synchronise": {
     subject: ({ settings }) => settings.directory,

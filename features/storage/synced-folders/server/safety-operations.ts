@@ -1,8 +1,8 @@
-import type { z } from "zod";
 import { atField } from "@/compiler/field-problems";
 import { SAFETY_SINCE, type safetyOperations } from "@/features/storage/synced-folders/protocol-safety";
 import { requireAgent, requireFolder } from "@/features/storage/synced-folders/server/require-folder";
 import type { Definition } from "@/protocol/definition";
+import type { TypeOf } from "@/protocol/operation-entry";
 import { phrase, problemError } from "@/protocol/phrase";
 import type { AgentHub } from "@/server/agents/agent-hub";
 import type { ClusterParts } from "@/server/operations/engine/commander";
@@ -20,9 +20,7 @@ const ofFolder = {
     void atField("resource", "resource.unknown", () => requireMember(definition, resource)),
 };
 
-export function folderSafetyOperations(
-  hub: AgentHub,
-): Pick<OperationKinds, z.infer<(typeof safetyOperations)[number]>["type"]> {
+export function folderSafetyOperations(hub: AgentHub): Pick<OperationKinds, TypeOf<typeof safetyOperations>> {
   /** The folder and the node to ask. Without `node`, that is the active one. */
   async function locate({ clusterId, resource }: Request, parts: ClusterParts, node?: string) {
     const { definition } = await parts.definitions.load(clusterId);
