@@ -28,7 +28,6 @@ import { readLogs } from "@/features/logs/agent/read-logs";
 import { patchingExecutors } from "@/features/patching/agent/update-tasks";
 import { readLoad } from "@/features/performance/agent/read-load";
 import { measureUse } from "@/features/planning/agent/measure-use";
-import type { ApplicationKind } from "@/features/protocol";
 import { rescanDisks } from "@/features/storage/disks/agent/rescan-disks";
 import { readTargets } from "@/features/storage/iscsi-target/agent/read-targets";
 import { targetExecutors } from "@/features/storage/iscsi-target/agent/target-tasks";
@@ -62,6 +61,7 @@ import { folderFollower } from "@/features/storage/synced-folders/agent/follow-c
 import { readSyncedFolders, readWatchedPaths } from "@/features/storage/synced-folders/agent/read-folders";
 import { sweepFolders } from "@/features/storage/synced-folders/agent/sweep-folders";
 import { syncFolderCommand } from "@/features/storage/synced-folders/agent/sync-command";
+import type { ApplicationKind } from "@/protocol/application-kind";
 
 /** What features add to the agent. One line per feature in each list. */
 

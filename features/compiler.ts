@@ -12,7 +12,6 @@ import { pairConflicts, partnerFields, withPartner } from "@/features/planning/c
 import { placementConflicts } from "@/features/planning/compiler/placement-conflicts";
 import { priorityFields } from "@/features/planning/compiler/read-priorities";
 import { failuresWithRoom, priorityConflicts } from "@/features/planning/compiler/room";
-import type { ApplicationKind } from "@/features/protocol";
 import { targetClaims } from "@/features/storage/iscsi-target/compiler/target-claims";
 import { withSiteRolesOf } from "@/features/storage/remote-site/compiler/keep-role";
 import { changesLink } from "@/features/storage/remote-site/compiler/link-changes";
@@ -29,6 +28,7 @@ import {
   withFolderLimitsOf,
 } from "@/features/storage/synced-folders/compiler/folder-limits";
 import { foldersOnNodes } from "@/features/storage/synced-folders/compiler/follow-nodes";
+import type { ApplicationKind } from "@/protocol/application-kind";
 import type { Definition } from "@/protocol/definition";
 
 /** What features add to the compiler: pure functions. One line per feature in each list. */

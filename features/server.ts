@@ -82,7 +82,6 @@ import {
   scheduledMoveHandlers,
   startScheduledMoves,
 } from "@/features/planning/server/scheduled-moves";
-import type { ApplicationKind } from "@/features/protocol";
 import { keptFrom, retentionHandlers, startRetention } from "@/features/retention/server/retention";
 import { requireUnusedDisks } from "@/features/storage/disks/server/require-unused-disks";
 import { storageOperations } from "@/features/storage/disks/server/rescan-disks";
@@ -125,6 +124,7 @@ import {
 import { folderLifecycle } from "@/features/storage/synced-folders/server/lifecycle";
 import { folderVersionHandlers } from "@/features/storage/synced-folders/server/list-versions";
 import { publishFolders } from "@/features/storage/synced-folders/server/publish-folders";
+import type { ApplicationKind } from "@/protocol/application-kind";
 import type { DeleteWithCluster } from "@/server/clusters/definition-store";
 import type { FeatureConclusions } from "@/server/clusters/state-parts";
 import type { FeatureOperationParts, FeatureParts } from "@/server/feature-parts";

@@ -1,4 +1,4 @@
-import type { ApplicationKind } from "@/features/protocol";
+import type { ApplicationKind } from "@/protocol/application-kind";
 import type { Definition } from "@/protocol/definition";
 
 /** The parts of an application that one feature knows. An application can have several claims: a disk and its remote site. */

@@ -1,6 +1,6 @@
 import type { ColumnId } from "@/components/list/object-row";
 import type { SortBy } from "@/components/list/sort-rows";
-import { featureColumnWidths, featureLists } from "@/features/lists";
+import { featureColumnWidths, featureLists } from "@/features/pages";
 
 interface ListShape {
   /** Columns from left to right. The first names the object and is always shown. */

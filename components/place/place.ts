@@ -1,4 +1,4 @@
-import { clusterPages, consolePages } from "@/features/protocol";
+import { clusterPages, consolePages } from "@/features/pages";
 
 /** Where the reader is: one address per object. `list`s have no name. */
 export type Place =

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { failoverLimitSchema } from "@/protocol/failover-limit";
+import type { FeatureProtocol } from "@/protocol/feature-protocol";
 import {
   cibIdSchema,
   filePathSchema,
@@ -100,7 +101,7 @@ export type Configuration = z.infer<typeof configurationSchema>;
 const bindingSchema = listenerSchema.pick({ address: true, port: true }).extend({ server: webServerSchema });
 export type Binding = z.infer<typeof bindingSchema>;
 
-export const applicationTasks = {
+const applicationTasks = {
   /** What is on this server of what an application needs. Changes nothing. */
   "application.check-node": {
     isParallel: true,
@@ -138,12 +139,11 @@ export const applicationTasks = {
   },
 } as const;
 
-export const applicationReport = {
+const applicationReport = {
   bootServices: z.array(z.string()).optional().describe("enabled systemd services, without `.service`"),
 };
-export const applicationAttention = { "starts-at-boot": "fence-device-failed" } as const;
 
-export const applicationApi = {
+const applicationApi = {
   /** What is missing on the nodes for an application that is to be made. Changes nothing. */
   checkApplication: {
     audit: "run.application-check",
@@ -220,3 +220,11 @@ export const applicationOperations = [
     commands: "change",
   }),
 ] as const;
+
+export const applicationProtocol = {
+  api: applicationApi,
+  operations: applicationOperations,
+  tasks: applicationTasks,
+  report: applicationReport,
+  attention: { "starts-at-boot": "fence-device-failed" },
+} as const satisfies FeatureProtocol;

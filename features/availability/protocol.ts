@@ -1,4 +1,5 @@
 import { z } from "zod";
+import type { FeatureProtocol } from "@/protocol/feature-protocol";
 import {
   cibIdSchema,
   idSchema,
@@ -123,10 +124,8 @@ export const availabilityApi = {
     answer: none,
   },
 } as const;
-export const availabilityAttention = { "service-silent": "group-partial" } as const;
-export const availabilityRemedies = [z.strictObject({ do: z.literal("availability") })] as const;
 
-export const availabilityEnvironment = {
+const availabilityEnvironment = {
   /** Subnets in which services may be asked, or `none`. Empty: those of the service's cluster. */
   UNDERSTUDY_CHECK_NETWORKS: nameListSchema
     .refine((list) => list.join() === "none" || list.every((each) => subnetSchema.safeParse(each).success), {
@@ -135,6 +134,14 @@ export const availabilityEnvironment = {
     .default([]),
 } as const;
 
-export const availabilityConfiguration = (known: { UNDERSTUDY_CHECK_NETWORKS: string[] }) => ({
+const availabilityConfiguration = (known: { UNDERSTUDY_CHECK_NETWORKS: string[] }) => ({
   checkNetworks: known.UNDERSTUDY_CHECK_NETWORKS,
 });
+
+export const availabilityProtocol = {
+  api: availabilityApi,
+  environment: availabilityEnvironment,
+  attention: { "service-silent": "group-partial" },
+  remedies: [z.strictObject({ do: z.literal("availability") })],
+  configuration: availabilityConfiguration,
+} as const satisfies FeatureProtocol;

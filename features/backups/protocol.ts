@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { backupPlaceSchema, backupSecretsSchema } from "@/features/backups/protocol-places";
+import type { FeatureProtocol } from "@/protocol/feature-protocol";
 import { idSchema, instantSchema, nameListSchema, timeOfDaySchema } from "@/protocol/names";
 import { pageQuery } from "@/protocol/page-query";
 import { phraseSchema } from "@/protocol/problem";
@@ -50,7 +51,7 @@ export type Backup = z.infer<typeof backupSchema>;
 const none = z.strictObject({});
 
 /** The endpoints of backups. */
-export const backupsApi = {
+const backupsApi = {
   getBackups: {
     audit: null,
     method: "get",
@@ -91,16 +92,22 @@ export const backupsApi = {
 } as const;
 
 /** Settings of the console. */
-export const backupEnvironment = {
+const backupEnvironment = {
   /** Hosts of S3-compatible stores that backups may be sent to, by name or address. Empty: any host. */
   UNDERSTUDY_BACKUP_HOSTS: nameListSchema.default([]),
 } as const;
 /** The same in the console's configuration. */
-export const backupConfiguration = (known: { UNDERSTUDY_BACKUP_HOSTS: string[] }) => ({
+const backupConfiguration = (known: { UNDERSTUDY_BACKUP_HOSTS: string[] }) => ({
   backupHosts: known.UNDERSTUDY_BACKUP_HOSTS,
 });
 
 /** Its kind of attention items, and the platform's kind that it is listed after. */
-export const backupAttention = { "backup-overdue": "drift" } as const;
-/** What an attention item can offer to configure, and the command that opens it. */
-export const backupSettings = { backups: "backups" } as const;
+const backupAttention = { "backup-overdue": "drift" } as const;
+
+export const backupProtocol = {
+  api: backupsApi,
+  environment: backupEnvironment,
+  attention: backupAttention,
+  settings: { backups: "backups" },
+  configuration: backupConfiguration,
+} as const satisfies FeatureProtocol;

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import type { FeatureProtocol } from "@/protocol/feature-protocol";
 import { idSchema, parameterNameSchema } from "@/protocol/names";
 import { isLanAddress } from "@/protocol/resource-claims";
 import type { ResourceDefinition } from "@/protocol/resource-definition";
@@ -108,7 +109,7 @@ export const cloudApi = {
   },
 } as const;
 
-export const cloudState = {
+const cloudState = {
   cloud: z
     .strictObject({
       provider: providerIdSchema,
@@ -122,7 +123,7 @@ export const cloudState = {
     .default(null),
 } as const;
 
-export const cloudAttention = {
+const cloudAttention = {
   "cloud-access": "node-unfenceable",
   "cloud-address": "address-taken",
   "cloud-disk": "disk-full",
@@ -155,3 +156,10 @@ export function asCloudAddress<Resource extends Typed & Partial<ResourceDefiniti
     pendingTimeoutSeconds: Math.max(180, resource.pendingTimeoutSeconds ?? 0),
   };
 }
+
+export const cloudProtocol = {
+  api: cloudApi,
+  tasks: cloudTasks,
+  state: cloudState,
+  attention: cloudAttention,
+} as const satisfies FeatureProtocol;

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import type { FeatureProtocol } from "@/protocol/feature-protocol";
 import { idSchema, ipAddressSchema, nodeNameSchema } from "@/protocol/names";
 import { operationEntry } from "@/protocol/operation-entry";
 import type { FieldCode } from "@/protocol/phrase";
@@ -69,17 +70,17 @@ export const hostTimeSchema = z.strictObject({
 export type HostTime = z.infer<typeof hostTimeSchema>;
 
 /** In the properties of a cluster. null: each server keeps its own time. */
-export const timeProperties = { time: clusterTimeSchema.nullable() } as const;
+const timeProperties = { time: clusterTimeSchema.nullable() } as const;
 
 /** In a definition, and in the plan of a new cluster. */
-export const timeDecision = { time: timeProperties.time.default(null) } as const;
+const timeDecision = { time: timeProperties.time.default(null) } as const;
 
-export const timeEdits = [
+const timeEdits = [
   z.strictObject({ type: z.literal("set-time"), ...timeProperties }).describe("the cluster's time"),
 ] as const;
 
 /** Refuses nodes of the cluster as common source: they are the fallback already. */
-export function checkTime(
+function checkTime(
   { time, networks, nodes }: DecidedTime,
   report: (path: string, code: FieldCode) => void,
 ): void {
@@ -100,10 +101,10 @@ interface DecidedTime {
 }
 
 /** In a server's report; older agents do not send it. */
-export const timeReport = { time: hostTimeSchema.optional() } as const;
+const timeReport = { time: hostTimeSchema.optional() } as const;
 
 /** In a cluster's state. */
-export const timeState = {
+const timeState = {
   clock: z
     .strictObject({
       /** The configured cluster time; null: each server uses its own time settings. */
@@ -125,12 +126,7 @@ export const timeState = {
     .default({ decided: null, apartMs: null, wrong: null, otherwise: [] }),
 } as const;
 
-/** Kind of an attention item, and the kind that it is listed after. */
-export const timeAttention = { "clock-wrong": "agent-not-understood" } as const;
-/** What an attention item can offer to configure, and the command that does it. */
-export const timeSettings = { time: "cluster-time" } as const;
-
-export const timeOperations = [
+const timeOperations = [
   /** Corrects the clock of a node in one step. */
   operationEntry({
     request: z.strictObject({
@@ -150,7 +146,7 @@ export const timePackages = ["chrony"] as const;
 /** The first agent protocol with `time.set-clock`. */
 export const SETS_CLOCK_SINCE = 4;
 
-export const timeTasks = {
+const timeTasks = {
   /**
    * Makes chronyd use these settings instead of the server's own chrony.conf. Waits until it follows one of `wanted`, or
    * any source if `wanted` is empty. Result: the followed source; null: its own clock. Safe to repeat.
@@ -168,3 +164,18 @@ export const timeTasks = {
   /** Corrects this clock in one step. */
   "time.set-clock": { input: z.strictObject({}), result: z.strictObject({}) },
 } as const;
+
+export const timeProtocol = {
+  operations: timeOperations,
+  tasks: timeTasks,
+  packages: timePackages,
+  decisions: timeDecision,
+  plannedDecisions: timeDecision,
+  properties: timeProperties,
+  edits: timeEdits,
+  report: timeReport,
+  state: timeState,
+  attention: { "clock-wrong": "agent-not-understood" },
+  settings: { time: "cluster-time" },
+  check: checkTime,
+} as const satisfies FeatureProtocol;

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import type { FeatureProtocol } from "@/protocol/feature-protocol";
 import { idSchema, ipAddressSchema, textSchema } from "@/protocol/names";
 import { operationEntry } from "@/protocol/operation-entry";
 
@@ -11,7 +12,7 @@ export const CONSOLE_MOUNT_POINT = "/var/lib/understudy/console";
 /** Bytes of a backup in one task. */
 export const CHUNK_BYTES = 1024 * 1024;
 
-export const consolePairOperations = [
+const consolePairOperations = [
   /** Replaces the console that runs in a group of this cluster with this one, and stops this one. */
   operationEntry({
     request: z.strictObject({
@@ -30,7 +31,7 @@ export const agentPortSchema = z.strictObject({ host: ipAddressSchema, port: por
 export type AgentPort = z.infer<typeof agentPortSchema>;
 const nothing = z.strictObject({});
 
-export const consolePairTasks = {
+const consolePairTasks = {
   /** Checks the console's package and settings on a node, and adds the group's address to the settings. */
   "console.prepare": {
     input: z.strictObject({ version: z.string().regex(/^\w[\w.+~-]{0,99}$/), address: ipAddressSchema }),
@@ -56,3 +57,8 @@ export const consolePairTasks = {
   /** Restarts the node's console with the restored data. */
   "console.activate": { input: nothing, result: nothing },
 } as const;
+
+export const consolePairProtocol = {
+  operations: consolePairOperations,
+  tasks: consolePairTasks,
+} as const satisfies FeatureProtocol;

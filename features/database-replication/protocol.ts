@@ -1,4 +1,5 @@
 import { z } from "zod";
+import type { FeatureProtocol } from "@/protocol/feature-protocol";
 import { jobProgressSchema } from "@/protocol/job";
 import {
   cibIdSchema,
@@ -148,7 +149,7 @@ const copyRecordSchema = z.strictObject({
   successors: z.array(z.string()).nullable().describe("standbys that could take over from it; null: unknown"),
 });
 export type CopyRecord = z.infer<typeof copyRecordSchema>;
-export const databaseReport = {
+const databaseReport = {
   databases: z.array(copyReportSchema).max(2).optional(),
   databaseInstances: z.array(instanceSchema).max(100).optional(),
   databaseRecords: z.array(copyRecordSchema).max(2).optional(),
@@ -185,14 +186,12 @@ export type DatabaseCopy = ReplicatedDatabase["copies"][number];
 export const hasRoomForCopy = ({ engine, copies }: ReplicatedDatabase): boolean =>
   engine !== "mariadb" || copies.filter(({ record }) => record !== null).length < 2;
 
-export const databaseState = { databases: z.array(replicatedDatabaseSchema).default([]) } as const;
-
-export const databaseAttention = {
+const databaseAttention = {
   "database-not-protected": "node-down",
   "database-hazard": "node-down",
   "database-log-large": "node-down",
 } as const;
-export const databaseRemedies = [
+const databaseRemedies = [
   z.strictObject({ do: z.literal("promote-database"), resource: z.string() }),
   z.strictObject({ do: z.literal("add-standby"), group: z.string() }),
   z.strictObject({ do: z.literal("repair-database"), resource: z.string() }),
@@ -206,7 +205,7 @@ const ofDatabase = { ...request, resource: cibIdSchema };
 const askDatabase = (resource: string, action: string, place: string): string =>
   `echo {} | OCF_RESKEY_engine=${parameterWord(resource, "engine")} /usr/lib/ocf/resource.d/understudy/database ${action} # on ${place}`;
 
-export const databaseOperations = [
+const databaseOperations = [
   /** Copies the database of one node to all others, and makes a group with its address. */
   operationEntry({
     request: z.strictObject({
@@ -388,3 +387,13 @@ export const databaseTasks = {
     result: z.strictObject({}),
   },
 } as const;
+
+export const databaseProtocol = {
+  operations: databaseOperations,
+  tasks: databaseTasks,
+  packages: databasePackages,
+  report: databaseReport,
+  state: { databases: z.array(replicatedDatabaseSchema).default([]) },
+  attention: databaseAttention,
+  remedies: databaseRemedies,
+} as const satisfies FeatureProtocol;

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { configurationChangeSchema, propertyChangeSchema } from "@/protocol/configuration-change";
+import type { FeatureProtocol } from "@/protocol/feature-protocol";
 import { cibIdSchema, idSchema, parametersSchema, revisionSchema } from "@/protocol/names";
 import { operationEntry } from "@/protocol/operation-entry";
 import { phraseSchema } from "@/protocol/problem";
@@ -49,7 +50,7 @@ export const definitionFileApi = {
   },
 } as const;
 
-export const definitionFileOperations = [
+const definitionFileOperations = [
   /** Replaces groups, resources, constraints and options with those of a file. */
   operationEntry({
     request: z.strictObject({
@@ -67,3 +68,8 @@ export const definitionFileOperations = [
     commands: "change",
   }),
 ] as const;
+
+export const definitionFileProtocol = {
+  api: definitionFileApi,
+  operations: definitionFileOperations,
+} as const satisfies FeatureProtocol;

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import type { FeatureProtocol } from "@/protocol/feature-protocol";
 import { watchdogSchema } from "@/protocol/watchdog";
 
 /**
@@ -61,22 +62,19 @@ export const sbdStateSchema = z.strictObject({
 export type SbdState = z.infer<typeof sbdStateSchema>;
 
 /** In the properties of a cluster. null: none. SBD that other tools set up is an ordinary fence device. */
-export const diskWitnessProperties = { diskWitness: diskWitnessSchema.nullable() } as const;
+const diskWitnessProperties = { diskWitness: diskWitnessSchema.nullable() } as const;
 
 /** In a definition. */
-export const diskWitnessDecision = { diskWitness: diskWitnessProperties.diskWitness.default(null) } as const;
+const diskWitnessDecision = { diskWitness: diskWitnessProperties.diskWitness.default(null) } as const;
 
-export const diskWitnessEdits = [
+const diskWitnessEdits = [
   z
     .strictObject({ type: z.literal("set-disk-witness"), ...diskWitnessProperties })
     .describe("the disk witness"),
 ] as const;
 
-/** In a server's report. null: not installed; older agents do not send it. */
-export const sbdReport = { sbd: sbdStateSchema.nullable().optional() } as const;
-
 /** In a cluster's state. null: SBD is neither running nor configured. */
-export const diskWitnessState = {
+const diskWitnessState = {
   diskWitness: z
     .strictObject({
       /** null: SBD that other tools set up. */
@@ -89,13 +87,10 @@ export const diskWitnessState = {
     .default(null),
 } as const;
 
-/** Kind of an attention item, and the kind that it is listed after. */
-export const diskWitnessAttention = { "disk-witness-lost": "witness-lost" } as const;
-
 /** Packages that an agent may install for it. */
 export const diskWitnessPackages = ["sbd"] as const;
 
-export const diskWitnessTasks = {
+const diskWitnessTasks = {
   /**
    * Whether this server can use the disk as a witness: it has a watchdog (result: the best one), no SBD that other tools
    * set up, and the disk is free. Changes nothing.
@@ -132,3 +127,15 @@ export const diskWitnessTasks = {
     result: z.strictObject({ cleared: z.boolean() }),
   },
 } as const;
+
+export const diskWitnessProtocol = {
+  tasks: diskWitnessTasks,
+  packages: diskWitnessPackages,
+  decisions: diskWitnessDecision,
+  properties: diskWitnessProperties,
+  edits: diskWitnessEdits,
+  // null: not installed; older agents do not send it.
+  report: { sbd: sbdStateSchema.nullable().optional() },
+  state: diskWitnessState,
+  attention: { "disk-witness-lost": "witness-lost" },
+} as const satisfies FeatureProtocol;

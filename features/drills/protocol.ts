@@ -1,4 +1,6 @@
 import { z } from "zod";
+import { drillPackages } from "@/features/drills/protocol-faults";
+import type { FeatureProtocol } from "@/protocol/feature-protocol";
 import {
   cibIdSchema,
   idSchema,
@@ -57,7 +59,7 @@ export const drillPlanSchema = z.strictObject({
 export type DrillPlan = z.infer<typeof drillPlanSchema>;
 
 /** Operations. */
-export const drillOperations = [
+const drillOperations = [
   /** Causes a failure, measures the outage of each service as a client, and waits until the cluster has recovered. */
   operationEntry({
     request: z.strictObject({
@@ -190,3 +192,8 @@ export const drillScheduleSchema = z.strictObject({
   every: drillEverySchema,
 });
 export type DrillSchedule = z.infer<typeof drillScheduleSchema>;
+
+export const drillProtocol = {
+  operations: drillOperations,
+  packages: drillPackages,
+} as const satisfies FeatureProtocol;

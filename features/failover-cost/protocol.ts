@@ -1,4 +1,5 @@
 import { z } from "zod";
+import type { FeatureProtocol } from "@/protocol/feature-protocol";
 import { idSchema } from "@/protocol/names";
 import { phraseSchema } from "@/protocol/problem";
 
@@ -23,7 +24,7 @@ const failoverCostSchema = z.strictObject({
 export type FailoverCost = z.infer<typeof failoverCostSchema>;
 export type ReadFailoverCosts = (clusterId: string) => FailoverCost[];
 
-export const failoverCostApi = {
+const failoverCostApi = {
   /** What each running group would lose if its node failed now, and how soon it would be back. */
   listFailoverCosts: {
     audit: null,
@@ -35,3 +36,7 @@ export const failoverCostApi = {
     answer: z.array(failoverCostSchema),
   },
 } as const;
+
+export const failoverCostProtocol = {
+  api: failoverCostApi,
+} as const satisfies FeatureProtocol;

@@ -7,6 +7,7 @@ import {
   settingsShape,
 } from "@/features/load-balancing/protocol-settings";
 import { failoverLimitSchema } from "@/protocol/failover-limit";
+import type { FeatureProtocol } from "@/protocol/feature-protocol";
 import {
   cibIdSchema,
   idSchema,
@@ -23,7 +24,6 @@ import { phraseSchema } from "@/protocol/problem";
 export const FARMS_SINCE_PROTOCOL = 8;
 /** Leaves room for the endings of its resources' names. */
 export const FARM_NAME_MAX = 50;
-export const farmPackages = ["haproxy"] as const;
 
 const faultSchema = z.enum(["service", "check", "text"]);
 
@@ -42,7 +42,7 @@ export const serverReportSchema = z.strictObject({
   ),
 });
 export type ServerReport = z.infer<typeof serverReportSchema>;
-export const farmReport = { farms: z.array(serverReportSchema).optional() } as const;
+const farmReport = { farms: z.array(serverReportSchema).optional() } as const;
 
 const farmSchema = z.strictObject({
   name: z.string().describe("of the group with its address"),
@@ -63,7 +63,6 @@ const farmSchema = z.strictObject({
   ),
 });
 export type Farm = z.infer<typeof farmSchema>;
-export const farmState = { farms: z.array(farmSchema).default([]) } as const;
 
 /** null: unknown. Not in the cluster's state, whose changes are recorded. */
 const trafficSchema = z.strictObject({
@@ -75,9 +74,6 @@ export type Traffic = z.infer<typeof trafficSchema>;
 const liveFarmSchema = farmSchema.extend({ traffic: z.record(z.string(), trafficSchema) });
 export type LiveFarm = z.infer<typeof liveFarmSchema>;
 
-export const farmAttention = { "farm-degraded": "node-down", "farm-pages-differ": "node-down" } as const;
-export const farmRemedies = [z.strictObject({ do: z.literal("farms") })] as const;
-
 const findingsSchema = z.strictObject({
   faults: z.array(phraseSchema).describe("against any mechanism"),
   against: z.record(mechanismSchema, z.array(phraseSchema)),
@@ -87,7 +83,7 @@ const findingsSchema = z.strictObject({
 export type Findings = z.infer<typeof findingsSchema>;
 
 const ofCluster = { params: z.strictObject({ id: idSchema }), query: z.strictObject({}) };
-export const farmApi = {
+const farmApi = {
   /** The farms with their traffic, read from the servers now. */
   listFarms: {
     ...ofCluster,
@@ -111,7 +107,7 @@ export const farmApi = {
 const request = { id: idSchema, clusterId: idSchema };
 const ofFarm = { ...request, resource: cibIdSchema };
 
-export const farmOperations = [
+const farmOperations = [
   operationEntry({
     request: z.strictObject({
       ...request,
@@ -182,7 +178,7 @@ export const inspectionSchema = z.strictObject({
 });
 export type Inspection = z.infer<typeof inspectionSchema>;
 
-export const farmTasks = {
+const farmTasks = {
   /** Runs on all `peers` at the same time. */
   "farm.inspect": {
     isParallel: true,
@@ -207,3 +203,14 @@ export const farmTasks = {
     result: z.strictObject(farmReport),
   },
 } as const;
+
+export const farmProtocol = {
+  api: farmApi,
+  operations: farmOperations,
+  tasks: farmTasks,
+  packages: ["haproxy"],
+  report: farmReport,
+  state: { farms: z.array(farmSchema).default([]) },
+  attention: { "farm-degraded": "node-down", "farm-pages-differ": "node-down" },
+  remedies: [z.strictObject({ do: z.literal("farms") })],
+} as const satisfies FeatureProtocol;

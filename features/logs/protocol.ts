@@ -1,4 +1,5 @@
 import { z } from "zod";
+import type { FeatureProtocol } from "@/protocol/feature-protocol";
 import {
   cibIdSchema,
   idSchema,
@@ -197,3 +198,8 @@ export const logsApi = {
     }),
   },
 } as const;
+
+export const logProtocol = {
+  api: logsApi,
+  tasks: logTasks,
+} as const satisfies FeatureProtocol;

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import type { FeatureProtocol } from "@/protocol/feature-protocol";
 import { idSchema, instantSchema, textSchema } from "@/protocol/names";
 import { pageQuery } from "@/protocol/page-query";
 
@@ -69,5 +70,8 @@ export const maintenanceWindowApi = {
   },
 } as const;
 
-export const maintenanceWindowAttention = { "maintenance-window": "maintenance" } as const;
-export const maintenanceWindowRemedies = [z.strictObject({ do: z.literal("maintenance-windows") })] as const;
+export const maintenanceWindowProtocol = {
+  api: maintenanceWindowApi,
+  attention: { "maintenance-window": "maintenance" },
+  remedies: [z.strictObject({ do: z.literal("maintenance-windows") })],
+} as const satisfies FeatureProtocol;

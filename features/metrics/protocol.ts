@@ -1,9 +1,10 @@
 import { z } from "zod";
+import type { FeatureProtocol } from "@/protocol/feature-protocol";
 
 const none = z.strictObject({});
 
 /** The endpoint that Prometheus reads, part of the API's table. */
-export const metricsApi = {
+const metricsApi = {
   /** What the caller may see, in Prometheus' text format. docs/reference/metrics.md describes the metrics. */
   readMetrics: {
     file: true,
@@ -20,3 +21,7 @@ export const metricsApi = {
     }),
   },
 } as const;
+
+export const metricProtocol = {
+  api: metricsApi,
+} as const satisfies FeatureProtocol;

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { channelKindSchema, channelKinds, channelOf } from "@/features/notifications/channels/all";
 import { attentionLevelSchema } from "@/protocol/attention-level";
+import type { FeatureProtocol } from "@/protocol/feature-protocol";
 import {
   cursorSchema,
   idSchema,
@@ -124,7 +125,7 @@ const none = z.strictObject({});
 const params = z.strictObject({ id: idSchema });
 
 /** The endpoints of notifications, for administrators of the whole console. */
-export const notificationsApi = {
+const notificationsApi = {
   /** By name. */
   listNotificationChannels: {
     audit: null,
@@ -195,11 +196,17 @@ export const notificationsApi = {
 } as const;
 
 /** Settings of the console, by environment variables. */
-export const notificationEnvironment = {
+const notificationEnvironment = {
   /** Hosts that notifications may be sent to, by name or address. Empty: any host. */
   UNDERSTUDY_NOTIFICATION_HOSTS: nameListSchema.default([]),
 } as const;
 /** The same in the console's configuration. */
-export const notificationConfiguration = (known: { UNDERSTUDY_NOTIFICATION_HOSTS: string[] }) => ({
+const notificationConfiguration = (known: { UNDERSTUDY_NOTIFICATION_HOSTS: string[] }) => ({
   notificationHosts: known.UNDERSTUDY_NOTIFICATION_HOSTS,
 });
+
+export const notificationProtocol = {
+  api: notificationsApi,
+  environment: notificationEnvironment,
+  configuration: notificationConfiguration,
+} as const satisfies FeatureProtocol;

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import type { FeatureProtocol } from "@/protocol/feature-protocol";
 import { idSchema, instantSchema, nodeNameSchema } from "@/protocol/names";
 import { operationEntry } from "@/protocol/operation-entry";
 import { problemSchema } from "@/protocol/problem";
@@ -58,7 +59,7 @@ export const updateWindowSchema = z.strictObject({
 });
 export type UpdateWindow = z.infer<typeof updateWindowSchema>;
 
-export const patchingOperations = [
+const patchingOperations = [
   /** Updates and, if necessary, restarts one node after the other. Each one's groups run on other nodes meanwhile. */
   operationEntry({
     request: z.strictObject({
@@ -89,7 +90,7 @@ const path = "/api/v1/clusters/{id}/update-window";
 const params = z.strictObject({ id: idSchema });
 const none = z.strictObject({});
 
-export const patchingApi = {
+const patchingApi = {
   /** The time for which updates are scheduled; null: none. */
   getUpdateWindow: {
     audit: null,
@@ -136,7 +137,7 @@ export const patchingApi = {
 /** The first agent protocol with the tasks below. */
 export const UPDATES_SINCE = 6;
 
-export const patchingTasks = {
+const patchingTasks = {
   /** Reads the package lists again, and answers what an update would install. */
   "updates.list": { isParallel: true, input: z.strictObject({}), result: serverUpdatesSchema },
   /** Installs updates without questions; changed configuration files are kept. Result: whether a restart is due. */
@@ -149,3 +150,9 @@ export const patchingTasks = {
   /** Restarts the server. The agent answers before it ends, or not at all. */
   "server.restart": { input: z.strictObject({}), result: z.strictObject({}) },
 } as const;
+
+export const patchingProtocol = {
+  api: patchingApi,
+  operations: patchingOperations,
+  tasks: patchingTasks,
+} as const satisfies FeatureProtocol;

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import type { FeatureProtocol } from "@/protocol/feature-protocol";
 import { idSchema, instantSchema, nodeNameSchema } from "@/protocol/names";
 
 export const SAMPLE_EVERY_MS = 60_000;
@@ -23,7 +24,7 @@ const loadSchema = z.strictObject({
 export type Load = z.infer<typeof loadSchema>;
 
 /** Missing in the agent's first seconds, and from older agents. */
-export const loadReport = { load: loadSchema.optional() } as const;
+const loadReport = { load: loadSchema.optional() } as const;
 
 export const loadSampleSchema = loadSchema.extend({
   fileSystems: z.array(z.strictObject({ mountPoint: z.string(), size: z.number(), free: z.number() })),
@@ -32,7 +33,7 @@ export type LoadSample = z.infer<typeof loadSampleSchema>;
 
 const none = z.strictObject({});
 
-export const performanceApi = {
+const performanceApi = {
   /** One sample per minute of the last day, oldest first, by the console's clock. */
   getNodePerformance: {
     audit: null,
@@ -45,7 +46,11 @@ export const performanceApi = {
   },
 } as const;
 
-export const performanceAttention = { "disk-filling": "disk-full" } as const;
-export const performanceRemedies = [
-  z.strictObject({ do: z.literal("performance"), node: z.string() }),
-] as const;
+const performanceRemedies = [z.strictObject({ do: z.literal("performance"), node: z.string() })] as const;
+
+export const performanceProtocol = {
+  api: performanceApi,
+  report: loadReport,
+  attention: { "disk-filling": "disk-full" },
+  remedies: performanceRemedies,
+} as const satisfies FeatureProtocol;

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import type { FeatureProtocol } from "@/protocol/feature-protocol";
 import { instantSchema } from "@/protocol/names";
 
 /** History whose age limit an owner sets. */
@@ -70,3 +71,7 @@ export const retentionApi = {
     answer: retentionSchema,
   },
 } as const;
+
+export const retentionProtocol = {
+  api: retentionApi,
+} as const satisfies FeatureProtocol;

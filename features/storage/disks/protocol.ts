@@ -1,10 +1,11 @@
 import { z } from "zod";
+import type { FeatureProtocol } from "@/protocol/feature-protocol";
 import { fileSystemPackages } from "@/protocol/file-system";
 import { idSchema, objectNameSchema } from "@/protocol/names";
 import { operationEntry } from "@/protocol/operation-entry";
 import { unfinishedDiskSchema } from "@/protocol/unfinished-disk";
 
-export const storageOperations = [
+const storageOperations = [
   /** Lets every node search for new disks and new sizes. */
   operationEntry({
     request: z.strictObject({ id: idSchema, clusterId: idSchema, type: z.literal("cluster.rescan-disks") }),
@@ -27,7 +28,7 @@ export const storageOperations = [
 /** The first agent protocol with `disks.rescan`. */
 export const RESCANS_SINCE = 6;
 
-export const storageTasks = {
+const storageTasks = {
   /** Lets the kernel search behind every disk controller. Changes nothing on any disk. */
   "disks.rescan": {
     input: z.strictObject({}),
@@ -41,5 +42,11 @@ export const storageTasks = {
   },
 } as const;
 
-export const storageReport = { unfinishedDisks: z.array(unfinishedDiskSchema).optional() } as const;
-export const storagePackages = Object.values(fileSystemPackages);
+const storagePackages = Object.values(fileSystemPackages);
+
+export const storageProtocol = {
+  operations: storageOperations,
+  tasks: storageTasks,
+  packages: storagePackages,
+  report: { unfinishedDisks: z.array(unfinishedDiskSchema).optional() },
+} as const satisfies FeatureProtocol;

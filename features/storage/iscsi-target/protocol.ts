@@ -1,4 +1,5 @@
 import { z } from "zod";
+import type { FeatureProtocol } from "@/protocol/feature-protocol";
 import { chapSchema, iscsiNameSchema } from "@/protocol/iscsi-names";
 import { cibIdSchema, idSchema, ipAddressSchema } from "@/protocol/names";
 import { operationEntry } from "@/protocol/operation-entry";
@@ -43,7 +44,7 @@ export const targetOperations = [
 ] as const;
 
 /** In a server's report: the targets that its kernel serves, whoever set them up. */
-export const targetReport = {
+const targetReport = {
   iscsiTargets: z
     .array(
       z.strictObject({
@@ -60,7 +61,7 @@ export const serialSchema = z.string().regex(/^[\w-]+$/);
 const nothing = z.strictObject({});
 const ofLun = { resource: cibIdSchema, target: iscsiNameSchema };
 
-export const targetTasks = {
+const targetTasks = {
   /** Fails unless this server can be a target at this address. */
   "iscsi-target.check": { input: z.strictObject({ address: ipAddressSchema }), result: nothing },
   /** On the disk's owner. An existing LUN of the same size is kept, with its data and, from protocol 14 on, its serial number. */
@@ -70,3 +71,9 @@ export const targetTasks = {
   },
   "iscsi-target.remove-lun": { input: z.strictObject(ofLun), result: nothing },
 } as const;
+
+export const targetProtocol = {
+  operations: targetOperations,
+  tasks: targetTasks,
+  report: targetReport,
+} as const satisfies FeatureProtocol;

@@ -5,6 +5,7 @@ import {
   hostSchema,
   publicKeySchema,
 } from "@/features/storage/snapshots/protocol";
+import type { FeatureProtocol } from "@/protocol/feature-protocol";
 import { cibIdSchema, idSchema, textSchema, typedNameSchema } from "@/protocol/names";
 import { newestFilesSchema } from "@/protocol/newest-files";
 import { operationEntry } from "@/protocol/operation-entry";
@@ -67,7 +68,7 @@ export const filesTermSchema = z.strictObject({
 export type FilesTerm = z.infer<typeof filesTermSchema>;
 
 /** In a server's report: the time of the newest complete copy on each standby disk that it has mounted. */
-export const remoteSiteReport = {
+const remoteSiteReport = {
   receivedCopies: z.array(z.strictObject({ resource: z.string(), at: z.number() })).optional(),
   keptSiteFiles: z.array(keptFilesSchema.extend({ resource: z.string() })).optional(),
   siteFiles: z.array(filesTermSchema.extend({ resource: z.string() })).optional(),
@@ -84,9 +85,6 @@ const remoteLinkSchema = linkSchema.omit({ peers: true }).extend({
     .describe("this site's own files, from when the other site's were chosen"),
 });
 export type RemoteLink = z.infer<typeof remoteLinkSchema>;
-export const remoteSiteState = { remoteLinks: z.array(remoteLinkSchema).default([]) } as const;
-export const remoteSiteAttention = { "remote-site-behind": "fence-device-untested" } as const;
-export const remoteSiteRemedies = [z.strictObject({ do: z.literal("choose-site") })] as const;
 
 const resource = cibIdSchema.describe("mounts the disk");
 const ofDisk = { id: idSchema, clusterId: idSchema, resource };
@@ -148,7 +146,7 @@ export const remoteSiteOperations = [
   }),
 ] as const;
 
-export const remoteSiteApi = {
+const remoteSiteApi = {
   /** The files that were changed last on this site's disk, without the copies that it has received. Changes nothing. */
   readNewestSiteFiles: {
     audit: "run.read",
@@ -210,3 +208,13 @@ export const remoteSiteTasks = {
     result: nothing,
   },
 } as const;
+
+export const remoteSiteProtocol = {
+  api: remoteSiteApi,
+  operations: remoteSiteOperations,
+  tasks: remoteSiteTasks,
+  report: remoteSiteReport,
+  state: { remoteLinks: z.array(remoteLinkSchema).default([]) },
+  attention: { "remote-site-behind": "fence-device-untested" },
+  remedies: [z.strictObject({ do: z.literal("choose-site") })],
+} as const satisfies FeatureProtocol;

@@ -1,9 +1,17 @@
 import { z } from "zod";
 import {
+  newDiskOperations,
+  newDiskPackages,
+  newDiskTasks,
+} from "@/features/storage/replicated-disks/protocol-new-disk";
+import {
   copySetupSchema,
   roomSchema,
+  upkeepOperations,
+  upkeepTasks,
   volumeDetailsSchema,
 } from "@/features/storage/replicated-disks/protocol-upkeep";
+import type { FeatureProtocol } from "@/protocol/feature-protocol";
 import { cibIdSchema, idSchema, nodeNameSchema, textSchema } from "@/protocol/names";
 import { newestFilesSchema } from "@/protocol/newest-files";
 import { operationEntry } from "@/protocol/operation-entry";
@@ -67,7 +75,7 @@ const drbdCopySchema = z.strictObject({
 export type DrbdCopy = z.infer<typeof drbdCopySchema>;
 
 /** In a server's report. null: DRBD does not run here; missing from an agent that does not look. */
-export const drbdReport = {
+const drbdReport = {
   drbd: z.array(drbdVolumeSchema).max(1000).nullable().optional(),
   drbdCopies: z.array(drbdCopySchema).max(1000).optional(),
 } as const;
@@ -144,8 +152,6 @@ export const replicatedDiskSchema = z.strictObject({
 });
 export type ReplicatedDisk = z.infer<typeof replicatedDiskSchema>;
 
-export const replicatedDiskState = { replicatedDisks: z.array(replicatedDiskSchema).default([]) } as const;
-
 /**
  * DRBD's fencing handler adds a constraint with such an id when a node loses the connection, so that its old data is not
  * used, and removes it when the data is complete again.
@@ -167,7 +173,7 @@ export const replicatedDiskRemedies = [
   z.strictObject({ do: z.literal("replace-disk"), resource: z.string() }),
 ] as const;
 
-export const replicatedDiskOperations = [
+const replicatedDiskOperations = [
   /** Keeps the data of this node, and overwrites the other copies with it as soon as they are connected. */
   operationEntry({
     request: z.strictObject({
@@ -201,7 +207,7 @@ const copyContentSchema = z.strictObject({
 });
 export type CopyContent = z.infer<typeof copyContentSchema>;
 
-export const replicatedDiskApi = {
+const replicatedDiskApi = {
   /** How far the devices below a replicated disk can grow. `room` is null if the node's agent is too old to enlarge them. */
   readDiskRoom: {
     audit: "run.read",
@@ -224,7 +230,7 @@ export const replicatedDiskApi = {
   },
 } as const;
 
-export const replicatedDiskTasks = {
+const replicatedDiskTasks = {
   /** Makes this server's copy the valid one, and connects to the others. */
   "drbd.keep-data": { input: z.strictObject({ drbd: drbdNameSchema }), result: z.strictObject({}) },
   /** Gives this server's copy up and gets the data of the peer. Refused while the copy is in use here. */
@@ -256,3 +262,15 @@ export const replicatedDiskTasks = {
   /** Takes an LVM snapshot of the volume below this server's copy. */
   "drbd.snapshot-copy": { input: z.strictObject({ drbd: drbdNameSchema }), result: z.strictObject({}) },
 } as const;
+
+export const replicatedDiskProtocol = {
+  api: replicatedDiskApi,
+  operations: [...replicatedDiskOperations, ...newDiskOperations, ...upkeepOperations],
+  tasks: { ...replicatedDiskTasks, ...newDiskTasks, ...upkeepTasks },
+  packages: newDiskPackages,
+  report: drbdReport,
+  state: { replicatedDisks: z.array(replicatedDiskSchema).default([]) },
+  attention: replicatedDiskAttention,
+  remedies: replicatedDiskRemedies,
+  temporaryConstraints: DRBD_CONSTRAINT,
+} as const satisfies FeatureProtocol;

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { devicePathSchema, mountPointSchema, newDiskFields } from "@/protocol/disk-paths";
+import type { FeatureProtocol } from "@/protocol/feature-protocol";
 import { fileSystemSchema } from "@/protocol/file-system";
 import { chapSchema, iscsiNameSchema } from "@/protocol/iscsi-names";
 import { idSchema, ipAddressSchema, objectNameSchema } from "@/protocol/names";
@@ -10,7 +11,7 @@ import { undoFields } from "@/protocol/unfinished-disk";
 export const RESERVE_MAX_PERCENT = 80;
 /** The logical volume of a disk that the console created. */
 export const VOLUME = "data";
-export const sharedDiskPackages = [
+const sharedDiskPackages = [
   "open-iscsi",
   "lvm2",
   "thin-provisioning-tools",
@@ -48,7 +49,7 @@ const sessionSchema = z.strictObject({
 export type IscsiSession = z.infer<typeof sessionSchema>;
 
 /** In a server's report. null: it has no iSCSI initiator; missing: an older agent. */
-export const iscsiReport = {
+const iscsiReport = {
   iscsi: z
     .strictObject({ initiator: z.string().max(300), sessions: z.array(sessionSchema) })
     .nullable()
@@ -70,12 +71,10 @@ const sharedDiskSchema = z.strictObject({
   ),
 });
 export type SharedDisk = z.infer<typeof sharedDiskSchema>;
-export const sharedDiskState = { sharedDisks: z.array(sharedDiskSchema).default([]) } as const;
-export const sharedDiskAttention = { "disk-unreachable": "node-down" } as const;
 
 const ofCluster = { id: idSchema, clusterId: idSchema };
 
-export const sharedDiskOperations = [
+const sharedDiskOperations = [
   /** Logs all nodes in to a target, now and at every boot. */
   operationEntry({
     request: z.strictObject({
@@ -137,7 +136,7 @@ const ofTarget = z.strictObject({ target: iscsiNameSchema });
 const ofDisk = { name: objectNameSchema, device: devicePathSchema };
 const ofFormat = { ...ofDisk, layout, reservePercent, fileSystem: fileSystemSchema };
 
-export const sharedDiskTasks = {
+const sharedDiskTasks = {
   /** Starts the initiator. */
   "iscsi.start": { input: nothing, result: z.strictObject({ initiator: z.string() }) },
   "iscsi.discover": {
@@ -173,3 +172,12 @@ export const sharedDiskTasks = {
   /** Fails unless the array offers the persistent reservations that fence_scsi uses. Changes nothing. */
   "shared-disk.check-reservations": { input: z.strictObject({ device: devicePathSchema }), result: nothing },
 } as const;
+
+export const sharedDiskProtocol = {
+  operations: sharedDiskOperations,
+  tasks: sharedDiskTasks,
+  packages: sharedDiskPackages,
+  report: iscsiReport,
+  state: { sharedDisks: z.array(sharedDiskSchema).default([]) },
+  attention: { "disk-unreachable": "node-down" },
+} as const satisfies FeatureProtocol;

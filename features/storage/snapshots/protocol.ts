@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { mountPointSchema } from "@/protocol/disk-paths";
+import type { FeatureProtocol } from "@/protocol/feature-protocol";
 import { cibIdSchema, idSchema, ipAddressSchema, nodeNameSchema, textSchema } from "@/protocol/names";
 import { operationEntry } from "@/protocol/operation-entry";
 import { type Phrase, problemSchema } from "@/protocol/problem";
@@ -139,7 +140,7 @@ export const lastRunSchema = z.strictObject({
 export type LastRun = z.infer<typeof lastRunSchema>;
 
 /** In a server's report. Missing: its disks do not answer, or an older agent. `store` null: no snapshots are possible here now. */
-export const snapshotReport = {
+const snapshotReport = {
   snapshots: z
     .array(
       z.strictObject({ resource: z.string(), store: storeSchema.nullable(), runs: z.array(lastRunSchema) }),
@@ -157,12 +158,11 @@ const snapshotDiskSchema = z.strictObject({
   runs: z.array(lastRunSchema),
 });
 export type SnapshotDisk = z.infer<typeof snapshotDiskSchema>;
-export const snapshotState = { snapshotDisks: z.array(snapshotDiskSchema).default([]) } as const;
-export const snapshotAttention = {
+const snapshotAttention = {
   "half-restored": "fence-device-untested",
   "snapshots-at-risk": "fence-device-untested",
 } as const;
-export const snapshotRemedies = [
+const snapshotRemedies = [
   z.strictObject({ do: z.literal("finish-rollback"), resource: z.string() }),
   z.strictObject({ do: z.literal("enlarge-snapshot"), resource: z.string() }),
 ] as const;
@@ -282,3 +282,13 @@ export const isBehind = (run: LastRun, intervalMs: number | null, now: number): 
 
 export const causesOf = ({ problem }: LastRun): Phrase[] =>
   problem ? [{ code: problem.code, params: problem.params, fallback: problem.message }] : [];
+
+export const snapshotProtocol = {
+  operations: snapshotOperations,
+  tasks: snapshotTasks,
+  packages: snapshotPackages,
+  report: snapshotReport,
+  state: { snapshotDisks: z.array(snapshotDiskSchema).default([]) },
+  attention: snapshotAttention,
+  remedies: snapshotRemedies,
+} as const satisfies FeatureProtocol;

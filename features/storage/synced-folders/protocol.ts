@@ -11,6 +11,7 @@ import {
   safetyTasks,
   transferSchema,
 } from "@/features/storage/synced-folders/protocol-safety";
+import type { FeatureProtocol } from "@/protocol/feature-protocol";
 import { cibIdSchema, idSchema, ipAddressSchema, nodeNameSchema, textSchema } from "@/protocol/names";
 import { operationEntry } from "@/protocol/operation-entry";
 import { phraseSchema } from "@/protocol/problem";
@@ -112,7 +113,7 @@ const conflictsSchema = z.strictObject({
   newest: z.array(z.string()).describe("empty in the API: operators get the names from `listFolderVersions`"),
 });
 
-export const folderReport = {
+const folderReport = {
   /** `copies` is empty except on the active node. */
   syncedFolders: z
     .array(
@@ -160,18 +161,18 @@ const watchedPathSchema = z.strictObject({
   state: z.enum(["equal", "differs", "unknown"]),
 });
 export type WatchedPath = z.infer<typeof watchedPathSchema>;
-export const folderState = {
+const folderState = {
   syncedFolders: z.array(syncedFolderSchema).default([]),
   watchedPaths: z.array(watchedPathSchema).default([]),
 } as const;
-export const folderAttention = {
+const folderAttention = {
   "folder-waits": "fence-device-untested",
   "folder-asks": "fence-device-untested",
   "folder-behind": "fence-device-untested",
   "folder-conflicts": "fence-device-untested",
   "files-differ": "fence-device-untested",
 } as const;
-export const folderRemedies = [
+const folderRemedies = [
   z.strictObject({ do: z.literal("storage") }),
   z.strictObject({ do: z.literal("review-folder"), resource: z.string() }),
   z.strictObject({ do: z.literal("choose-folder-copy"), group: z.string() }),
@@ -260,7 +261,7 @@ export type Comparison = z.infer<typeof comparisonSchema>;
 /** For each of the two passes of a comparison. They read every file. */
 export const COMPARE_SECONDS = 600;
 
-export const folderApi = {
+const folderApi = {
   ...safetyApi,
   /** Compares a synchronised folder or a watched path on all nodes, by content, owner and rights. Changes nothing. */
   compareFolder: {
@@ -347,3 +348,15 @@ export const folderTasks = {
     result: z.strictObject({ entries: z.array(entrySchema) }),
   },
 } as const;
+
+export const folderProtocol = {
+  api: folderApi,
+  operations: folderOperations,
+  tasks: folderTasks,
+  packages: folderPackages,
+  report: folderReport,
+  state: folderState,
+  attention: folderAttention,
+  remedies: folderRemedies,
+  temporaryConstraints: PLACEMENT_PREFIX,
+} as const satisfies FeatureProtocol;

@@ -1,4 +1,4 @@
-import type { ApplicationKind } from "@/features/protocol";
+import type { ApplicationKind } from "@/protocol/application-kind";
 import type { ClusterState, NodeState } from "@/protocol/console-state";
 import type { Definition } from "@/protocol/definition";
 import { problemError } from "@/protocol/phrase";
