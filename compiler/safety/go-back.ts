@@ -14,6 +14,7 @@ import type { Constraint } from "@/protocol/cib-model/constraints";
 import { isNative } from "@/protocol/cib-model/native-part";
 import type { Resource } from "@/protocol/cib-model/resources";
 import type { Definition } from "@/protocol/definition";
+import { merged } from "@/protocol/feature-list";
 import { phrase } from "@/protocol/phrase";
 import type { Phrase } from "@/protocol/problem";
 
@@ -94,7 +95,7 @@ export function withFencingOf(now: Definition, wanted: Definition): Definition {
   const own = Object.entries(now.secretParameters).filter(([owner]) => ids.has(owner));
   return {
     ...kept,
-    ...fencingDecisions(now),
+    ...merged(fencingDecisions.map((decisionsOf) => decisionsOf(now))),
     secretParameters: Object.fromEntries([...others, ...own]),
     configuration: {
       ...configuration,

@@ -2,7 +2,7 @@ import { applicationsOf } from "@/compiler/applications/applications";
 import { applyEdits } from "@/compiler/editing/apply-edit";
 import { fencingState } from "@/compiler/editing/fencing-state";
 import { goBack } from "@/compiler/safety/go-back";
-import { featureOutcomes, withRequestedFolderLimits } from "@/features/compiler";
+import { featureOutcomes, requestForecasts } from "@/features/compiler";
 import type { Definition } from "@/protocol/definition";
 import type { OperationRequest, RequestOf } from "@/protocol/operation";
 import { toProblem } from "@/protocol/problem";
@@ -55,8 +55,8 @@ async function wantedBy(
   parts: DangerParts,
 ): Promise<Definition | null> {
   if (request.type === "configuration.change") return edited(now, request.edits);
-  if (request.type === "folder.synchronise") return withRequestedFolderLimits(now, request.settings);
-  if (request.type !== "configuration.revert") return null;
+  if (request.type !== "configuration.revert")
+    return requestForecasts.map((forecast) => forecast(now, request)).find((after) => after !== null) ?? null;
   try {
     return goBack(now, await parts.revision(request.clusterId, request.revision));
   } catch (thrown) {
