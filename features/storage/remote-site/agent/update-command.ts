@@ -1,23 +1,18 @@
 import { diskJobCommand } from "@/agent/disks/disk-job-command";
 import { isMounted } from "@/agent/disks/mounts";
-import type { ClusterDisk } from "@/compiler/editing/cluster-disks";
 import { readFilesTerm } from "@/features/storage/remote-site/agent/files-term";
 import { destinationOf, remoteSiteJob } from "@/features/storage/remote-site/protocol";
-import type { Destination } from "@/features/storage/snapshots/protocol";
+import { sendIfDue } from "@/features/storage/snapshots/agent/send-snapshot";
 import { problemError } from "@/protocol/phrase";
 
-/** Snapshots are another feature, so their transfer is handed in. */
-export const remoteSiteCommand = (
-  sendIfDue: (disk: ClusterDisk, destination: Destination, everyMinutes: number) => Promise<void>,
-) =>
-  diskJobCommand(
-    remoteSiteJob,
-    "copies the disks that are due to their standby sites",
-    async (disk, link) => {
-      if (link.role !== "active") return;
-      // Files from before a switch must not replace the copies of later ones.
-      if ((await isMounted(disk)) && (await readFilesTerm(disk, link.id))?.role === "standby")
-        throw problemError({ code: "site.files-superseded" });
-      await sendIfDue(disk, destinationOf(link), link.everyMinutes);
-    },
-  );
+export const remoteSiteCommand = diskJobCommand(
+  remoteSiteJob,
+  "copies the disks that are due to their standby sites",
+  async (disk, link) => {
+    if (link.role !== "active") return;
+    // Files from before a switch must not replace the copies of later ones.
+    if ((await isMounted(disk)) && (await readFilesTerm(disk, link.id))?.role === "standby")
+      throw problemError({ code: "site.files-superseded" });
+    await sendIfDue(disk, destinationOf(link), link.everyMinutes);
+  },
+);

@@ -1,0 +1,17 @@
+import type { FeatureAgent } from "@/agent/feature-agent";
+import { checkNode } from "@/features/application-templates/agent/check-node";
+import { checkSsh } from "@/features/application-templates/agent/check-ssh";
+import { readBindings } from "@/features/application-templates/agent/read-bindings";
+import { readBootServices } from "@/features/application-templates/agent/read-boot-services";
+import { readConfiguration } from "@/features/application-templates/agent/read-configuration";
+
+export const applicationAgent = {
+  executors: {
+    "application.check-node": checkNode,
+    "application.read-bindings": readBindings,
+    "application.check-ssh": checkSsh,
+    "application.read-configuration": readConfiguration,
+  },
+  readers: { bootServices: { units: [], read: readBootServices } },
+  followers: { template: { nothing: "A template only adds resources." } },
+} as const satisfies FeatureAgent;

@@ -1,0 +1,18 @@
+import type { FeatureAgent } from "@/agent/feature-agent";
+import { readSiteFiles } from "@/features/storage/remote-site/agent/files-term";
+import { siteFollower } from "@/features/storage/remote-site/agent/follow-cluster";
+import { readKeptSiteFiles } from "@/features/storage/remote-site/agent/kept-files";
+import { readReceivedCopies } from "@/features/storage/remote-site/agent/received-copies";
+import { remoteSiteExecutors } from "@/features/storage/remote-site/agent/remote-site-tasks";
+import { remoteSiteCommand } from "@/features/storage/remote-site/agent/update-command";
+
+export const remoteSiteAgent = {
+  executors: remoteSiteExecutors,
+  readers: {
+    receivedCopies: { units: [], read: readReceivedCopies },
+    keptSiteFiles: { units: [], read: readKeptSiteFiles },
+    siteFiles: { units: [], read: readSiteFiles },
+  },
+  followers: { "remote-site": siteFollower },
+  commands: [remoteSiteCommand],
+} as const satisfies FeatureAgent;

@@ -1,0 +1,17 @@
+import type { FeatureAgent } from "@/agent/feature-agent";
+import { compareCommand } from "@/features/storage/replicated-disks/agent/compare-command";
+import { replicatedDiskExecutors } from "@/features/storage/replicated-disks/agent/data-tasks";
+import { newDiskExecutors } from "@/features/storage/replicated-disks/agent/disk-tasks";
+import { replicatedDiskFollower } from "@/features/storage/replicated-disks/agent/follow-cluster";
+import { guardCommand } from "@/features/storage/replicated-disks/agent/guard-command";
+import { readDrbdCopies } from "@/features/storage/replicated-disks/agent/read-copies";
+import { drbdService, readDrbd } from "@/features/storage/replicated-disks/agent/read-drbd";
+import { upkeepExecutors } from "@/features/storage/replicated-disks/agent/upkeep-tasks";
+
+export const replicatedDiskAgent = {
+  executors: { ...replicatedDiskExecutors, ...newDiskExecutors, ...upkeepExecutors },
+  readers: { drbd: { units: [], read: readDrbd }, drbdCopies: { units: [], read: readDrbdCopies } },
+  followers: { "replicated-disk": replicatedDiskFollower },
+  commands: [guardCommand, compareCommand],
+  sleepingService: drbdService,
+} as const satisfies FeatureAgent;
