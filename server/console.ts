@@ -12,7 +12,7 @@ import {
   featureOutages,
   featureRetention,
   featureSchedules,
-  startFeatures,
+  featureStarts,
 } from "@/features/server";
 import { Access } from "@/server/access/access";
 import type { AgentHub } from "@/server/agents/agent-hub";
@@ -299,8 +299,9 @@ export async function startConsole(
   };
   const handlers = refuseWhileFrozen(createHandlers(parts), database);
   toEnd(...startCatchUp({ ...parts, executorParts: clusterParts }, operationEnds));
-  for (const ending of await startFeatures(parts)) toEnd(...ending);
-  toEnd(...(await dropOrphanedSchedules(parts, featureSchedules(parts))));
+  for (const start of featureStarts) for (const ending of await start(parts)) toEnd(...ending);
+  const schedules = featureSchedules.map((schedulesOf) => schedulesOf(parts));
+  toEnd(...(await dropOrphanedSchedules(parts, schedules)));
   const screens = options.screens ? await createScreens(config, options.root) : noScreens;
   toEnd("screens", () => screens.close());
   const routes = createApiRoutes(

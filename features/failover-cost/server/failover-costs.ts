@@ -9,7 +9,7 @@ import type { FeatureParts } from "@/server/feature-parts";
 import type { Handlers } from "@/server/http/api-routes";
 
 /** The group of a resource, and the groups that must run on the same node. */
-type GroupsWith = (definition: Definition, resource: string) => { name: string }[];
+export type GroupsWith = (definition: Definition, resource: string) => { name: string }[];
 
 export const failoverCosts =
   ({ clusters }: Pick<FeatureParts, "clusters">, groupsWith: GroupsWith): ReadFailoverCosts =>

@@ -1,8 +1,8 @@
 import { groupsOf } from "@/compiler/editing/cluster-objects";
 import { conflictsOfPair, homesOf, pairsOf } from "@/features/planning/compiler/pairs";
+import { groupsWithoutRoom } from "@/features/planning/compiler/room";
 import { peakOfGroup } from "@/features/planning/model/standby-outlook";
 import { UseRecorder } from "@/features/planning/server/use-recorder";
-import type { Definition } from "@/protocol/definition";
 import { phrase } from "@/protocol/phrase";
 import type { FindTrouble, Trouble } from "@/server/attention/situation";
 import { type FeatureParts, oncePerConsole } from "@/server/feature-parts";
@@ -18,13 +18,7 @@ function recorderOf(parts: FeatureParts, clusterId: string): UseRecorder {
   return recorder;
 }
 
-/** Groups for which these nodes have no capacity, by the needs that an administrator entered. */
-type WithoutRoom = (definition: Definition, nodes: readonly string[]) => string[];
-
-export const standbyHandlers = (
-  parts: FeatureParts,
-  withoutRoom: WithoutRoom,
-): Pick<Handlers, "getMutualStandby"> => ({
+export const standbyHandlers = (parts: FeatureParts): Pick<Handlers, "getMutualStandby"> => ({
   async getMutualStandby({ params }) {
     const { id, definition } = parts.clusters.require(params.id);
     const recorder = recorderOf(parts, id);
@@ -36,7 +30,7 @@ export const standbyHandlers = (
       pairs: pairsOf(definition).map((pair) => {
         const groups = pair.map(({ name }) => name);
         const stopped = homesOf(pair).flatMap((node) =>
-          withoutRoom(definition, [node])
+          groupsWithoutRoom(definition, [node])
             .filter((group) => groups.includes(group))
             .map((group) => phrase("standby.no-room", { node, group })),
         );

@@ -84,5 +84,5 @@ export interface OperationKind<T extends OperationType> {
 
 /** Every type of operation. */
 export type OperationKinds = { [T in OperationType]: OperationKind<T> };
-/** Types that features add in features/server.ts. */
+/** Types that features add. */
 export type FeatureOperationKinds = Pick<OperationKinds, FeatureOperationType>;

@@ -1,0 +1,13 @@
+import { addingOperations } from "@/features/application-templates/server/add-application";
+import { applicationHandlers } from "@/features/application-templates/server/application-handlers";
+import { creatingOperations } from "@/features/application-templates/server/create-application";
+import { templateLifecycle } from "@/features/application-templates/server/lifecycle";
+import { startsAtBoot } from "@/features/application-templates/server/starts-at-boot";
+import type { FeatureServer } from "@/server/feature-server";
+
+export const applicationServer = {
+  handlers: applicationHandlers,
+  operations: () => ({ ...addingOperations, ...creatingOperations }),
+  troubles: [startsAtBoot],
+  lifecycles: { template: templateLifecycle },
+} as const satisfies FeatureServer;

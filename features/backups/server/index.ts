@@ -1,0 +1,7 @@
+import { backupHandlers, startBackups } from "@/features/backups/server/backups";
+import type { FeatureServer } from "@/server/feature-server";
+
+export const backupServer = {
+  handlers: backupHandlers,
+  start: startBackups,
+} as const satisfies FeatureServer;

@@ -1,0 +1,25 @@
+import { patchingOperations } from "@/features/patching/server/patching-operations";
+import { plannedUpdates } from "@/features/patching/server/planned-updates";
+import { patchingHandlers } from "@/features/patching/server/update-check";
+import {
+  deleteUpdateWindow,
+  scheduledUpdateTimes,
+  startPatching,
+  updateWindowHandlers,
+} from "@/features/patching/server/update-window";
+import type { FeatureParts } from "@/server/feature-parts";
+import type { FeatureServer } from "@/server/feature-server";
+
+export const patchingServer = {
+  handlers: (parts) => ({ ...patchingHandlers(parts), ...updateWindowHandlers(parts) }),
+  operations: patchingOperations,
+  start: startPatching,
+  schedules: plannedUpdates,
+  deleteWithCluster: deleteUpdateWindow,
+  provides: {
+    scheduledUpdates:
+      ({ database }: FeatureParts) =>
+      (clusterId: string, period: { from: number; to: number }) =>
+        scheduledUpdateTimes(database, clusterId, period),
+  },
+} as const satisfies FeatureServer;

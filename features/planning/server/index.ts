@@ -1,0 +1,26 @@
+import { conflictHandlers } from "@/features/planning/server/conflict-handlers";
+import { groupRuleHandlers } from "@/features/planning/server/group-rule-handlers";
+import { standbyHandlers, startMutualStandby } from "@/features/planning/server/mutual-standby";
+import { capacitySettings, noCapacity, priorityHandlers } from "@/features/planning/server/priorities";
+import {
+  deleteScheduledMoves,
+  plannedMoves,
+  scheduledMoveHandlers,
+  startScheduledMoves,
+} from "@/features/planning/server/scheduled-moves";
+import type { FeatureServer } from "@/server/feature-server";
+
+export const planningServer = {
+  handlers: (parts) => ({
+    ...priorityHandlers(parts),
+    ...standbyHandlers(parts),
+    ...conflictHandlers(parts),
+    ...groupRuleHandlers(parts),
+    ...scheduledMoveHandlers(parts),
+  }),
+  start: (parts) => [...startMutualStandby(parts), ...startScheduledMoves(parts)],
+  schedules: plannedMoves,
+  troubles: [noCapacity],
+  nodeSettings: capacitySettings,
+  deleteWithCluster: deleteScheduledMoves,
+} as const satisfies FeatureServer;

@@ -1,0 +1,7 @@
+import { storageOperations } from "@/features/storage/disks/server/rescan-disks";
+import { undoSetUpOperations } from "@/features/storage/disks/server/undo-set-up";
+import type { FeatureServer } from "@/server/feature-server";
+
+export const storageServer = {
+  operations: (parts) => ({ ...storageOperations(parts), ...undoSetUpOperations(parts) }),
+} as const satisfies FeatureServer;

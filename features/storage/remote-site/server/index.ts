@@ -1,0 +1,14 @@
+import { siteLifecycle } from "@/features/storage/remote-site/server/lifecycle";
+import { remoteSiteOperations } from "@/features/storage/remote-site/server/remote-site-operations";
+import { remoteLinksPart } from "@/features/storage/remote-site/server/remote-site-state";
+import { watchRemoteSites } from "@/features/storage/remote-site/server/remote-site-troubles";
+import { siteHandlers } from "@/features/storage/remote-site/server/site-handlers";
+import type { FeatureServer } from "@/server/feature-server";
+
+export const remoteSiteServer = {
+  handlers: siteHandlers,
+  operations: remoteSiteOperations,
+  start: watchRemoteSites,
+  states: { remoteLinks: remoteLinksPart },
+  lifecycles: { "remote-site": siteLifecycle },
+} as const satisfies FeatureServer;

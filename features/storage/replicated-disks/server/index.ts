@@ -1,0 +1,27 @@
+import { requireUnusedDisks } from "@/features/storage/disks/server/require-unused-disks";
+import { requireNoInitiators } from "@/features/storage/iscsi-target/server/require-no-initiators";
+import { groupsOnDisk } from "@/features/storage/replicated-disks/model/drbd-resources";
+import { copyHandlers } from "@/features/storage/replicated-disks/server/copy-handlers";
+import { replicatedDiskOperations } from "@/features/storage/replicated-disks/server/data-operations";
+import { deleteDiskOperations } from "@/features/storage/replicated-disks/server/delete-disk";
+import { diskNotProtected } from "@/features/storage/replicated-disks/server/disk-not-protected";
+import { replicatedDiskLifecycle } from "@/features/storage/replicated-disks/server/lifecycle";
+import { newDiskOperations } from "@/features/storage/replicated-disks/server/new-disk";
+import { replicatedDisksPart } from "@/features/storage/replicated-disks/server/replicated-disk-state";
+import { shortTimeouts } from "@/features/storage/replicated-disks/server/short-timeouts";
+import { upkeepOperations } from "@/features/storage/replicated-disks/server/upkeep-operations";
+import type { FeatureServer } from "@/server/feature-server";
+
+export const replicatedDiskServer = {
+  handlers: copyHandlers,
+  operations: (parts) => ({
+    ...replicatedDiskOperations(parts, requireNoInitiators),
+    ...newDiskOperations(parts, requireUnusedDisks),
+    ...deleteDiskOperations,
+    ...upkeepOperations(parts, requireUnusedDisks),
+  }),
+  states: { replicatedDisks: replicatedDisksPart },
+  troubles: [diskNotProtected, shortTimeouts],
+  lifecycles: { "replicated-disk": replicatedDiskLifecycle },
+  provides: { groupsOnDisk },
+} as const satisfies FeatureServer;
