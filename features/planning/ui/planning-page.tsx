@@ -6,15 +6,26 @@ import { useCluster } from "@/components/console/use-console";
 import { addressOf } from "@/components/place/place";
 import { Link } from "@/components/ui/link";
 import { type PlanningTab, planningTabs } from "@/features/planning/page";
+import { ConflictList } from "@/features/planning/ui/conflict-list";
+import { DependencyMap } from "@/features/planning/ui/dependency-map";
+import { PriorityTables } from "@/features/planning/ui/priority-tables";
+import { ScheduledMoveList } from "@/features/planning/ui/scheduled-move-list";
+import { StandbyPairs } from "@/features/planning/ui/standby-pairs";
 import type { ClusterState } from "@/protocol/console-state";
 
-interface Props {
-  clusterId: string;
-  tab?: PlanningTab;
-  tabs: Record<PlanningTab, ComponentType<{ cluster: ClusterState }>>;
-}
+const tabs: Record<PlanningTab, ComponentType<{ cluster: ClusterState }>> = {
+  "mutual-standby": StandbyPairs,
+  priorities: PriorityTables,
+  dependencies: ({ cluster }: { cluster: ClusterState }) => (
+    <>
+      <ConflictList cluster={cluster} />
+      <DependencyMap cluster={cluster} />
+    </>
+  ),
+  "scheduled-moves": ScheduledMoveList,
+};
 
-export function PlanningPage({ clusterId, tab = planningTabs[0], tabs }: Props) {
+export function PlanningPage({ clusterId, tab = planningTabs[0] }: { clusterId: string; tab?: PlanningTab }) {
   const t = useTranslations("planning");
   const cluster = useCluster(clusterId);
   if (!cluster) return null;

@@ -1,0 +1,7 @@
+import type { FeatureUi } from "@/components/feature-ui";
+import { Siren } from "lucide-react";
+import { drillVerbs } from "@/features/drills/ui/drill-verbs";
+
+export const drillUi = {
+verbs: drillVerbs, pages: { drills: () => import("@/features/drills/ui/drills-page").then((m) => m.DrillsPage) }, pageIcons: { drills: Siren },
+} as const satisfies FeatureUi;

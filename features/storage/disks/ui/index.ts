@@ -1,0 +1,7 @@
+import type { FeatureUi } from "@/components/feature-ui";
+import { HardDrive } from "lucide-react";
+import { storageVerbs } from "@/features/storage/disks/ui/storage-verbs";
+
+export const storageUi = {
+verbs: storageVerbs, pageIcons: { storage: HardDrive },
+} as const satisfies FeatureUi;
