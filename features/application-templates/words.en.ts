@@ -155,3 +155,9 @@ export const applicationOperationTypes = {
   "application/add": "Add application",
   "application/create": "Create application",
 };
+
+export const applicationWords = {
+  screens: { application },
+  phrases: applicationPhrases,
+  operations: applicationOperationTypes,
+} as const;

@@ -5,7 +5,7 @@ import type {
 } from "@/features/application-templates/words.en";
 
 /** Chinese texts of Configure Application. */
-export const application: typeof en = {
+const application: typeof en = {
   title: "在 {name} 上配置应用程序",
   create: "创建",
   search: "搜索应用程序",
@@ -105,7 +105,7 @@ export const application: typeof en = {
 };
 
 /** Sentences about what a node lacks. */
-export const applicationPhrases: Record<keyof typeof enPhrases, string> = {
+const applicationPhrases: Record<keyof typeof enPhrases, string> = {
   "revised.application-added": "向 {group} 添加了 {names}",
   "revised.application-created": "创建了 {names}",
   "field.unit.invalid": "必须是 systemd 单元的名称，例如 `nginx.service`",
@@ -144,7 +144,13 @@ export const applicationPhrases: Record<keyof typeof enPhrases, string> = {
     "{node} 上的 Tomcat 只能在自己的地址上使用 80 端口。请在 `/etc/tomcat10/server.xml` 中为 HTTP 连接器设置以下属性：{attributes}",
 };
 
-export const applicationOperationTypes: typeof enOperationTypes = {
+const applicationOperationTypes: typeof enOperationTypes = {
   "application/add": "添加应用程序",
   "application/create": "创建应用程序",
+};
+
+export const applicationWords = {
+  screens: { application },
+  phrases: applicationPhrases,
+  operations: applicationOperationTypes,
 };

@@ -81,3 +81,11 @@ export const availabilityPages = { availability: "Availability" };
 export const availabilityRemedies = { availability: "Show Availability" };
 
 export const availabilityActions = { "service-check/change": "Change an availability check" };
+
+export const availabilityWords = {
+  screens: { availability },
+  phrases: availabilityPhrases,
+  remedies: availabilityRemedies,
+  pages: availabilityPages,
+  audit: availabilityActions,
+} as const;

@@ -1,7 +1,7 @@
 import type * as en from "@/features/availability/words.en";
 
 /** Chinese texts about the availability of services. */
-export const availability: typeof en.availability = {
+const availability: typeof en.availability = {
   verbs: { availability: "可用性" },
   title: "{name} 的可用性",
   unit: { day: "日", month: "月", year: "年" },
@@ -66,16 +66,24 @@ export const availability: typeof en.availability = {
   },
 };
 
-export const availabilityPhrases: Record<keyof typeof en.availabilityPhrases, string> = {
+const availabilityPhrases: Record<keyof typeof en.availabilityPhrases, string> = {
   "attention.service-silent": "{group} 已联机，但 {target} 不响应控制台的探测。客户端可能无法使用该服务。",
   "field.period.invalid": "必须是年、月或日，例如 2026、2026-12 或 2026-12-25",
   "field.url-path.invalid": "必须是经过 URL 编码且不超过 500 个字符的路径，例如 `/health`",
 };
 
-export const availabilityPages: typeof en.availabilityPages = { availability: "可用性" };
+const availabilityPages: typeof en.availabilityPages = { availability: "可用性" };
 
-export const availabilityRemedies: typeof en.availabilityRemedies = { availability: "查看可用性" };
+const availabilityRemedies: typeof en.availabilityRemedies = { availability: "查看可用性" };
 
-export const availabilityActions: typeof en.availabilityActions = {
+const availabilityActions: typeof en.availabilityActions = {
   "service-check/change": "更改可用性探测",
+};
+
+export const availabilityWords = {
+  screens: { availability },
+  phrases: availabilityPhrases,
+  remedies: availabilityRemedies,
+  pages: availabilityPages,
+  audit: availabilityActions,
 };

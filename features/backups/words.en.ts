@@ -104,3 +104,11 @@ export const backupActions = {
   "backup/start": "Back up the console",
   "backup/change-plan": "Change the backup settings",
 };
+
+export const backupWords = {
+  screens: { backups },
+  phrases: backupPhrases,
+  settings: backupSettings,
+  pages: backupPages,
+  audit: backupActions,
+} as const;

@@ -1,6 +1,6 @@
 import type { backups as en, backupPhrases as enPhrases } from "@/features/backups/words.en";
 
-export const backups: typeof en = {
+const backups: typeof en = {
   verbs: { backups: "备份" },
   title: "备份",
   about: "本控制台的备份，包含数据库、密钥和证书。群集的运行不依赖这些备份。",
@@ -58,7 +58,7 @@ export const backups: typeof en = {
   },
 };
 
-export const backupPhrases: Record<keyof typeof enPhrases, string> = {
+const backupPhrases: Record<keyof typeof enPhrases, string> = {
   "attention.backup-failed": "控制台最近一次备份失败。",
   "attention.backup-overdue": "控制台未按计划进行备份。",
   "field.backup.store-address": "必须是类似 `https://s3.example.com` 的地址",
@@ -86,11 +86,19 @@ export const backupPhrases: Record<keyof typeof enPhrases, string> = {
   "backup.running": "已有备份正在进行。",
 };
 
-export const backupPages = { backups: "备份" };
+const backupPages = { backups: "备份" };
 
-export const backupSettings = { backups: "打开备份页面" };
+const backupSettings = { backups: "打开备份页面" };
 
-export const backupActions = {
+const backupActions = {
   "backup/start": "备份控制台",
   "backup/change-plan": "更改备份设置",
+};
+
+export const backupWords = {
+  screens: { backups },
+  phrases: backupPhrases,
+  settings: backupSettings,
+  pages: backupPages,
+  audit: backupActions,
 };

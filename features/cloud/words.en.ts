@@ -157,3 +157,8 @@ export const cloudPhrases = {
   "attention.cloud-drain":
     "If another node can take over, the console drains this one up to {minutes} min before, and resumes it afterwards.",
 } as const;
+
+export const cloudWords = {
+  screens: { cloud },
+  phrases: cloudPhrases,
+} as const;

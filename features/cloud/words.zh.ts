@@ -1,7 +1,7 @@
 import type * as en from "@/features/cloud/words.en";
 
 /** Chinese texts about clusters in a cloud. */
-export const cloud: typeof en.cloud = {
+const cloud: typeof en.cloud = {
   choice: {
     question: "服务器在哪里运行？",
     hint: "在云上，虚拟 IP 的切换和节点隔离通过云厂商的 API 完成。",
@@ -77,7 +77,7 @@ export const cloud: typeof en.cloud = {
   },
 };
 
-export const cloudPhrases: Record<keyof typeof en.cloudPhrases, string> = {
+const cloudPhrases: Record<keyof typeof en.cloudPhrases, string> = {
   "step.check-cloud": "从 {node} 检查实例、权限和虚拟 IP 网段",
   "check.cloud-rights": "云厂商权限",
   "check.cloud-rights.unverified": "以下权限只有实际使用时才能验证：{rights}。请通过移动组和隔离节点来测试。",
@@ -136,4 +136,9 @@ export const cloudPhrases: Record<keyof typeof en.cloudPhrases, string> = {
   "attention.cloud-maintenance-now": "云厂商正在开始维护 {node}（{kind}）。",
   "attention.cloud-drain":
     "如有其他节点可以接管，控制台最早提前 {minutes} 分钟排空该节点，并在维护结束后将其恢复。",
+};
+
+export const cloudWords = {
+  screens: { cloud },
+  phrases: cloudPhrases,
 };

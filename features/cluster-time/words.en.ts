@@ -144,3 +144,12 @@ export const timeSettings = { time: "Set Cluster Time…" };
 
 /** What its edit changes. */
 export const timeEditNames = { "set-time": "cluster time" };
+
+export const timeWords = {
+  screens: { time },
+  phrases: timePhrases,
+  operations: timeOperationTypes,
+  confirmations: timeConfirmations,
+  settings: timeSettings,
+  edits: timeEditNames,
+} as const;

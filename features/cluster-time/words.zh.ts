@@ -1,6 +1,6 @@
 import type { timePhrases as phrases } from "@/features/cluster-time/words.en";
 
-export const time = {
+const time = {
   title: "{cluster} 的群集时间",
   verbs: { "cluster-time": "群集时间…", "set-clock": "校准时钟…" },
   question: {
@@ -75,7 +75,7 @@ export const time = {
   },
 };
 
-export const timePhrases: Record<keyof typeof phrases, string> = {
+const timePhrases: Record<keyof typeof phrases, string> = {
   "revision-subject.set-time": "群集时间",
   "attention.clock-ahead": "{node} 的时钟比其他节点快 {seconds} 秒。证书可能失效，日志顺序也会错乱。",
   "attention.clock-behind": "{node} 的时钟比其他节点慢 {seconds} 秒。证书可能失效，日志顺序也会错乱。",
@@ -121,12 +121,21 @@ export const timePhrases: Record<keyof typeof phrases, string> = {
   "task.time.keep.follow": "正在等待 chrony 与时间源同步",
 };
 
-export const timeOperationTypes = { "node/set-clock": "校准时钟" };
-export const timeConfirmations = {
+const timeOperationTypes = { "node/set-clock": "校准时钟" };
+const timeConfirmations = {
   "node/set-clock": "chrony 将一次性校正 {subject} 的时钟。服务继续运行，但其日志中的时间戳会跳变。",
 };
 
 /** Button of the attention item that a clock is wrong. */
-export const timeSettings = { time: "设置群集时间…" };
+const timeSettings = { time: "设置群集时间…" };
 
-export const timeEditNames = { "set-time": "群集时间" };
+const timeEditNames = { "set-time": "群集时间" };
+
+export const timeWords = {
+  screens: { time },
+  phrases: timePhrases,
+  operations: timeOperationTypes,
+  confirmations: timeConfirmations,
+  settings: timeSettings,
+  edits: timeEditNames,
+};

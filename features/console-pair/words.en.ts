@@ -55,3 +55,9 @@ export const consolePairPhrases = {
 } as const;
 
 export const consolePairOperationTypes = { "cluster/move-console": "Move console" };
+
+export const consolePairWords = {
+  screens: { consolePair },
+  phrases: consolePairPhrases,
+  operations: consolePairOperationTypes,
+} as const;

@@ -1,6 +1,6 @@
 import type * as en from "@/features/console-pair/words.en";
 
-export const consolePair: typeof en.consolePair = {
+const consolePair: typeof en.consolePair = {
   verbs: { "move-console": "将控制台迁移到此群集…" },
   title: "将控制台迁移到 {name}",
   action: "迁移控制台",
@@ -25,7 +25,7 @@ export const consolePair: typeof en.consolePair = {
   open: "打开 {url}",
 };
 
-export const consolePairPhrases: Record<keyof typeof en.consolePairPhrases, string> = {
+const consolePairPhrases: Record<keyof typeof en.consolePairPhrases, string> = {
   "step.check-console": "检查 {node} 上控制台的软件包和设置",
   "step.announce-console": "将新地址通知所有服务器",
   "step.send-console": "将数据复制到群集磁盘",
@@ -48,4 +48,10 @@ export const consolePairPhrases: Record<keyof typeof en.consolePairPhrases, stri
   "console-pair.no-disk": "{directory} 上没有挂载磁盘，故障转移后数据将会丢失。请为该组添加磁盘。",
 };
 
-export const consolePairOperationTypes = { "cluster/move-console": "迁移控制台" };
+const consolePairOperationTypes = { "cluster/move-console": "迁移控制台" };
+
+export const consolePairWords = {
+  screens: { consolePair },
+  phrases: consolePairPhrases,
+  operations: consolePairOperationTypes,
+};

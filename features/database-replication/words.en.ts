@@ -346,3 +346,10 @@ export const databaseRemedies = {
   "copy-database": databases.verbs["copy-database"],
   "release-database-log": databases.verbs["release-database-log"],
 };
+
+export const databaseWords = {
+  screens: { databases },
+  phrases: databasePhrases,
+  operations: databaseOperationTypes,
+  remedies: databaseRemedies,
+} as const;

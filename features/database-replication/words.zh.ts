@@ -1,7 +1,7 @@
 import type * as en from "@/features/database-replication/words.en";
 
 /** Chinese texts about replicated databases. */
-export const databases: typeof en.databases = {
+const databases: typeof en.databases = {
   verbs: {
     "new-database": "新建复制数据库…",
     "switch-database": "数据库主备切换…",
@@ -129,7 +129,7 @@ export const databases: typeof en.databases = {
   },
 };
 
-export const databasePhrases: typeof en.databasePhrases = {
+const databasePhrases: typeof en.databasePhrases = {
   "revised.database-created": "创建了复制数据库 {name}",
   "revised.database-deleted": "删除了复制数据库 {name}",
   "commands.none-standby": "pcs 和 crm 没有对应的命令：该节点需要复制的设置和密码。",
@@ -285,7 +285,7 @@ export const databasePhrases: typeof en.databasePhrases = {
   "replication.copy-idle": "{node} 未在复制。该节点在线且数据库有主库后，复制会自动开始。",
 };
 
-export const databaseOperationTypes: typeof en.databaseOperationTypes = {
+const databaseOperationTypes: typeof en.databaseOperationTypes = {
   "database/create": "配置数据库复制",
   "database/add-standby": "添加备库",
   "database/delete": "移除数据库复制",
@@ -295,10 +295,17 @@ export const databaseOperationTypes: typeof en.databaseOperationTypes = {
   "database/release-log": "释放保留的日志",
 };
 
-export const databaseRemedies = {
+const databaseRemedies = {
   "promote-database": databases.verbs["promote-database"],
   "add-standby": databases.verbs["add-standby"],
   "repair-database": databases.verbs["repair-database"],
   "copy-database": databases.verbs["copy-database"],
   "release-database-log": databases.verbs["release-database-log"],
+};
+
+export const databaseWords = {
+  screens: { databases },
+  phrases: databasePhrases,
+  operations: databaseOperationTypes,
+  remedies: databaseRemedies,
 };

@@ -64,3 +64,9 @@ export const definitionFilePhrases = {
 } as const;
 
 export const definitionFileOperationTypes = { "definition/import": "Import definition" };
+
+export const definitionFileWords = {
+  screens: { definitionFile },
+  phrases: definitionFilePhrases,
+  operations: definitionFileOperationTypes,
+} as const;

@@ -1,5 +1,5 @@
 /** Chinese texts of the export and import of a definition. */
-export const definitionFile = {
+const definitionFile = {
   verbs: { "export-definition": "导出定义…", "import-definition": "导入定义…" },
   export: {
     title: "导出 {name} 的定义",
@@ -22,7 +22,7 @@ export const definitionFile = {
   },
 };
 
-export const definitionFilePhrases = {
+const definitionFilePhrases = {
   "revised.imported": "从文件导入了 {name} 的修订版本 {revision}",
   "field.import.refused": "无法导入",
   "import.not-json": "该文件不是有效的 JSON，或内容不完整。请选择通过“导出定义”生成的文件。",
@@ -51,4 +51,10 @@ export const definitionFilePhrases = {
   "import.settings-stay": "文件中的网络、见证、检测时间或时间同步设置与本群集不同，不会导入。",
 } as const;
 
-export const definitionFileOperationTypes = { "definition/import": "导入定义" };
+const definitionFileOperationTypes = { "definition/import": "导入定义" };
+
+export const definitionFileWords = {
+  screens: { definitionFile },
+  phrases: definitionFilePhrases,
+  operations: definitionFileOperationTypes,
+};

@@ -119,3 +119,9 @@ export const diskWitnessPhrases = {
 
 /** What its edit changes. */
 export const diskWitnessEditNames = { "set-disk-witness": "disk witness" };
+
+export const diskWitnessWords = {
+  screens: { diskWitness },
+  phrases: diskWitnessPhrases,
+  edits: diskWitnessEditNames,
+} as const;

@@ -1,6 +1,6 @@
 import type { diskWitness as en, diskWitnessPhrases as phrases } from "@/features/disk-witness/words.en";
 
-export const diskWitness: typeof en = {
+const diskWitness: typeof en = {
   title: "节点和共享磁盘",
   text: "磁盘没有投票权。节点互相失联时，较快的节点在磁盘上写入让对方复位的消息（SBD）。对方每秒读取一次磁盘并自行复位；如果无法复位，则由其看门狗复位。",
   refused: {
@@ -39,7 +39,7 @@ export const diskWitness: typeof en = {
   },
 };
 
-export const diskWitnessPhrases: Record<keyof typeof phrases, string> = {
+const diskWitnessPhrases: Record<keyof typeof phrases, string> = {
   "revision-subject.set-disk-witness": "磁盘见证",
   "attention.disk-witness-lost": "磁盘见证在 {nodes} 上不起作用。",
   "field.disk-id.invalid": "不是 `/dev/disk/by-id` 中的磁盘名称",
@@ -106,4 +106,10 @@ export const diskWitnessPhrases: Record<keyof typeof phrases, string> = {
   "task.disk-witness.prepare.write": "正在写入 SBD 头部信息",
 };
 
-export const diskWitnessEditNames = { "set-disk-witness": "磁盘见证" };
+const diskWitnessEditNames = { "set-disk-witness": "磁盘见证" };
+
+export const diskWitnessWords = {
+  screens: { diskWitness },
+  phrases: diskWitnessPhrases,
+  edits: diskWitnessEditNames,
+};

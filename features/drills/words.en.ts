@@ -276,3 +276,12 @@ export const drillActions = {
 export const drillNotCancellable = {
   drill: "A drill cannot be cancelled: it undoes the failure it caused, and then ends.",
 };
+
+export const drillWords = {
+  screens: { drills },
+  phrases: drillPhrases,
+  operations: drillOperationTypes,
+  pages: drillPages,
+  audit: drillActions,
+  notCancellable: drillNotCancellable,
+} as const;

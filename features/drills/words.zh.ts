@@ -1,6 +1,6 @@
 import type { drillPhrases as phrases } from "@/features/drills/words.en";
 
-export const drills = {
+const drills = {
   title: "{name} 的演练",
   verbs: {
     "start-drill": "开始演练…",
@@ -145,7 +145,7 @@ export const drills = {
   expectedCost: "演练前对节点故障的预计",
 };
 
-export const drillPhrases: Record<keyof typeof phrases, string> = {
+const drillPhrases: Record<keyof typeof phrases, string> = {
   "drill.not-watched": "没有代理报告此群集的状态。",
   "drill.being-made": "群集仍在创建中。",
   "drill.node-not-up": "{node} 未正常运行。演练需要所有节点都正常。",
@@ -243,13 +243,22 @@ export const drillPhrases: Record<keyof typeof phrases, string> = {
   "commands.none-drill": "演练会制造故障、测量中断时间并撤销故障，pcs 和 crm 无法做到。",
 };
 
-export const drillOperationTypes = { "drill/run": "运行演练" };
+const drillOperationTypes = { "drill/run": "运行演练" };
 
-export const drillPages = { drills: "演练" };
+const drillPages = { drills: "演练" };
 
-export const drillActions = {
+const drillActions = {
   "drill/schedule": "安排演练",
   "drill/remove-schedule": "取消已安排的演练",
 };
 
-export const drillNotCancellable = { drill: "演练无法取消：它会先撤销所制造的故障，然后结束。" };
+const drillNotCancellable = { drill: "演练无法取消：它会先撤销所制造的故障，然后结束。" };
+
+export const drillWords = {
+  screens: { drills },
+  phrases: drillPhrases,
+  operations: drillOperationTypes,
+  pages: drillPages,
+  audit: drillActions,
+  notCancellable: drillNotCancellable,
+};

@@ -27,3 +27,8 @@ export const commandPhrases = {
     "pcs and crm cannot replace a node's server: with them, remove the node and add it again.",
   "commands.none-packages": "pcs and crm install no packages: use `apt-get install` on each server.",
 } as const;
+
+export const commandWords = {
+  screens: { equivalentCommands },
+  phrases: commandPhrases,
+} as const;

@@ -1,13 +1,13 @@
 import type * as en from "@/features/equivalent-commands/words.en";
 
 /** Chinese texts about the commands of pcs and crm. */
-export const equivalentCommands: typeof en.equivalentCommands = {
+const equivalentCommands: typeof en.equivalentCommands = {
   title: "对应的 pcs / crm 命令",
   hint: "请在任一节点（或注释指定的节点）上以 root 身份运行。这些命令不经过控制台的安全检查，其更改在这里会显示为其他工具所做的更改。",
   none: "此操作没有可用的 {tool} 命令。",
 };
 
-export const commandPhrases: Record<keyof typeof en.commandPhrases, string> = {
+const commandPhrases: Record<keyof typeof en.commandPhrases, string> = {
   "commands.partial":
     "这些命令可能只涵盖部分工作：不包括软件包、文件、磁盘、见证和链路选项；crm 命令也不包括 corosync.conf。",
   "commands.remote": "访问各节点时，pcs 需要先执行 pcs host auth。",
@@ -22,4 +22,9 @@ export const commandPhrases: Record<keyof typeof en.commandPhrases, string> = {
   "commands.none-restore": "此操作恢复控制台保存的配置，而 pcs 和 crm 没有这份配置。",
   "commands.none-replace": "pcs 和 crm 无法更换节点的服务器：使用它们时需先移除节点再重新添加。",
   "commands.none-packages": "pcs 和 crm 不安装软件包：请在每台服务器上使用 `apt-get install`。",
+};
+
+export const commandWords = {
+  screens: { equivalentCommands },
+  phrases: commandPhrases,
 };

@@ -18,3 +18,8 @@ export const costPhrases = {
     "The failover time of {group} has not been measured. To measure it, crash its node in a drill.",
   "cost.no-standby": "No other node could take over {group} now.",
 };
+
+export const failoverCostWords = {
+  screens: { failoverCost },
+  phrases: costPhrases,
+} as const;

@@ -1,13 +1,13 @@
 import type * as en from "@/features/failover-cost/words.en";
 
 /** Chinese texts about what a failover would cost. */
-export const failoverCost: typeof en.failoverCost = {
+const failoverCost: typeof en.failoverCost = {
   title: "如果组所在节点此刻故障",
   age: "滞后时间每 10 秒测量一次。",
   unavailable: "目前无法读取预计的损失和恢复时间。",
 };
 
-export const costPhrases: typeof en.costPhrases = {
+const costPhrases: typeof en.costPhrases = {
   "cost.no-data": "{group} 的数据损失未知：控制台未发现该组有受保护的数据。",
   "cost.nothing": "{group} 不会丢失已保存到 {source} 的数据。",
   "cost.seconds": "{group} 最多丢失 {source} 中 {seconds} 秒的写入。",
@@ -17,4 +17,9 @@ export const costPhrases: typeof en.costPhrases = {
   "cost.time": "节点故障后 {group} 约 {seconds} 秒恢复（实测 {count} 次故障转移，最长 {longest} 秒）。",
   "cost.not-measured": "尚未测得 {group} 的故障转移用时，可通过节点崩溃演练测量。",
   "cost.no-standby": "目前没有其他节点可以接管 {group}。",
+};
+
+export const failoverCostWords = {
+  screens: { failoverCost },
+  phrases: costPhrases,
 };

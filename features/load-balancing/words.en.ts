@@ -271,3 +271,11 @@ export const farmOperationTypes = {
 export const farmPages = { farms: farms.verbs.farms };
 
 export const farmRemedies = { farms: farms.wizard.show };
+
+export const farmWords = {
+  screens: { farms },
+  phrases: farmPhrases,
+  operations: farmOperationTypes,
+  remedies: farmRemedies,
+  pages: farmPages,
+} as const;

@@ -1,7 +1,7 @@
 import type * as en from "@/features/load-balancing/words.en";
 
 /** Chinese texts about web farms. */
-export const farms: typeof en.farms = {
+const farms: typeof en.farms = {
   verbs: {
     farms: "Web 服务器场",
     "new-farm": "新建 Web 服务器场…",
@@ -183,7 +183,7 @@ export const farms: typeof en.farms = {
   },
 };
 
-export const farmPhrases: typeof en.farmPhrases = {
+const farmPhrases: typeof en.farmPhrases = {
   "revised.farm-drained": "排空了 Web 服务器场 {name} 中的 {node}",
   "revised.farm-resumed": "恢复了 Web 服务器场 {name} 中的 {node}",
   "revised.farm-created": "创建了 Web 服务器场 {name}",
@@ -252,7 +252,7 @@ export const farmPhrases: typeof en.farmPhrases = {
   "farm.in-cloud": "云网络不支持泛洪，无法使用份额分担。",
 };
 
-export const farmOperationTypes: typeof en.farmOperationTypes = {
+const farmOperationTypes: typeof en.farmOperationTypes = {
   "farm/create": "创建 Web 服务器场",
   "farm/change": "更改 Web 服务器场",
   "farm/drain": "排空服务器场中的服务器",
@@ -260,6 +260,14 @@ export const farmOperationTypes: typeof en.farmOperationTypes = {
   "farm/delete": "删除 Web 服务器场",
 };
 
-export const farmPages = { farms: farms.verbs.farms };
+const farmPages = { farms: farms.verbs.farms };
 
-export const farmRemedies = { farms: farms.wizard.show };
+const farmRemedies = { farms: farms.wizard.show };
+
+export const farmWords = {
+  screens: { farms },
+  phrases: farmPhrases,
+  operations: farmOperationTypes,
+  remedies: farmRemedies,
+  pages: farmPages,
+};

@@ -60,3 +60,9 @@ export const logPhrases = {
 } as const;
 
 export const logPages = { logs: "Log" };
+
+export const logWords = {
+  screens: { logs },
+  phrases: logPhrases,
+  pages: logPages,
+} as const;

@@ -1,7 +1,7 @@
 import type { logs as en, logPhrases as phrases } from "@/features/logs/words.en";
 
 /** Chinese texts of the log page and the support bundle. */
-export const logs: typeof en = {
+const logs: typeof en = {
   verbs: { "show-log": "查看日志…" },
   title: "{name} 的日志",
   follow: "实时跟踪",
@@ -55,8 +55,14 @@ export const logs: typeof en = {
   },
 };
 
-export const logPhrases: Record<keyof typeof phrases, string> = {
+const logPhrases: Record<keyof typeof phrases, string> = {
   "logs.agent-too-old": "{node} 上的代理版本过旧，无法读取日志。请更新代理。",
 };
 
-export const logPages = { logs: "日志" };
+const logPages = { logs: "日志" };
+
+export const logWords = {
+  screens: { logs },
+  phrases: logPhrases,
+  pages: logPages,
+};

@@ -40,3 +40,10 @@ export const maintenanceWindowActions = {
   "maintenance-window/add": "Add a maintenance window",
   "maintenance-window/end": "End or remove a maintenance window",
 };
+
+export const maintenanceWindowWords = {
+  screens: { maintenanceWindows },
+  phrases: maintenanceWindowPhrases,
+  remedies: maintenanceWindowRemedies,
+  audit: maintenanceWindowActions,
+} as const;

@@ -1,7 +1,7 @@
 import type * as en from "@/features/maintenance-windows/words.en";
 
 /** Chinese texts about maintenance windows. */
-export const maintenanceWindows: typeof en.maintenanceWindows = {
+const maintenanceWindows: typeof en.maintenanceWindows = {
   verbs: { "maintenance-windows": "维护窗口…" },
   title: "{cluster} 的维护窗口",
   intro:
@@ -24,7 +24,7 @@ export const maintenanceWindows: typeof en.maintenanceWindows = {
   state: { planned: "已计划", open: "进行中", ended: "已结束" },
 };
 
-export const maintenanceWindowPhrases: Record<keyof typeof en.maintenanceWindowPhrases, string> = {
+const maintenanceWindowPhrases: Record<keyof typeof en.maintenanceWindowPhrases, string> = {
   "maintenance-window.overlaps": "该时段与另一个维护窗口重叠。请选择其他时间，或先结束那个窗口。",
   "maintenance-window.too-many": "一个群集最多可以有 {count} 个已计划的维护窗口。请先删除一个。",
   "maintenance-window.unknown": "群集中没有此维护窗口。它可能已被删除。",
@@ -33,11 +33,18 @@ export const maintenanceWindowPhrases: Record<keyof typeof en.maintenanceWindowP
   "attention.window-reason": "{by} 填写的原因：{reason}",
 };
 
-export const maintenanceWindowRemedies: typeof en.maintenanceWindowRemedies = {
+const maintenanceWindowRemedies: typeof en.maintenanceWindowRemedies = {
   "maintenance-windows": "维护窗口…",
 };
 
-export const maintenanceWindowActions: typeof en.maintenanceWindowActions = {
+const maintenanceWindowActions: typeof en.maintenanceWindowActions = {
   "maintenance-window/add": "添加维护窗口",
   "maintenance-window/end": "结束或删除维护窗口",
+};
+
+export const maintenanceWindowWords = {
+  screens: { maintenanceWindows },
+  phrases: maintenanceWindowPhrases,
+  remedies: maintenanceWindowRemedies,
+  audit: maintenanceWindowActions,
 };

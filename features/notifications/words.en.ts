@@ -161,3 +161,10 @@ export const notificationActions = {
   "notification-channel/remove": "Delete a notification channel",
   "notification-channel/test": "Send a test notification",
 };
+
+export const notificationWords = {
+  screens: { notifications },
+  phrases: notificationPhrases,
+  pages: notificationPages,
+  audit: notificationActions,
+} as const;

@@ -1,6 +1,6 @@
 import type { notifications as en, notificationPhrases as phrases } from "@/features/notifications/words.en";
 
-export const notifications: typeof en = {
+const notifications: typeof en = {
   verbs: { notifications: "通知" },
   title: "通知",
   about: "有关故障和恢复的消息。",
@@ -135,7 +135,7 @@ export const notifications: typeof en = {
   },
 };
 
-export const notificationPhrases: Record<keyof typeof phrases, string> = {
+const notificationPhrases: Record<keyof typeof phrases, string> = {
   "field.receiver.invalid": "须为以 `https://` 或 `http://` 开头的地址",
   "field.telegram-chat.invalid": "须为会话 ID（例如 -1001234567890）或 @名称",
   "field.telegram-token.invalid": "须为机器人令牌，例如 123456:ABC-def",
@@ -148,11 +148,18 @@ export const notificationPhrases: Record<keyof typeof phrases, string> = {
     "无法读取渠道 {channel} 保存的设置：设置已损坏，或是用另一个密钥加密的。未发送任何消息。请更改该渠道并重新输入设置。",
 };
 
-export const notificationPages = { notifications: "通知" };
+const notificationPages = { notifications: "通知" };
 
-export const notificationActions = {
+const notificationActions = {
   "notification-channel/create": "添加通知渠道",
   "notification-channel/change": "更改通知渠道",
   "notification-channel/remove": "删除通知渠道",
   "notification-channel/test": "发送测试通知",
+};
+
+export const notificationWords = {
+  screens: { notifications },
+  phrases: notificationPhrases,
+  pages: notificationPages,
+  audit: notificationActions,
 };

@@ -101,3 +101,11 @@ export const patchingActions = {
   "updates/schedule": "Schedule updates of servers",
   "updates/remove-schedule": "Remove scheduled updates of servers",
 };
+
+export const patchingWords = {
+  screens: { patching },
+  phrases: patchingPhrases,
+  operations: patchingOperationTypes,
+  confirmations: patchingConfirmations,
+  audit: patchingActions,
+} as const;

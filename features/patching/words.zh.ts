@@ -7,7 +7,7 @@ import type {
 } from "@/features/patching/words.en";
 
 /** Chinese texts about updates and restarts of servers. */
-export const patching: typeof en = {
+const patching: typeof en = {
   verbs: {
     "update-servers": "更新服务器…",
     "schedule-updates": "安排更新…",
@@ -46,7 +46,7 @@ export const patching: typeof en = {
   upToDate: { security: "所有安全更新均已安装。", all: "所有服务器均为最新。" },
 };
 
-export const patchingPhrases: Record<keyof typeof enPhrases, string> = {
+const patchingPhrases: Record<keyof typeof enPhrases, string> = {
   "patching.one-node": "{cluster} 只有一个节点，没有其他节点可以接管它的组。请先添加节点。",
   "patching.maintenance": "{cluster} 处于维护模式，组无法迁移。请先结束维护，然后重新开始。",
   "patching.node-paused": "{node} 已暂停或已排空，群集不能再停用其他节点。请先恢复 {node}，然后重新开始。",
@@ -84,16 +84,24 @@ export const patchingPhrases: Record<keyof typeof enPhrases, string> = {
     "没有单条命令可以完成此操作：先排空节点，用 `systemctl reboot` 重启，待其返回后再恢复。",
 };
 
-export const patchingOperationTypes: typeof enOperationTypes = {
+const patchingOperationTypes: typeof enOperationTypes = {
   "cluster/update-servers": "更新服务器",
   "node/restart-server": "重启服务器",
 };
-export const patchingConfirmations: typeof enConfirmations = {
+const patchingConfirmations: typeof enConfirmations = {
   "node/restart-server": "{subject} 上的组将迁移到其他节点，服务器重启后再迁回。每次迁移会使组短暂中断。",
 };
 
 /** Names of actions in the audit. */
-export const patchingActions: typeof enActions = {
+const patchingActions: typeof enActions = {
   "updates/schedule": "安排更新服务器",
   "updates/remove-schedule": "取消已安排的服务器更新",
+};
+
+export const patchingWords = {
+  screens: { patching },
+  phrases: patchingPhrases,
+  operations: patchingOperationTypes,
+  confirmations: patchingConfirmations,
+  audit: patchingActions,
 };

@@ -33,3 +33,10 @@ export const performancePhrases = {
 export const performancePages = { performance: "Performance" };
 
 export const performanceRemedies = { performance: "Show Performance" };
+
+export const performanceWords = {
+  screens: { nodePerformance },
+  phrases: performancePhrases,
+  remedies: performanceRemedies,
+  pages: performancePages,
+} as const;

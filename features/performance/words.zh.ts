@@ -1,7 +1,7 @@
 import type * as en from "@/features/performance/words.en";
 
 /** Chinese texts about the load of nodes. */
-export const nodePerformance: typeof en.nodePerformance = {
+const nodePerformance: typeof en.nodePerformance = {
   verbs: { performance: "性能" },
   title: "{name} 的性能",
   nodes: "要显示的节点",
@@ -26,11 +26,18 @@ export const nodePerformance: typeof en.nodePerformance = {
   column: { mountPoint: "文件系统", size: "容量", free: "可用" },
 };
 
-export const performancePhrases: Record<keyof typeof en.performancePhrases, string> = {
+const performancePhrases: Record<keyof typeof en.performancePhrases, string> = {
   "attention.disk-filling": "按当前的增长速度，{node} 上的 {path} 将在一天内写满。请清理空间或扩容。",
   "attention.disk-low": "{node} 上的 {path} 使用率已超过 90%。请清理空间或扩容。",
 };
 
-export const performancePages: typeof en.performancePages = { performance: "性能" };
+const performancePages: typeof en.performancePages = { performance: "性能" };
 
-export const performanceRemedies: typeof en.performanceRemedies = { performance: "查看性能" };
+const performanceRemedies: typeof en.performanceRemedies = { performance: "查看性能" };
+
+export const performanceWords = {
+  screens: { nodePerformance },
+  phrases: performancePhrases,
+  remedies: performanceRemedies,
+  pages: performancePages,
+};

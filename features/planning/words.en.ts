@@ -263,3 +263,20 @@ export const pendingChanges = {
   confirmDiscard: "Yes, Discard All",
   remove: "Remove",
 };
+
+export const planningWords = {
+  screens: {
+    planning,
+    priorities,
+    ruleConflicts,
+    dependencyMap,
+    mutualStandby,
+    scheduledMoves,
+    pendingChanges,
+  },
+  phrases: { ...priorityPhrases, ...conflictPhrases, ...standbyPhrases, ...scheduledMovePhrases },
+  remedies: { ...priorityRemedies, ...standbyRemedies, ...scheduledMoveRemedies },
+  pages: planningPages,
+  audit: scheduledMoveActions,
+  edits: { ...priorityEditNames, ...standbyEditNames },
+} as const;

@@ -1,7 +1,7 @@
 import type * as en from "@/features/planning/words.en";
 
 /** Chinese texts about the Planning page. */
-export const planning: typeof en.planning = {
+const planning: typeof en.planning = {
   verbs: {
     "mutual-standby": "双机互备",
     priorities: "优先级",
@@ -12,12 +12,12 @@ export const planning: typeof en.planning = {
   topics: "主题",
 };
 
-export const planningPages: typeof en.planningPages = {
+const planningPages: typeof en.planningPages = {
   planning: "规划",
 };
 
 /** Chinese texts about mutual standby. */
-export const mutualStandby: typeof en.mutualStandby = {
+const mutualStandby: typeof en.mutualStandby = {
   verbs: {
     "pair-applications": "配置双机互备…",
   },
@@ -53,7 +53,7 @@ export const mutualStandby: typeof en.mutualStandby = {
   },
 };
 
-export const standbyPhrases: Record<keyof typeof en.standbyPhrases, string> = {
+const standbyPhrases: Record<keyof typeof en.standbyPhrases, string> = {
   "revision-subject.set-standby-partner": "双机互备",
   "field.partner.same": "请选择两个不同的应用。",
   "standby.memory": "{node} 的内存不足以同时运行两个应用。请增加内存，或设置优先级以停止次要应用。",
@@ -71,16 +71,16 @@ export const standbyPhrases: Record<keyof typeof en.standbyPhrases, string> = {
   "attention.standby-overload": "故障转移后，单个节点无法同时承载 {one} 和 {other}。",
 };
 
-export const standbyRemedies: typeof en.standbyRemedies = {
+const standbyRemedies: typeof en.standbyRemedies = {
   "mutual-standby": "查看双机互备",
 };
 
-export const standbyEditNames: typeof en.standbyEditNames = {
+const standbyEditNames: typeof en.standbyEditNames = {
   "set-standby-partner": "双机互备",
 };
 
 /** Chinese texts about priorities, needs and capacities. */
-export const priorities: typeof en.priorities = {
+const priorities: typeof en.priorities = {
   verbs: {
     "set-priorities": "设置优先级与资源需求…",
   },
@@ -107,7 +107,7 @@ export const priorities: typeof en.priorities = {
   noGroups: "群集中还没有包含资源的组。",
 };
 
-export const priorityPhrases: Record<keyof typeof en.priorityPhrases, string> = {
+const priorityPhrases: Record<keyof typeof en.priorityPhrases, string> = {
   "revision-subject.set-capacity": "节点容量",
   "revision-subject.set-priority": "优先级与资源需求",
   "priority.fits-nowhere": "{group} 的需求超过了任何一个节点的容量，该组将会停止。请降低需求或提高节点容量。",
@@ -123,17 +123,17 @@ export const priorityPhrases: Record<keyof typeof en.priorityPhrases, string> = 
   "attention.no-room-without": "若 {node} 故障，{groups} 将停止。",
 };
 
-export const priorityRemedies: typeof en.priorityRemedies = {
+const priorityRemedies: typeof en.priorityRemedies = {
   priorities: "查看优先级",
 };
 
-export const priorityEditNames: typeof en.priorityEditNames = {
+const priorityEditNames: typeof en.priorityEditNames = {
   "set-capacity": "节点容量",
   "set-priority": "优先级与资源需求",
 };
 
 /** Chinese texts about the picture of dependencies. */
-export const dependencyMap: typeof en.dependencyMap = {
+const dependencyMap: typeof en.dependencyMap = {
   title: "组之间的依赖关系",
   intro: "箭头指向被依赖的组。组内资源按从上到下的顺序启动。",
   none: "各组之间没有依赖关系。",
@@ -152,13 +152,13 @@ export const dependencyMap: typeof en.dependencyMap = {
 };
 
 /** Chinese texts about rules that contradict each other. */
-export const ruleConflicts: typeof en.ruleConflicts = {
+const ruleConflicts: typeof en.ruleConflicts = {
   title: "相互矛盾的规则",
   none: "未发现相互矛盾的规则。",
   drift: "群集已被其他工具更改。采纳这些更改后，本页才会包含它们。",
 };
 
-export const conflictPhrases: Record<keyof typeof en.conflictPhrases, string> = {
+const conflictPhrases: Record<keyof typeof en.conflictPhrases, string> = {
   "conflict.preferred-banned":
     "{group} 首选 {node}，但 {node} 不是该组或其某个资源的可能所有者，此首选设置不起作用。",
   "conflict.no-common-owner":
@@ -177,7 +177,7 @@ export const conflictPhrases: Record<keyof typeof en.conflictPhrases, string> = 
 };
 
 /** Chinese texts about scheduled moves. */
-export const scheduledMoves: typeof en.scheduledMoves = {
+const scheduledMoves: typeof en.scheduledMoves = {
   verbs: {
     "schedule-move": "新建定时切换…",
   },
@@ -209,7 +209,7 @@ export const scheduledMoves: typeof en.scheduledMoves = {
   },
 };
 
-export const scheduledMovePhrases: Record<keyof typeof en.scheduledMovePhrases, string> = {
+const scheduledMovePhrases: Record<keyof typeof en.scheduledMovePhrases, string> = {
   "scheduled-move.everywhere": "{group} 同时在多个节点上运行，无法切换。",
   "scheduled-move.banned": "{node} 不是 {group} 的可能所有者。请选择其他节点，或修改可能所有者。",
   "scheduled-move.fails-back": "{group} 会立即切回 {home}。请先修改其故障回复设置或首选所有者。",
@@ -222,17 +222,17 @@ export const scheduledMovePhrases: Record<keyof typeof en.scheduledMovePhrases, 
   "attention.move-missed": "{group} 到 {node} 的定时切换未成功。",
 };
 
-export const scheduledMoveRemedies: typeof en.scheduledMoveRemedies = {
+const scheduledMoveRemedies: typeof en.scheduledMoveRemedies = {
   "scheduled-moves": "查看定时切换",
 };
 
-export const scheduledMoveActions: typeof en.scheduledMoveActions = {
+const scheduledMoveActions: typeof en.scheduledMoveActions = {
   "scheduled-move/add": "新建定时切换",
   "scheduled-move/remove": "取消或移除定时切换",
 };
 
 /** Chinese texts about pending changes. */
-export const pendingChanges: typeof en.pendingChanges = {
+const pendingChanges: typeof en.pendingChanges = {
   title: "暂存的更改",
   save: "暂存更改",
   notShown: "此表单不包含已暂存的更改。",
@@ -246,4 +246,21 @@ export const pendingChanges: typeof en.pendingChanges = {
   discard: "全部放弃…",
   confirmDiscard: "确认全部放弃",
   remove: "移除",
+};
+
+export const planningWords = {
+  screens: {
+    planning,
+    priorities,
+    ruleConflicts,
+    dependencyMap,
+    mutualStandby,
+    scheduledMoves,
+    pendingChanges,
+  },
+  phrases: { ...priorityPhrases, ...conflictPhrases, ...standbyPhrases, ...scheduledMovePhrases },
+  remedies: { ...priorityRemedies, ...standbyRemedies, ...scheduledMoveRemedies },
+  pages: planningPages,
+  audit: scheduledMoveActions,
+  edits: { ...priorityEditNames, ...standbyEditNames },
 };

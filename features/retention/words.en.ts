@@ -42,3 +42,9 @@ export const retentionPages = { retention: "Retention" };
 
 /** What people do, in the audit. */
 export const retentionActions = { "retention/change": "Change the retention limits" };
+
+export const retentionWords = {
+  screens: { retention },
+  pages: retentionPages,
+  audit: retentionActions,
+} as const;

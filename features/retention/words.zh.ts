@@ -1,6 +1,6 @@
 import type { retention as en } from "@/features/retention/words.en";
 
-export const retention: typeof en = {
+const retention: typeof en = {
   verbs: { retention: "数据保留" },
   title: "数据保留",
   about: "控制台历史记录的保留期限。过期记录每小时清理一次。",
@@ -31,6 +31,12 @@ export const retention: typeof en = {
   },
 };
 
-export const retentionPages = { retention: "数据保留" };
+const retentionPages = { retention: "数据保留" };
 
-export const retentionActions = { "retention/change": "更改数据保留期限" };
+const retentionActions = { "retention/change": "更改数据保留期限" };
+
+export const retentionWords = {
+  screens: { retention },
+  pages: retentionPages,
+  audit: retentionActions,
+};

@@ -109,3 +109,11 @@ export const storageOperationTypes = {
   "cluster/rescan-disks": "Rescan disks",
   "cluster-disk/undo": "Undo disk set-up",
 };
+
+export const storageWords = {
+  screens: { storage },
+  phrases: storagePhrases,
+  operations: storageOperationTypes,
+  pages: storagePages,
+  columns: diskColumns,
+} as const;

@@ -1,7 +1,7 @@
 import type { storage as en, storagePhrases as phrases } from "@/features/storage/disks/words.en";
 
 /** Chinese texts of the page about disks. */
-export const storage: typeof en = {
+const storage: typeof en = {
   title: "{name} 的存储",
   verbs: { storage: "存储", "rescan-disks": "重新扫描磁盘…", "new-cluster-disk": "新建群集磁盘…" },
   rescan: {
@@ -57,9 +57,9 @@ export const storage: typeof en = {
   },
 };
 
-export const storagePages = { storage: "存储" };
+const storagePages = { storage: "存储" };
 
-export const diskColumns = {
+const diskColumns = {
   disk: "磁盘",
   seenBy: "可见节点",
   usedBy: "使用者",
@@ -71,7 +71,7 @@ export const diskColumns = {
   persistentName: "持久名称",
 };
 
-export const storagePhrases: Record<keyof typeof phrases, string> = {
+const storagePhrases: Record<keyof typeof phrases, string> = {
   "disk.claimed": "群集已将 {device} 用于 {user}。未做任何更改。",
   "disk.used-elsewhere": "{node} 正在使用 {device} 或其文件系统的克隆。未做任何更改。",
   "disk.seen-elsewhere":
@@ -100,7 +100,15 @@ export const storagePhrases: Record<keyof typeof phrases, string> = {
   "commands.none-undo-disk": "具体步骤取决于中断的创建过程在各节点上的遗留内容，而这只有代理记录。",
 };
 
-export const storageOperationTypes = {
+const storageOperationTypes = {
   "cluster/rescan-disks": "重新扫描磁盘",
   "cluster-disk/undo": "撤销磁盘创建",
+};
+
+export const storageWords = {
+  screens: { storage },
+  phrases: storagePhrases,
+  operations: storageOperationTypes,
+  pages: storagePages,
+  columns: diskColumns,
 };

@@ -62,3 +62,9 @@ export const targetOperationTypes = {
   "iscsi-target/create": "Create iSCSI target",
   "iscsi-target/set-access": "Change access to iSCSI target",
 };
+
+export const targetWords = {
+  screens: { iscsiTarget },
+  phrases: targetPhrases,
+  operations: targetOperationTypes,
+} as const;

@@ -1,7 +1,7 @@
 import type * as en from "@/features/storage/iscsi-target/words.en";
 
 /** Chinese texts about iSCSI targets. */
-export const iscsiTarget: typeof en.iscsiTarget = {
+const iscsiTarget: typeof en.iscsiTarget = {
   verbs: {
     "new-iscsi-target": "新建 iSCSI 目标…",
   },
@@ -39,7 +39,7 @@ export const iscsiTarget: typeof en.iscsiTarget = {
   },
 };
 
-export const targetPhrases: typeof en.targetPhrases = {
+const targetPhrases: typeof en.targetPhrases = {
   "revised.target-created": "创建了 iSCSI 目标 {target}",
   "revised.target-access": "更改了 {resource} 的访问控制",
   "step.check-target": "检查 {node} 能否作为 iSCSI 目标",
@@ -59,7 +59,13 @@ export const targetPhrases: typeof en.targetPhrases = {
   "target.unknown": "{resource} 不是由控制台创建的 iSCSI 目标。未做任何更改。",
 };
 
-export const targetOperationTypes: typeof en.targetOperationTypes = {
+const targetOperationTypes: typeof en.targetOperationTypes = {
   "iscsi-target/create": "创建 iSCSI 目标",
   "iscsi-target/set-access": "更改 iSCSI 目标的访问控制",
+};
+
+export const targetWords = {
+  screens: { iscsiTarget },
+  phrases: targetPhrases,
+  operations: targetOperationTypes,
 };

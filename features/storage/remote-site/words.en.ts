@@ -138,3 +138,10 @@ export const remoteSiteOperationTypes = {
 };
 
 export const remoteSiteRemedies = { "choose-site": "Choose Active Site…" };
+
+export const remoteSiteWords = {
+  screens: { remoteSite },
+  phrases: remoteSitePhrases,
+  operations: remoteSiteOperationTypes,
+  remedies: remoteSiteRemedies,
+} as const;

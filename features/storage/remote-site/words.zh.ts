@@ -1,7 +1,7 @@
 import type * as en from "@/features/storage/remote-site/words.en";
 
 /** Chinese texts about remote sites. */
-export const remoteSite: typeof en.remoteSite = {
+const remoteSite: typeof en.remoteSite = {
   verbs: {
     "choose-site": "选择活动站点…",
     "new-remote-site": "新建异地容灾…",
@@ -60,7 +60,7 @@ export const remoteSite: typeof en.remoteSite = {
   },
 };
 
-export const remoteSitePhrases: typeof en.remoteSitePhrases = {
+const remoteSitePhrases: typeof en.remoteSitePhrases = {
   "revised.site-active": "将 {resource} 设为主站点",
   "revised.site-standby": "将 {resource} 设为备站点",
   "revised.site-removed": "解除了 {resource} 的异地容灾",
@@ -119,7 +119,7 @@ export const remoteSitePhrases: typeof en.remoteSitePhrases = {
   "commands.none-sites": "此操作需要协调两个群集并在其间复制数据，而 pcs 和 crm 只作用于单个群集。",
 };
 
-export const remoteSiteOperationTypes: typeof en.remoteSiteOperationTypes = {
+const remoteSiteOperationTypes: typeof en.remoteSiteOperationTypes = {
   "remote-site/link": "建立异地容灾",
   "remote-site/switch": "切换站点",
   "remote-site/rehearse": "容灾演练",
@@ -127,4 +127,11 @@ export const remoteSiteOperationTypes: typeof en.remoteSiteOperationTypes = {
   "remote-site/unlink": "解除异地容灾",
 };
 
-export const remoteSiteRemedies = { "choose-site": "选择活动站点…" };
+const remoteSiteRemedies = { "choose-site": "选择活动站点…" };
+
+export const remoteSiteWords = {
+  screens: { remoteSite },
+  phrases: remoteSitePhrases,
+  operations: remoteSiteOperationTypes,
+  remedies: remoteSiteRemedies,
+};

@@ -394,3 +394,10 @@ export const replicatedDiskRemedies = {
   "replace-disk": "Replace Failed Disk…",
   "choose-data": "Choose Data to Keep…",
 };
+
+export const replicatedDiskWords = {
+  screens: { replicatedDisks },
+  phrases: replicatedDiskPhrases,
+  operations: replicatedDiskOperationTypes,
+  remedies: replicatedDiskRemedies,
+} as const;

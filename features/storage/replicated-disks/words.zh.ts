@@ -5,7 +5,7 @@ import type {
 } from "@/features/storage/replicated-disks/words.en";
 
 /** Chinese texts about replicated disks. */
-export const replicatedDisks: typeof en = {
+const replicatedDisks: typeof en = {
   line: "复制磁盘 {name}：{state}",
   state: {
     suspended: "写入已挂起",
@@ -166,7 +166,7 @@ export const replicatedDisks: typeof en = {
 };
 
 /** Sentences about them. */
-export const replicatedDiskPhrases: Record<keyof typeof enPhrases, string> = {
+const replicatedDiskPhrases: Record<keyof typeof enPhrases, string> = {
   "reason.disk-suspended": "DRBD 已挂起对 {disk} 的所有写入，其上的服务无响应。",
   "attention.disk-suspended-user": "写入被命令挂起。要恢复，请在 {node} 上运行 `drbdadm resume-io {drbd}`。",
   "attention.disk-suspended-fencing":
@@ -342,7 +342,7 @@ export const replicatedDiskPhrases: Record<keyof typeof enPhrases, string> = {
     "pcs 和 crm 不管理 DRBD 数据，而两个节点上的 `drbdadm` 步骤取决于各副本当时的状态。",
 };
 
-export const replicatedDiskOperationTypes: typeof enOperationTypes = {
+const replicatedDiskOperationTypes: typeof enOperationTypes = {
   "replicated-disk/create": "创建复制磁盘",
   "replicated-disk/configure": "更改复制设置",
   "replicated-disk/compare": "开始校验副本",
@@ -354,8 +354,15 @@ export const replicatedDiskOperationTypes: typeof enOperationTypes = {
 };
 
 /** Buttons of attention items. */
-export const replicatedDiskRemedies = {
+const replicatedDiskRemedies = {
   "repair-copies": "修复差异…",
   "replace-disk": "更换故障磁盘…",
   "choose-data": "选择要保留的数据…",
+};
+
+export const replicatedDiskWords = {
+  screens: { replicatedDisks },
+  phrases: replicatedDiskPhrases,
+  operations: replicatedDiskOperationTypes,
+  remedies: replicatedDiskRemedies,
 };

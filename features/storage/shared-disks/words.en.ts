@@ -162,3 +162,9 @@ export const sharedDiskOperationTypes = {
   "shared-disk/create": "Create shared disk",
   "shared-disk/reserve": "Add fencing by reservations",
 };
+
+export const sharedDiskWords = {
+  screens: { sharedDisks },
+  phrases: sharedDiskPhrases,
+  operations: sharedDiskOperationTypes,
+} as const;

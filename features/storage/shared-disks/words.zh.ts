@@ -1,7 +1,7 @@
 import type * as en from "@/features/storage/shared-disks/words.en";
 
 /** Chinese texts about shared disks. */
-export const sharedDisks: typeof en.sharedDisks = {
+const sharedDisks: typeof en.sharedDisks = {
   verbs: {
     "new-shared-disk": "新建共享磁盘…",
     "connect-iscsi": "连接 iSCSI 目标…",
@@ -89,7 +89,7 @@ export const sharedDisks: typeof en.sharedDisks = {
   },
 };
 
-export const sharedDiskPhrases: typeof en.sharedDiskPhrases = {
+const sharedDiskPhrases: typeof en.sharedDiskPhrases = {
   "step.check-reservation-keys": "检查预留键",
   "finding.keys-shift":
     "fence_scsi 根据节点的序号生成键，而序号即将改变，预留隔离可能因此失败。请将其参数 `key_value` 设为 `hash`；所有资源会因此重启一次。",
@@ -147,9 +147,15 @@ export const sharedDiskPhrases: typeof en.sharedDiskPhrases = {
   "disk.not-reserved": "隔离设备 {device} 无法保护新磁盘。未做任何更改。请先删除该设备，完成后再重新添加。",
 };
 
-export const sharedDiskOperationTypes: typeof en.sharedDiskOperationTypes = {
+const sharedDiskOperationTypes: typeof en.sharedDiskOperationTypes = {
   "iscsi/connect": "连接 iSCSI 目标",
   "iscsi/disconnect": "断开 iSCSI 目标",
   "shared-disk/create": "创建共享磁盘",
   "shared-disk/reserve": "添加 SCSI 预留隔离",
+};
+
+export const sharedDiskWords = {
+  screens: { sharedDisks },
+  phrases: sharedDiskPhrases,
+  operations: sharedDiskOperationTypes,
 };

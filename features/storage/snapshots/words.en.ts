@@ -212,3 +212,10 @@ export const snapshotOperationTypes = {
 };
 
 export const snapshotRemedies = snapshots.verbs;
+
+export const snapshotWords = {
+  screens: { snapshots },
+  phrases: snapshotPhrases,
+  operations: snapshotOperationTypes,
+  remedies: snapshotRemedies,
+} as const;

@@ -1,7 +1,7 @@
 import type * as en from "@/features/storage/snapshots/words.en";
 
 /** Chinese texts about snapshots. */
-export const snapshots: typeof en.snapshots = {
+const snapshots: typeof en.snapshots = {
   verbs: {
     "finish-rollback": "完成回滚…",
     "enlarge-snapshot": "扩容快照…",
@@ -127,7 +127,7 @@ export const snapshots: typeof en.snapshots = {
   },
 };
 
-export const snapshotPhrases: typeof en.snapshotPhrases = {
+const snapshotPhrases: typeof en.snapshotPhrases = {
   "revised.export-changed": "更改了 {resource} 的导出设置",
   "revised.snapshots-changed": "更改了 {resource} 的快照设置",
   "attention.snapshot-missed": "{disk} 的计划快照未能按时创建。",
@@ -185,7 +185,7 @@ export const snapshotPhrases: typeof en.snapshotPhrases = {
   "commands.none-snapshot": "pcs 和 crm 不支持快照：代理会在当时持有该磁盘的节点上使用 LVM 或 btrfs。",
 };
 
-export const snapshotOperationTypes: typeof en.snapshotOperationTypes = {
+const snapshotOperationTypes: typeof en.snapshotOperationTypes = {
   "snapshot/take": "创建快照",
   "snapshot/configure": "更改快照设置",
   "snapshot/mount": "挂载或卸载快照",
@@ -196,4 +196,11 @@ export const snapshotOperationTypes: typeof en.snapshotOperationTypes = {
   "snapshot/export": "导出快照",
 };
 
-export const snapshotRemedies: typeof en.snapshotRemedies = snapshots.verbs;
+const snapshotRemedies: typeof en.snapshotRemedies = snapshots.verbs;
+
+export const snapshotWords = {
+  screens: { snapshots },
+  phrases: snapshotPhrases,
+  operations: snapshotOperationTypes,
+  remedies: snapshotRemedies,
+};

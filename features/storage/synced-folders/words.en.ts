@@ -269,3 +269,10 @@ export const folderRemedies = {
   "review-folder": "Review Change…",
   storage: "Show Storage",
 };
+
+export const folderWords = {
+  screens: { syncedFolders },
+  phrases: folderPhrases,
+  operations: folderOperationTypes,
+  remedies: folderRemedies,
+} as const;

@@ -1,7 +1,7 @@
 import type * as en from "@/features/storage/synced-folders/words.en";
 
 /** Chinese texts about synchronised folders and watched files. */
-export const syncedFolders: typeof en.syncedFolders = {
+const syncedFolders: typeof en.syncedFolders = {
   verbs: {
     "synchronise-folder": "同步文件夹…",
     "choose-folder-copy": "选择文件夹副本…",
@@ -147,7 +147,7 @@ export const syncedFolders: typeof en.syncedFolders = {
   },
 };
 
-export const folderPhrases: typeof en.folderPhrases = {
+const folderPhrases: typeof en.folderPhrases = {
   "revised.folder-synchronised": "设置了 {path} 的同步",
   "revised.folder-removed": "停止了 {path} 的同步",
   "revised.watched-files": "更改了 {group} 的监视文件",
@@ -234,7 +234,7 @@ export const folderPhrases: typeof en.folderPhrases = {
     "{path} 是数据库文件，复制后会损坏，因此整个数据库已被跳过。请将数据库移到别处，或将其排除。",
 };
 
-export const folderOperationTypes: typeof en.folderOperationTypes = {
+const folderOperationTypes: typeof en.folderOperationTypes = {
   "folder/synchronise": "同步文件夹",
   "folder/remove": "停止同步文件夹",
   "folder/choose-copy": "选择文件夹副本",
@@ -245,8 +245,15 @@ export const folderOperationTypes: typeof en.folderOperationTypes = {
   "folder/watch": "监视文件",
 };
 
-export const folderRemedies: typeof en.folderRemedies = {
+const folderRemedies: typeof en.folderRemedies = {
   "choose-folder-copy": "选择副本…",
   "review-folder": "审核更改…",
   storage: "查看存储",
+};
+
+export const folderWords = {
+  screens: { syncedFolders },
+  phrases: folderPhrases,
+  operations: folderOperationTypes,
+  remedies: folderRemedies,
 };
