@@ -63,6 +63,8 @@ module.exports = {
     only("cli", ["protocol", "compiler"]),
     featurePart("protocol", ["protocol"]),
     featurePart("page", ["protocol"]),
+    featurePart("model", ["compiler", "protocol"]),
+    featurePart("providers", ["protocol"]),
     featurePart("list", ["protocol"]),
     featurePart("compiler", ["compiler", "protocol"]),
     featurePart("agent", ["agent", "protocol", "compiler"]),

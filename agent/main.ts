@@ -5,8 +5,11 @@ import { agentVersion } from "@/agent/agent-version";
 import { runJob } from "@/agent/jobs/run-job";
 import { readIdentity } from "@/agent/join/identity";
 import { log } from "@/agent/log";
-import { featureCommands } from "@/features/agent";
+import { agentFeatures } from "@/features/agent";
+import { joinedParts } from "@/protocol/feature-list";
 import { toProblem } from "@/protocol/problem";
+
+const featureCommands = joinedParts(agentFeatures, "commands");
 
 const usage = [
   "usage: understudy-agent join --console HOST:PORT [--again]   (the token in UNDERSTUDY_TOKEN or on stdin)",

@@ -1,11 +1,12 @@
 import { renewEndedEngineRestart } from "@/agent/host/engine-restarts";
 import { sweepJobs } from "@/agent/jobs/sweep-jobs";
 import { log } from "@/agent/log";
-import { recoverFeatures } from "@/features/agent";
+import { agentFeatures } from "@/features/agent";
+import { partsOf } from "@/protocol/feature-list";
 
 /** Cleans up after an interrupted agent and updates an older one's settings. Failures are logged: the agent starts anyway. */
 export async function recoverFromRestart(): Promise<void> {
-  for (const recover of recoverFeatures) await recover();
+  for (const recover of partsOf(agentFeatures, "recover")) await recover();
   await sweepJobs().catch((err) => log.error({ err }, "old jobs could not be removed"));
   await renewEndedEngineRestart().catch((error) =>
     log.error(

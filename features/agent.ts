@@ -19,10 +19,10 @@ import { sharedDiskAgent } from "@/features/storage/shared-disks/agent";
 import { snapshotAgent } from "@/features/storage/snapshots/agent";
 import { folderAgent } from "@/features/storage/synced-folders/agent";
 import { inKindOrder } from "@/protocol/application-kind";
-import { joinedParts, mergedParts, partsOf } from "@/protocol/feature-list";
+import { mergedParts, partsOf } from "@/protocol/feature-list";
 
 /** What features add to the agent (agent/feature-agent.ts). */
-const features = [
+export const agentFeatures = [
   applicationAgent,
   consolePairAgent,
   diskWitnessAgent,
@@ -44,10 +44,5 @@ const features = [
   cloudAgent,
 ] as const;
 
-export const featureExecutors = mergedParts(features, "executors");
-export const featureReaders = mergedParts(features, "readers");
-export const clusterFollowers = inKindOrder<Following>(mergedParts(features, "followers"));
-export const leaveFeatures = partsOf(features, "leave");
-export const recoverFeatures = partsOf(features, "recover");
-export const featureCommands = joinedParts(features, "commands");
-export const sleepingServices = partsOf(features, "sleepingService");
+export const clusterFollowers = inKindOrder<Following>(mergedParts(agentFeatures, "followers"));
+export const leaveFeatures = partsOf(agentFeatures, "leave");

@@ -17,7 +17,7 @@ import { inKindOrder } from "@/protocol/application-kind";
 import { joinedParts, mergedParts, partsOf } from "@/protocol/feature-list";
 
 /** What features add to the compiler (compiler/feature-compiler.ts). */
-const features = [
+export const compilerFeatures = [
   applicationCompiler,
   diskWitnessCompiler,
   cloudCompiler,
@@ -33,16 +33,8 @@ const features = [
   planningCompiler,
 ] as const;
 
-export const featureEditors: FeatureEditors = mergedParts(features, "editors");
-export const editChecks = partsOf(features, "checkEdit");
-export const membershipChecks = partsOf(features, "checkMembership");
-export const claimFinders = inKindOrder<FindClaims>(mergedParts(features, "claims"));
-export const nodeFollowers = partsOf(features, "followNodes");
-export const factKeepers = partsOf(features, "keepFacts");
-export const featureOutcomes = mergedParts(features, "outcomes");
-export const requestForecasts = partsOf(features, "afterRequest");
-export const fencingDecisions = partsOf(features, "fencingDecisions");
-export const dangerFinders = partsOf(features, "findDangers");
-export const conflictFinders = joinedParts(features, "conflictFinders");
-export const groupFields = joinedParts(features, "groupFields");
-export const failureLimits = partsOf(features, "failureLimit");
+export const featureEditors: FeatureEditors = mergedParts(compilerFeatures, "editors");
+export const claimFinders = inKindOrder<FindClaims>(mergedParts(compilerFeatures, "claims"));
+export const fencingDecisions = partsOf(compilerFeatures, "fencingDecisions");
+export const conflictFinders = joinedParts(compilerFeatures, "conflictFinders");
+export const groupFields = joinedParts(compilerFeatures, "groupFields");

@@ -34,7 +34,7 @@ import { folderProtocol } from "@/features/storage/synced-folders/protocol";
 import { joinedParts, merged, mergedParts, partsOf } from "@/protocol/feature-list";
 
 /** What features add to the protocol (protocol/feature-protocol.ts). Attention items keep this order. */
-const features = [
+export const protocolFeatures = [
   timeProtocol,
   availabilityProtocol,
   maintenanceWindowProtocol,
@@ -64,20 +64,17 @@ const features = [
   retentionProtocol,
 ] as const;
 
-export const featureOperations = joinedParts(features, "operations");
-export const featurePackages = joinedParts(features, "packages");
-export const featureEnvironment = mergedParts(features, "environment");
-export const featureDecisions = mergedParts(features, "decisions");
-export const plannedDecisions = mergedParts(features, "plannedDecisions");
-export const featureProperties = mergedParts(features, "properties");
-export const featureEdits = joinedParts(features, "edits");
-export const featureChecks = partsOf(features, "check");
-export const featureReports = mergedParts(features, "report");
-export const featureStates = mergedParts(features, "state");
-export const featureAttention = mergedParts(features, "attention");
-export const featureRemedies = joinedParts(features, "remedies");
-export const featureSettings = mergedParts(features, "settings");
-export const temporaryConstraints = partsOf(features, "temporaryConstraints");
+export const featureOperations = joinedParts(protocolFeatures, "operations");
+export const featurePackages = joinedParts(protocolFeatures, "packages");
+export const featureEnvironment = mergedParts(protocolFeatures, "environment");
+export const featureDecisions = mergedParts(protocolFeatures, "decisions");
+export const plannedDecisions = mergedParts(protocolFeatures, "plannedDecisions");
+export const featureEdits = joinedParts(protocolFeatures, "edits");
+export const featureStates = mergedParts(protocolFeatures, "state");
+export const featureAttention = mergedParts(protocolFeatures, "attention");
+export const featureRemedies = joinedParts(protocolFeatures, "remedies");
+export const featureSettings = mergedParts(protocolFeatures, "settings");
+export const temporaryConstraints = partsOf(protocolFeatures, "temporaryConstraints");
 
 /** Operations and incidents are described with this list, so their schemas are passed in. */
 export const featureApi = <
@@ -86,16 +83,17 @@ export const featureApi = <
   Request extends z.ZodType,
 >(
   shared: SharedSchemas<Operation, Incident> & { request: Request },
-) => ({ ...mergedParts(features, "api"), ...drillApi(shared), ...commandApi(shared.request) }) as const;
+) =>
+  ({ ...mergedParts(protocolFeatures, "api"), ...drillApi(shared), ...commandApi(shared.request) }) as const;
 
 /** `installable`: the schema of all packages, which is made from this list. */
 export const featureTasks = <Package extends z.ZodType>(installable: Package) =>
-  ({ ...mergedParts(features, "tasks"), ...drillTasks(installable) }) as const;
+  ({ ...mergedParts(protocolFeatures, "tasks"), ...drillTasks(installable) }) as const;
 
 /** @throws ZodError that names the variables which are wrong */
 export function featureConfiguration(environment: object) {
   const known = z.object(featureEnvironment).parse(environment);
-  return merged(partsOf(features, "configuration").map((configure) => configure(known)));
+  return merged(partsOf(protocolFeatures, "configuration").map((configure) => configure(known)));
 }
 
 /** A node's utilization attributes, from the cluster's options. Agents write them with every change of the CIB. */

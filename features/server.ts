@@ -46,7 +46,7 @@ const drills = drillServer(failoverCost.provides);
  * What features add to the console (server/feature-server.ts). They start in this order, and the first one that degrades a
  * cluster gives the reason.
  */
-const features = [
+export const serverFeatures = [
   consolePairServer,
   diskWitnessServer,
   timeServer,
@@ -78,21 +78,15 @@ const features = [
 ] as const;
 
 export const featureHandlers = (parts: FeatureParts) =>
-  merged(partsOf(features, "handlers").map((handlers) => handlers(parts)));
+  merged(partsOf(serverFeatures, "handlers").map((handlers) => handlers(parts)));
 export const featureOperations = (parts: FeatureOperationParts): FeatureOperationKinds =>
-  merged(partsOf(features, "operations").map((operations) => operations(parts)));
-export const featureStarts = partsOf(features, "start");
-export const featureSchedules = partsOf(features, "schedules");
+  merged(partsOf(serverFeatures, "operations").map((operations) => operations(parts)));
 export const featureConclusions: FeatureConclusions = {
-  states: mergedParts(features, "states"),
-  troubles: joinedParts(features, "troubles"),
+  states: mergedParts(serverFeatures, "states"),
+  troubles: joinedParts(serverFeatures, "troubles"),
 };
 export const featureNodeSettings = [
-  ...partsOf(features, "nodeSettings"),
-  ...partsOf(features, "lastNodeSettings"),
+  ...partsOf(serverFeatures, "nodeSettings"),
+  ...partsOf(serverFeatures, "lastNodeSettings"),
 ];
-export const featureLifecycles = inKindOrder<FeatureLifecycle>(mergedParts(features, "lifecycles"));
-export const featurePublishedReports = partsOf(features, "publishReport");
-export const featureOutages = partsOf(features, "readOutages");
-export const featureRetention = partsOf(features, "deleteOld");
-export const featureDeletions = partsOf(features, "deleteWithCluster");
+export const featureLifecycles = inKindOrder<FeatureLifecycle>(mergedParts(serverFeatures, "lifecycles"));

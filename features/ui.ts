@@ -27,10 +27,10 @@ import { replicatedDiskUi } from "@/features/storage/replicated-disks/ui";
 import { sharedDiskUi } from "@/features/storage/shared-disks/ui";
 import { snapshotUi } from "@/features/storage/snapshots/ui";
 import { folderUi } from "@/features/storage/synced-folders/ui";
-import { joinedParts, mergedParts, partsOf } from "@/protocol/feature-list";
+import { joinedParts, mergedParts } from "@/protocol/feature-list";
 
 /** What features add to the screens (components/feature-ui.ts). Menus keep this order. */
-const features = [
+export const uiFeatures = [
   applicationUi,
   consolePairUi,
   timeUi,
@@ -60,21 +60,17 @@ const features = [
   diskWitnessUi,
 ] as const;
 
-export const featureVerbs: readonly Verb[] = joinedParts(features, "verbs");
+export const featureVerbs: readonly Verb[] = joinedParts(uiFeatures, "verbs");
 export const featurePages: FeaturePages = {
-  ...mergedParts(features, "pages"),
+  ...mergedParts(uiFeatures, "pages"),
   storage: () => import("@/features/ui-storage").then((m) => m.StorageWithPanels),
 };
-export const pageIcons = mergedParts(features, "pageIcons");
-export const dashboardHints = mergedParts(features, "dashboardHints");
-export const tokenHints = mergedParts(features, "tokenHints");
-export const clusterLines = partsOf(features, "clusterLine");
-export const clusterPanels = partsOf(features, "clusterPanel");
-export const clusterNotices = partsOf(features, "clusterNotice");
-export const pageNotices = mergedParts(features, "pageNotices");
-export const serverFacts = partsOf(features, "serverFact");
-export const wizardQuestions = mergedParts(features, "wizardQuestions");
-export const witnessKinds = mergedParts(features, "witnessKinds");
+export const pageIcons = mergedParts(uiFeatures, "pageIcons");
+export const dashboardHints = mergedParts(uiFeatures, "dashboardHints");
+export const tokenHints = mergedParts(uiFeatures, "tokenHints");
+export const pageNotices = mergedParts(uiFeatures, "pageNotices");
+export const wizardQuestions = mergedParts(uiFeatures, "wizardQuestions");
+export const witnessKinds = mergedParts(uiFeatures, "witnessKinds");
 
 /** Commands that the last page of the New Cluster wizard offers. */
 export const nextSteps = ["new-cluster-disk", "new-application"] as const;

@@ -29,7 +29,7 @@ import { folderWords } from "@/features/storage/synced-folders/words.en";
 import { mergedParts } from "@/protocol/feature-list";
 
 /** Texts of features. */
-const features = [
+export const featureTexts = [
   applicationWords,
   availabilityWords,
   backupWords,
@@ -61,19 +61,7 @@ const features = [
 ] as const;
 
 /** One namespace for each screen or group of screens. */
-export const featureWords = mergedParts(features, "screens");
-/** Sentences that the console and agents send. */
-export const featurePhrases = mergedParts(features, "phrases");
-export const operationTypes = mergedParts(features, "operations");
-export const confirmations = mergedParts(features, "confirmations");
-/** Buttons of attention items. */
-export const featureRemedies = mergedParts(features, "remedies");
-/** Buttons that open the dialog of a setting. */
-export const featureSettings = mergedParts(features, "settings");
-export const pageTitles = mergedParts(features, "pages");
-export const featureColumns = mergedParts(features, "columns");
-/** What people do besides operations. */
-export const auditActions = mergedParts(features, "audit");
-export const editNames = mergedParts(features, "edits");
+export const featureWords = mergedParts(featureTexts, "screens");
+export const confirmations = mergedParts(featureTexts, "confirmations");
 /** Why operations cannot be cancelled, by their `cancellation`. */
-export const notCancellable = mergedParts(features, "notCancellable");
+export const notCancellable = mergedParts(featureTexts, "notCancellable");

@@ -1,9 +1,10 @@
 import { z } from "zod";
-import { featureEdits, featureProperties } from "@/features/protocol";
+import { featureEdits, protocolFeatures } from "@/features/protocol";
 import { elementIdSchema, sectionNameSchema } from "@/protocol/configuration-element";
 import { witnessSchema } from "@/protocol/definition";
 import { detectionSchema } from "@/protocol/detection";
 import { failoverLimitSchema } from "@/protocol/failover-limit";
+import { mergedParts } from "@/protocol/feature-list";
 import { fencingEdits } from "@/protocol/fencing";
 import {
   cibIdSchema,
@@ -134,7 +135,7 @@ export const clusterPropertiesSchema = z.strictObject({
   /** All networks, the one that carries the heartbeat first in front. */
   networkOrder: z.array(z.string()),
   witness: witnessSchema.nullable(),
-  ...featureProperties,
+  ...mergedParts(protocolFeatures, "properties"),
   detection: detectionTimingSchema,
 });
 export type ClusterProperties = z.infer<typeof clusterPropertiesSchema>;

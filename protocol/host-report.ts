@@ -1,6 +1,7 @@
 import { z } from "zod";
-import { featurePackages, featureReports } from "@/features/protocol";
+import { featurePackages, protocolFeatures } from "@/features/protocol";
 import { digestSchema } from "@/protocol/agent-package";
+import { mergedParts } from "@/protocol/feature-list";
 import { instantSchema, machineIdSchema } from "@/protocol/names";
 import { watchdogSchema } from "@/protocol/watchdog";
 
@@ -106,6 +107,6 @@ export const hostReportSchema = z.strictObject({
   }),
   /** This server's clock minus the console's, by the best of the last round trips; null: not measured yet. */
   clock: z.strictObject({ offsetMs: z.number().nullable(), roundTripMs: z.number().nullable() }),
-  ...featureReports,
+  ...mergedParts(protocolFeatures, "report"),
 });
 export type HostReport = z.infer<typeof hostReportSchema>;

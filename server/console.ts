@@ -5,15 +5,12 @@ import { join } from "node:path";
 import { Hono } from "hono";
 import {
   featureConclusions,
-  featureDeletions,
   featureLifecycles,
   featureNodeSettings,
   featureOperations,
-  featureOutages,
-  featureRetention,
-  featureSchedules,
-  featureStarts,
+  serverFeatures,
 } from "@/features/server";
+import { partsOf } from "@/protocol/feature-list";
 import { Access } from "@/server/access/access";
 import type { AgentHub } from "@/server/agents/agent-hub";
 import { AgentPackages } from "@/server/agents/agent-packages";
@@ -189,7 +186,10 @@ export async function startConsole(
   const recorder = new StateRecorder(database, log);
   live.onClusters((states) => recorder.observe(states));
   toEnd("states' record", () => recorder.close());
-  toEnd("states' retention", keepRetention(database, config.history, featureRetention, log));
+  toEnd(
+    "states' retention",
+    keepRetention(database, config.history, partsOf(serverFeatures, "deleteOld"), log),
+  );
   setHeapGrowth(servers.all().length);
   const load = new LoadWatch(live);
   toEnd("watch of the load", () => load.close());
@@ -206,8 +206,8 @@ export async function startConsole(
       ),
     backgroundPauseMs: () => load.pauseMs,
     features: featureConclusions,
-    outages: featureOutages,
-    deleteWithCluster: featureDeletions,
+    outages: partsOf(serverFeatures, "readOutages"),
+    deleteWithCluster: partsOf(serverFeatures, "deleteWithCluster"),
     log,
   });
   toEnd("clusters", () => clusters.close());
@@ -299,8 +299,9 @@ export async function startConsole(
   };
   const handlers = refuseWhileFrozen(createHandlers(parts), database);
   toEnd(...startCatchUp({ ...parts, executorParts: clusterParts }, operationEnds));
-  for (const start of featureStarts) for (const ending of await start(parts)) toEnd(...ending);
-  const schedules = featureSchedules.map((schedulesOf) => schedulesOf(parts));
+  for (const start of partsOf(serverFeatures, "start"))
+    for (const ending of await start(parts)) toEnd(...ending);
+  const schedules = partsOf(serverFeatures, "schedules").map((schedulesOf) => schedulesOf(parts));
   toEnd(...(await dropOrphanedSchedules(parts, schedules)));
   const screens = options.screens ? await createScreens(config, options.root) : noScreens;
   toEnd("screens", () => screens.close());

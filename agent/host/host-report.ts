@@ -13,8 +13,11 @@ import { engineUnits, parseServices } from "@/agent/host/services";
 import { readBootId, readSystem } from "@/agent/host/system";
 import { showUnits } from "@/agent/host/units";
 import { readWatchdogs } from "@/agent/host/watchdogs";
-import { featureReaders } from "@/features/agent";
+import { agentFeatures } from "@/features/agent";
+import { mergedParts } from "@/protocol/feature-list";
 import type { HostReport } from "@/protocol/host-report";
+
+const featureReaders = mergedParts(agentFeatures, "readers");
 
 /** The part of the report whose changes the kernel announces. */
 export type HostNetwork = Pick<HostReport, "interfaces" | "gateways">;

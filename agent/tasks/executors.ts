@@ -50,8 +50,9 @@ import {
   serveAsWitness,
   signWitnessCertificate,
 } from "@/agent/tasks/witness";
-import { featureExecutors } from "@/features/agent";
+import { agentFeatures } from "@/features/agent";
 import type { TaskType } from "@/protocol/agent-task";
+import { mergedParts } from "@/protocol/feature-list";
 
 /** Does not compile while one is missing. */
 export const executors: { [T in TaskType]: Executor<T> } = {
@@ -111,5 +112,5 @@ export const executors: { [T in TaskType]: Executor<T> } = {
   "node.maintenance": setMaintenance,
   "agent.update": updateAgent,
   "agent.update-outcome": readUpdateOutcome,
-  ...featureExecutors,
+  ...mergedParts(agentFeatures, "executors"),
 };

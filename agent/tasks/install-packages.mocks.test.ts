@@ -14,7 +14,7 @@ vi.mock("@/agent/host/package-manager");
 vi.mock("@/agent/host/existing-cluster", () => ({ readExistingCluster: vi.fn() }));
 vi.mock("@/agent/host/packages", () => ({ readVersions: async () => ({ corosync: "3", pacemaker: "2" }) }));
 vi.mock("@/agent/host/services", () => ({ readServices: async () => ({ corosync: { active: true } }) }));
-vi.mock("@/features/agent", () => ({ sleepingServices: [] }));
+vi.mock("@/features/agent", () => ({ agentFeatures: [] }));
 
 /** Repeats an interrupted installation of `missing` while Corosync runs. Returns whether Corosync is stopped and disabled. */
 async function resume(missing: string[], corosyncConf: boolean, hadCib = false): Promise<boolean> {

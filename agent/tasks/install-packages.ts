@@ -9,7 +9,8 @@ import { paths } from "@/agent/paths";
 import { runCommand } from "@/agent/run-command";
 import type { Executor, TaskContext } from "@/agent/tasks/task-context";
 import { writeAtomically } from "@/agent/write-atomically";
-import { sleepingServices } from "@/features/agent";
+import { agentFeatures } from "@/features/agent";
+import { partsOf } from "@/protocol/feature-list";
 
 const policy = "/usr/sbin/policy-rc.d";
 const OWN_POLICY = "#!/bin/sh\n# Understudy is installing packages.\nexit 101\n";
@@ -79,7 +80,7 @@ async function disableServices(
   { missing, wasClusterActive }: Installation,
   context: TaskContext,
 ): Promise<void> {
-  for (const { installedWith, unit } of sleepingServices)
+  for (const { installedWith, unit } of partsOf(agentFeatures, "sleepingService"))
     if (missing.includes(installedWith))
       await runCommand("systemctl", ["disable", unit], { timeoutMs: 60_000 });
   if (wasClusterActive) return;

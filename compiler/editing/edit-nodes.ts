@@ -11,9 +11,12 @@ import { isSameNodeName } from "@/compiler/editing/node-names";
 import { withConfiguration } from "@/compiler/editing/with-configuration";
 import { withoutFenceDevice } from "@/compiler/editing/without-fence-device";
 import { inPart } from "@/compiler/field-problems";
-import { membershipChecks } from "@/features/compiler";
+import { compilerFeatures } from "@/features/compiler";
 import { isNative } from "@/protocol/cib-model/native-part";
 import type { Definition, FenceDeviceDefinition, NodeDefinition } from "@/protocol/definition";
+import { partsOf } from "@/protocol/feature-list";
+
+const membershipChecks = partsOf(compilerFeatures, "checkMembership");
 
 /** A node that joins: its interfaces by network, its plug by fence device, and devices that fence only this node. */
 export interface AddedNode {

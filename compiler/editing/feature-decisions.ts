@@ -1,14 +1,15 @@
 import { z } from "zod";
 import { problemsOf, type Report, requireNone } from "@/compiler/field-problems";
 import {
-  featureChecks,
   featureDecisions,
   type featureEdits,
   type plannedDecisions,
+  protocolFeatures,
 } from "@/features/protocol";
 import type { ClusterPlan } from "@/protocol/cluster-plan";
 import type { Definition } from "@/protocol/definition";
 import type { Edit } from "@/protocol/edit";
+import { partsOf } from "@/protocol/feature-list";
 
 /** The settings of features in a definition. */
 type Decisions = Pick<Definition, keyof typeof featureDecisions>;
@@ -26,7 +27,7 @@ export function checkDecisions(
   decided: Pick<ClusterPlan, keyof typeof plannedDecisions | "networks" | "nodes">,
   report: Report,
 ): void {
-  for (const check of featureChecks) check(decided, report);
+  for (const check of partsOf(protocolFeatures, "check")) check(decided, report);
 }
 
 export type FeatureEdit = z.infer<(typeof featureEdits)[number]>;

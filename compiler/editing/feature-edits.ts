@@ -1,7 +1,8 @@
 import type { EditCheck, FeatureEdit } from "@/compiler/editing/feature-decisions";
-import { editChecks, featureEditors } from "@/features/compiler";
+import { compilerFeatures, featureEditors } from "@/features/compiler";
 import type { Definition } from "@/protocol/definition";
 import type { Edit } from "@/protocol/edit";
+import { partsOf } from "@/protocol/feature-list";
 import { englishOf } from "@/protocol/phrase";
 
 export const isFeatureEdit = (edit: Edit): edit is FeatureEdit => edit.type in featureEditors;
@@ -17,5 +18,5 @@ export function applyFeatureEdit(definition: Definition, edit: FeatureEdit): Def
 
 /** Reports conflicts between an edit and the features that the cluster uses. */
 export const checkByFeatures: EditCheck = (definition, edit, report) => {
-  for (const check of editChecks) check(definition, edit, report);
+  for (const check of partsOf(compilerFeatures, "checkEdit")) check(definition, edit, report);
 };

@@ -5,8 +5,9 @@ import { dataWithoutFencing } from "@/compiler/safety/data-without-fencing";
 import { groupsWithoutOwner } from "@/compiler/safety/groups-without-owner";
 import { unfenceableKey, unfenceableNodes } from "@/compiler/safety/unfenceable-nodes";
 import { unusableAddresses } from "@/compiler/safety/unusable-addresses";
-import { dangerFinders } from "@/features/compiler";
+import { compilerFeatures } from "@/features/compiler";
 import type { Definition } from "@/protocol/definition";
+import { partsOf } from "@/protocol/feature-list";
 import { ProblemError } from "@/protocol/problem";
 import type { Surroundings } from "@/protocol/surroundings";
 
@@ -19,7 +20,7 @@ export const dangersOf = (definition: Definition, around = nothingKnown): Danger
   ...groupsWithoutOwner(definition),
   ...claimedTwice(definition),
   ...unusableAddresses(definition, around),
-  ...dangerFinders.flatMap((find) => find(definition)),
+  ...partsOf(compilerFeatures, "findDangers").flatMap((find) => find(definition)),
 ];
 
 /**

@@ -9,12 +9,12 @@ import { PAUSE_PREFIX } from "@/compiler/editing/make-constraints";
 import { valuesOf, withValue } from "@/compiler/editing/name-values";
 import { withConfiguration } from "@/compiler/editing/with-configuration";
 import { withoutFenceDevice } from "@/compiler/editing/without-fence-device";
-import { factKeepers, fencingDecisions } from "@/features/compiler";
+import { compilerFeatures, fencingDecisions } from "@/features/compiler";
 import type { Constraint } from "@/protocol/cib-model/constraints";
 import { isNative } from "@/protocol/cib-model/native-part";
 import type { Resource } from "@/protocol/cib-model/resources";
 import type { Definition } from "@/protocol/definition";
-import { merged } from "@/protocol/feature-list";
+import { merged, partsOf } from "@/protocol/feature-list";
 import { phrase } from "@/protocol/phrase";
 import type { Phrase } from "@/protocol/problem";
 
@@ -39,7 +39,7 @@ export function goBack(now: Definition, earlier: Definition): Definition {
 }
 
 const withFactsOf = (now: Definition, wanted: Definition): Definition =>
-  factKeepers.reduce((definition, keep) => keep(now, definition), wanted);
+  partsOf(compilerFeatures, "keepFacts").reduce((definition, keep) => keep(now, definition), wanted);
 
 /** Names the resources whose export, site link or folder limits stay although `other` has different ones; null: none. */
 export function settingsStay(now: Definition, other: Definition): Phrase | null {

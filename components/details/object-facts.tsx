@@ -19,9 +19,10 @@ import { StateBadge } from "@/components/state/state-badge";
 import { nameOf } from "@/components/tree/tree-items";
 import { FactList } from "@/components/ui/fact-list";
 import { Readiness } from "@/components/why/readiness";
-import { serverFacts } from "@/features/ui";
+import { uiFeatures } from "@/features/ui";
 import { applicationWith } from "@/protocol/application";
 import type { ClusterState, ConsoleState } from "@/protocol/console-state";
+import { partsOf } from "@/protocol/feature-list";
 import type { FenceDeviceState } from "@/protocol/group-state";
 import { exactDelay } from "@/protocol/head-start";
 
@@ -153,7 +154,7 @@ function useFactsByKind() {
               : report.watchdogs.map(({ identity, device }) => `${identity} (${device})`.trim()).join(", ") ||
                 t("noWatchdog"),
           ] as const,
-          ...serverFacts.map(
+          ...partsOf(uiFeatures, "serverFact").map(
             ({ name, Label, Value }): Fact => [<Label key="label" />, <Value key={name} report={report} />],
           ),
           ...report.interfaces

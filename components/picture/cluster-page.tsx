@@ -10,7 +10,10 @@ import { ClusterPicture } from "@/components/picture/cluster-picture";
 import { WitnessLine } from "@/components/picture/witness-line";
 import { StateBadge } from "@/components/state/state-badge";
 import { TimingNotice } from "@/components/timing/timing-notice";
-import { clusterLines, clusterNotices, clusterPanels } from "@/features/ui";
+import { uiFeatures } from "@/features/ui";
+import { partsOf } from "@/protocol/feature-list";
+
+const clusterNotices = partsOf(uiFeatures, "clusterNotice");
 
 /** Kinds with a detailed notice further down. */
 const shownInFull = ["drift", ...clusterNotices.map(({ kind }) => kind)] as const;
@@ -27,7 +30,7 @@ export function ClusterPage({ clusterId }: { clusterId: string }) {
         <StateBadge kind="cluster" state={cluster.state} since={cluster.since} />
         {cluster.reason ? <span className="text-ink-soft">{phrase(cluster.reason)}</span> : null}
       </header>
-      {clusterLines.map((Line) => (
+      {partsOf(uiFeatures, "clusterLine").map((Line) => (
         <Line key={Line.name} cluster={cluster} />
       ))}
       <div className="px-4 pt-3">
@@ -47,7 +50,7 @@ export function ClusterPage({ clusterId }: { clusterId: string }) {
       <div className="min-h-52 flex-1 border-line border-t">
         <ListPage list="groups" clusterId={clusterId} />
       </div>
-      {clusterPanels.map((Panel) => (
+      {partsOf(uiFeatures, "clusterPanel").map((Panel) => (
         <Panel key={Panel.name} clusterId={clusterId} />
       ))}
     </div>

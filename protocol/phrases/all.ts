@@ -1,4 +1,5 @@
-import { featurePhrases } from "@/features/words.en";
+import { featureTexts } from "@/features/words.en";
+import { mergedParts } from "@/protocol/feature-list";
 import { applications } from "@/protocol/phrases/applications";
 import { attention } from "@/protocol/phrases/attention";
 import { cancelled } from "@/protocol/phrases/cancelled";
@@ -20,7 +21,7 @@ export const phrases = {
   ...cancelled,
   ...dangers,
   ...directory,
-  ...featurePhrases,
+  ...mergedParts(featureTexts, "phrases"),
   ...fields,
   ...found,
   ...operations,

@@ -2,15 +2,16 @@ import { applicationsOf } from "@/compiler/applications/applications";
 import { applyEdits } from "@/compiler/editing/apply-edit";
 import { fencingState } from "@/compiler/editing/fencing-state";
 import { goBack } from "@/compiler/safety/go-back";
-import { featureOutcomes, requestForecasts } from "@/features/compiler";
+import { compilerFeatures } from "@/features/compiler";
 import type { Definition } from "@/protocol/definition";
+import { mergedParts, partsOf } from "@/protocol/feature-list";
 import type { OperationRequest, RequestOf } from "@/protocol/operation";
 import { toProblem } from "@/protocol/problem";
 import type { Circumstances, DangerParts } from "@/server/access/dangers";
 import { fencingOff } from "@/server/access/fencing-off";
 
 /** Dangers that are a state of the definition. Each compares before and after, so it judges every editor alike (L1). */
-const outcomes = { "fencing-off": fencingOff, ...featureOutcomes };
+const outcomes = { "fencing-off": fencingOff, ...mergedParts(compilerFeatures, "outcomes") };
 type Outcome = keyof typeof outcomes;
 export const allOutcomes = Object.keys(outcomes) as Outcome[];
 
@@ -56,7 +57,11 @@ async function wantedBy(
 ): Promise<Definition | null> {
   if (request.type === "configuration.change") return edited(now, request.edits);
   if (request.type !== "configuration.revert")
-    return requestForecasts.map((forecast) => forecast(now, request)).find((after) => after !== null) ?? null;
+    return (
+      partsOf(compilerFeatures, "afterRequest")
+        .map((forecast) => forecast(now, request))
+        .find((after) => after !== null) ?? null
+    );
   try {
     return goBack(now, await parts.revision(request.clusterId, request.revision));
   } catch (thrown) {

@@ -1,6 +1,7 @@
-import { failureLimits } from "@/features/compiler";
+import { compilerFeatures } from "@/features/compiler";
 import type { ClusterState, NodeState } from "@/protocol/console-state";
 import type { Definition } from "@/protocol/definition";
+import { partsOf } from "@/protocol/feature-list";
 import type { Evidence } from "@/server/clusters/evidence";
 import { isServiceDown } from "@/server/clusters/service-down";
 import { isOptIn, standbysOf } from "@/server/clusters/standbys";
@@ -32,7 +33,7 @@ export function survivable(
   if (chosen.pacemaker.maintenance || chosen.pacemaker.resources.some(left)) return 0;
   const served = failuresServed(definition, parts, chosen.pacemaker.fencingEnabled);
   const up = Object.values(parts.nodes).flatMap(({ name, state }) => (state === "up" ? name : []));
-  const limits = failureLimits.map((limitOf) => limitOf(definition, up));
+  const limits = partsOf(compilerFeatures, "failureLimit").map((limitOf) => limitOf(definition, up));
   return Math.max(0, Math.min(votesToSpare(definition, chosen, states), served, ...limits));
 }
 

@@ -1,5 +1,6 @@
-import { featurePublishedReports } from "@/features/server";
+import { serverFeatures } from "@/features/server";
 import type { ClusterState, ConsoleState, ServerState } from "@/protocol/console-state";
+import { partsOf } from "@/protocol/feature-list";
 import type { HostReport } from "@/protocol/host-report";
 import { largeRecord } from "@/protocol/large-record";
 import type { AgentHub } from "@/server/agents/agent-hub";
@@ -18,7 +19,7 @@ const COLLECT_MS = 1000;
  * server is in comes from the clusters of the same state.
  */
 export function publishServers(live: LiveState, servers: ServerRegistry, hub: AgentHub): void {
-  const published = reportPublisher(featurePublishedReports);
+  const published = reportPublisher(partsOf(serverFeatures, "publishReport"));
   const reports = new Map<string, HostReport>();
   const traces = new Map<string, ClusterTrace | null>();
   const entries = new Map<string, ServerState>();

@@ -1,4 +1,5 @@
-import { featureRemedies, featureSettings } from "@/features/words.en";
+import { featureTexts } from "@/features/words.en";
+import { mergedParts } from "@/protocol/feature-list";
 
 export const attention = {
   title: "Needs attention",
@@ -55,9 +56,9 @@ export const attention = {
       fencing: "Switch On Fencing…",
       "fence-device": "New Fence Device…",
       timing: "Detection Timing…",
-      ...featureSettings,
+      ...mergedParts(featureTexts, "settings"),
     },
-    ...featureRemedies,
+    ...mergedParts(featureTexts, "remedies"),
   },
   more: "Show More ({count} left)",
 };

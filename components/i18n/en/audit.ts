@@ -1,6 +1,7 @@
-import { auditActions as featureActions } from "@/features/words.en";
+import { featureTexts } from "@/features/words.en";
 import type { AuditBreach } from "@/protocol/audit";
 import type { auditActions } from "@/protocol/audit-actions";
+import { mergedParts } from "@/protocol/feature-list";
 
 type WithSlash<T extends string> = T extends `${infer A}.${infer B}` ? `${A}/${B}` : T;
 
@@ -88,7 +89,7 @@ export const audit = {
     "directory/revoke": "Revoke the access of a directory person",
     "console/read": "Read from the console",
     "console/watch": "Watch live",
-    ...featureActions,
+    ...mergedParts(featureTexts, "audit"),
   } satisfies Record<WithSlash<(typeof auditActions)[number]>, string>,
   request: "Operation (not recognized)",
 };

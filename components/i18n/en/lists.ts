@@ -1,4 +1,5 @@
-import { featureColumns, pageTitles } from "@/features/words.en";
+import { featureTexts } from "@/features/words.en";
+import { mergedParts } from "@/protocol/feature-list";
 
 export const lists = {
   columns: {
@@ -32,7 +33,7 @@ export const lists = {
     tested: "Tested",
     path: "Path",
     requestedBy: "By",
-    ...featureColumns,
+    ...mergedParts(featureTexts, "columns"),
   },
   titles: {
     dashboard: "Dashboard",
@@ -56,7 +57,7 @@ export const lists = {
     manual: "Manual",
     "word-list": "Word List",
     configuration: "Cluster Configuration",
-    ...pageTitles,
+    ...mergedParts(featureTexts, "pages"),
   },
   kinds: {
     cluster: "Cluster",

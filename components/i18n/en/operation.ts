@@ -1,5 +1,6 @@
-import { editNames, notCancellable, operationTypes } from "@/features/words.en";
+import { featureTexts, notCancellable } from "@/features/words.en";
 import type { Edit } from "@/protocol/edit";
+import { mergedParts } from "@/protocol/feature-list";
 
 export const operation = {
   title: "Operation",
@@ -95,7 +96,7 @@ export const operation = {
     "set-fence-delay": "fencing delay",
     "set-fence-device": "fence device",
     "remove-fence-device": "fence device",
-    ...editNames,
+    ...mergedParts(featureTexts, "edits"),
   } satisfies Partial<Record<Edit["type"], string>>,
   type: {
     "configuration/analyse": "Analyse configuration",
@@ -146,7 +147,7 @@ export const operation = {
     "group/move-promoted": "Move promoted role",
     "fencing/check": "Test fencing",
     "fencing/test": "Test fence device",
-    ...operationTypes,
+    ...mergedParts(featureTexts, "operations"),
     "node/confirm-off": "Confirm node is off",
   },
 };

@@ -1,5 +1,6 @@
 import type { attention as en } from "@/components/i18n/en/attention";
-import { featureRemedies, featureSettings } from "@/features/words.zh";
+import { featureTexts } from "@/features/words.zh";
+import { mergedParts } from "@/protocol/feature-list";
 
 export const attention: typeof en = {
   title: "需要处理",
@@ -56,9 +57,9 @@ export const attention: typeof en = {
       fencing: "启用隔离…",
       "fence-device": "新建隔离设备…",
       timing: "检测时间…",
-      ...featureSettings,
+      ...mergedParts(featureTexts, "settings"),
     },
-    ...featureRemedies,
+    ...mergedParts(featureTexts, "remedies"),
   },
   more: "显示更多（还有 {count} 条）",
 };

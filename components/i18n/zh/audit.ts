@@ -1,5 +1,6 @@
 import type { audit as en } from "@/components/i18n/en/audit";
-import { auditActions } from "@/features/words.zh";
+import { featureTexts } from "@/features/words.zh";
+import { mergedParts } from "@/protocol/feature-list";
 
 export const audit: typeof en = {
   title: "审计",
@@ -85,7 +86,7 @@ export const audit: typeof en = {
     "directory/revoke": "撤销目录用户的访问权限",
     "console/read": "读取控制台",
     "console/watch": "实时查看",
-    ...auditActions,
+    ...mergedParts(featureTexts, "audit"),
   },
   request: "操作（无法识别）",
 };

@@ -1,5 +1,6 @@
 import type { lists as en } from "@/components/i18n/en/lists";
-import { featureColumns, pageTitles } from "@/features/words.zh";
+import { featureTexts } from "@/features/words.zh";
+import { mergedParts } from "@/protocol/feature-list";
 
 export const lists: typeof en = {
   columns: {
@@ -33,7 +34,7 @@ export const lists: typeof en = {
     tested: "测试",
     path: "路径",
     requestedBy: "请求者",
-    ...featureColumns,
+    ...mergedParts(featureTexts, "columns"),
   },
   titles: {
     dashboard: "仪表板",
@@ -57,7 +58,7 @@ export const lists: typeof en = {
     manual: "使用手册",
     "word-list": "术语表",
     configuration: "群集配置",
-    ...pageTitles,
+    ...mergedParts(featureTexts, "pages"),
   },
   kinds: {
     cluster: "群集",

@@ -1,5 +1,6 @@
 import type { operation as en } from "@/components/i18n/en/operation";
-import { editNames, notCancellable, operationTypes } from "@/features/words.zh";
+import { featureTexts, notCancellable } from "@/features/words.zh";
+import { mergedParts } from "@/protocol/feature-list";
 
 export const operation: typeof en = {
   title: "操作",
@@ -93,7 +94,7 @@ export const operation: typeof en = {
     "set-fence-delay": "隔离延迟",
     "set-fence-device": "隔离设备",
     "remove-fence-device": "隔离设备",
-    ...editNames,
+    ...mergedParts(featureTexts, "edits"),
   },
   type: {
     "configuration/analyse": "分析配置",
@@ -144,7 +145,7 @@ export const operation: typeof en = {
     "group/move-promoted": "移动主角色",
     "fencing/check": "测试隔离",
     "fencing/test": "测试隔离设备",
-    ...operationTypes,
+    ...mergedParts(featureTexts, "operations"),
     "node/confirm-off": "确认节点已关闭",
   },
 };

@@ -11,7 +11,8 @@ import { reasons } from "@/components/i18n/zh/phrases/reasons";
 import { revisions } from "@/components/i18n/zh/phrases/revisions";
 import { tasks } from "@/components/i18n/zh/phrases/tasks";
 import { why } from "@/components/i18n/zh/phrases/why";
-import { featurePhrases } from "@/features/words.zh";
+import { featureTexts } from "@/features/words.zh";
+import { mergedParts } from "@/protocol/feature-list";
 import type { PhraseCode } from "@/protocol/phrase";
 
 export const phrases: Record<PhraseCode, string> = {
@@ -20,7 +21,7 @@ export const phrases: Record<PhraseCode, string> = {
   ...cancelled,
   ...dangers,
   ...directory,
-  ...featurePhrases,
+  ...mergedParts(featureTexts, "phrases"),
   ...fields,
   ...found,
   ...operations,
