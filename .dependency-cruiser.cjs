@@ -2,7 +2,7 @@
  * Who may import whom (ARCHITECTURE.md): app → components → protocol ← server, agent → protocol,
  * server, agent and lab → compiler → protocol. Features are reached through the lists in features/ (its README.md). The command line
  * knows only the API's description, except for cli/cib, which reads files with the compiler. Tests may
- * use the lab.
+ * use the lab. Every folder may import common.
  */
 const only = (folder, allowed) => ({
   name: `${folder}-imports-only-${allowed.join("-and-") || "itself"}`,
@@ -43,6 +43,13 @@ const sharedLayers = shared.map((folder, at) => ({
 
 module.exports = {
   forbidden: [
+    {
+      name: "common-imports-nothing",
+      severity: "error",
+      comment: "It runs in the agent, the console and the browser.",
+      from: { path: "^common/", pathNot: "\\.test\\.ts$" },
+      to: { pathNot: "^common/" },
+    },
     only("protocol", []),
     only("compiler", ["protocol"]),
     only("agent", ["protocol", "compiler"]),

@@ -6,6 +6,7 @@ export const testFolders = [
   "agent",
   "bench",
   "cli",
+  "common",
   "compiler",
   "components",
   "e2e",

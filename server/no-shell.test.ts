@@ -17,7 +17,7 @@ const starters = [
   "server/package/runtime.ts",
   "server/start/start.ts",
 ];
-const sources = ["agent", "cli", "compiler", "features", "protocol", "server"]
+const sources = ["agent", "cli", "common", "compiler", "features", "protocol", "server"]
   .flatMap((folder) =>
     readdirSync(folder, { recursive: true, encoding: "utf8" }).map((name) => `${folder}/${name}`),
   )

@@ -15,7 +15,7 @@ const rows = readFileSync("docs/reference/ports.md", "utf8")
 const isProduct = (path: string) =>
   /(\.tsx?|\.py|\/(ocf|ocf-lib|sbin)\/[a-z-]+)$/.test(path) &&
   !/\.(test|e2e|bench)\.|\/(testing|generated)\/|\/sample-/.test(path);
-const files = ["agent", "compiler", "features", "protocol", "server"]
+const files = ["agent", "common", "compiler", "features", "protocol", "server"]
   .flatMap((folder) => readdirSync(folder, { recursive: true, withFileTypes: true }))
   .filter((entry) => entry.isFile())
   .map(({ parentPath, name }) => `${parentPath}/${name}`)

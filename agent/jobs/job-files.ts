@@ -1,9 +1,9 @@
 import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
-import { ifMissing } from "@/agent/if-missing";
 import { paths } from "@/agent/paths";
 import { writeAtomically } from "@/agent/write-atomically";
+import { ifMissing } from "@/common/if-missing";
 import type { JobType } from "@/protocol/agent-task";
 import type { JobProgress, JobState } from "@/protocol/job";
 

@@ -1,9 +1,9 @@
 import { mkdir, readFile, realpath } from "node:fs/promises";
 import { isIP } from "node:net";
 import { dirname } from "node:path";
-import { ifMissing } from "@/agent/if-missing";
 import { whileLocked } from "@/agent/while-locked";
 import { writeAtomically } from "@/agent/write-atomically";
+import { ifMissing } from "@/common/if-missing";
 
 const ROOT_KEYS = "/root/.ssh/authorized_keys";
 const OWN_LINE =

@@ -1,10 +1,10 @@
 import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { ifMissing } from "@/agent/if-missing";
 import { paths } from "@/agent/paths";
 import { runCommand } from "@/agent/run-command";
 import { whileLocked } from "@/agent/while-locked";
+import { ifMissing } from "@/common/if-missing";
 
 /** Keys of exports and remote sites. A key's other files are named `KEY.…`. */
 export const KEY_FOLDER = join(paths.configuration, "ssh");

@@ -4,11 +4,11 @@ import { readExistingCluster } from "@/agent/host/existing-cluster";
 import { finishInterrupted, INSTALLED_WITHIN_MS } from "@/agent/host/package-manager";
 import { readVersions } from "@/agent/host/packages";
 import { readServices } from "@/agent/host/services";
-import { ifMissing } from "@/agent/if-missing";
 import { paths } from "@/agent/paths";
 import { runCommand } from "@/agent/run-command";
 import type { Executor, TaskContext } from "@/agent/tasks/task-context";
 import { writeAtomically } from "@/agent/write-atomically";
+import { ifMissing } from "@/common/if-missing";
 import { agentFeatures } from "@/features/agent";
 import { partsOf } from "@/protocol/feature-list";
 

@@ -4,11 +4,12 @@ import { join } from "node:path";
 
 /** What a build depends on. */
 const sources = {
-  agent: ["agent", "features", "protocol", "compiler", "package-lock.json"],
-  server: ["server", "features", "protocol", "compiler", "prisma", "package-lock.json"],
-  cli: ["cli", "features", "protocol", "compiler", "package-lock.json"],
+  agent: ["agent", "features", "protocol", "compiler", "common", "package-lock.json"],
+  server: ["server", "features", "protocol", "compiler", "common", "prisma", "package-lock.json"],
+  cli: ["cli", "features", "protocol", "compiler", "common", "package-lock.json"],
   screens: [
     "app",
+    "common",
     "components",
     "docs/manual",
     "docs/reference",

@@ -1,7 +1,7 @@
 import { readdir, stat } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 import picomatch from "picomatch";
-import { ifMissing } from "@/agent/if-missing";
+import { ifMissing } from "@/common/if-missing";
 
 /** The include directives of nginx, Apache, PostgreSQL, MariaDB, Redis, Samba, Dovecot, BIND and dhcpd. */
 const INCLUDE =

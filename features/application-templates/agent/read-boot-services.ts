@@ -1,7 +1,7 @@
 import { readdir, stat } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { keptWhileSame } from "@/agent/host/kept";
-import { ifMissing } from "@/agent/if-missing";
+import { ifMissing } from "@/common/if-missing";
 
 const ENABLED = "/etc/systemd/system";
 /** Generators enable init scripts and Debian's PostgreSQL instances. */

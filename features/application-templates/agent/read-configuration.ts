@@ -1,8 +1,8 @@
 import { createHash } from "node:crypto";
 import { readFile, stat } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
-import { ifMissing } from "@/agent/if-missing";
 import { runCommand } from "@/agent/run-command";
+import { ifMissing } from "@/common/if-missing";
 import { includedFiles } from "@/features/application-templates/agent/included-files";
 import type { TaskInput, TaskResult } from "@/protocol/agent-task";
 import { isInDirectory } from "@/protocol/unmounted-data";

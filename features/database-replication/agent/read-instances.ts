@@ -1,6 +1,6 @@
 import { readdir } from "node:fs/promises";
-import { ifMissing } from "@/agent/if-missing";
 import { runCommand } from "@/agent/run-command";
+import { ifMissing } from "@/common/if-missing";
 import { type Instance, instanceSchema } from "@/features/database-replication/protocol";
 
 const FOLDER = "/etc/postgresql";

@@ -1,9 +1,9 @@
 import { lstat, rm, rmdir, statfs, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { bytesIn, rsyncWithProgress } from "@/agent/disks/rsync-with-progress";
-import { ifMissing } from "@/agent/if-missing";
 import { runCommand } from "@/agent/run-command";
 import type { TaskContext } from "@/agent/tasks/task-context";
+import { ifMissing } from "@/common/if-missing";
 import { flush, moveFilesInto, pendingFolder, remove } from "@/features/storage/remote-site/agent/kept-files";
 import { copiesFolder, newestCopy } from "@/features/storage/remote-site/agent/received-copies";
 import {

@@ -1,9 +1,9 @@
 import { existsSync } from "node:fs";
 import { open, realpath, statfs } from "node:fs/promises";
 import { basename, dirname } from "node:path";
-import { ifMissing } from "@/agent/if-missing";
 import { readHostKey } from "@/agent/ssh/keys";
 import type { Executor } from "@/agent/tasks/task-context";
+import { ifMissing } from "@/common/if-missing";
 import { bytesOf, type Found, walk } from "@/features/storage/synced-folders/agent/tree";
 import { requireOrdinaryFolder } from "@/features/storage/synced-folders/compiler/paths";
 import { problemError } from "@/protocol/phrase";

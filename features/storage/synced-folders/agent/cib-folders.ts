@@ -1,9 +1,9 @@
 import { readFile } from "node:fs/promises";
 import { keptWhileSame } from "@/agent/host/kept";
-import { ifMissing } from "@/agent/if-missing";
 import { readCib as queryCib } from "@/agent/pacemaker/cib";
 import { runCommand } from "@/agent/run-command";
 import { whileLocked } from "@/agent/while-locked";
+import { ifMissing } from "@/common/if-missing";
 import { readCib } from "@/compiler/cib-model/read";
 import { CIB_FILE } from "@/features/storage/synced-folders/agent/places";
 import { foldersOf, isHeldBack } from "@/features/storage/synced-folders/compiler/folders";

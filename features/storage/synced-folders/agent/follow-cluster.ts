@@ -1,6 +1,6 @@
 import { readFile } from "node:fs/promises";
-import { ifMissing } from "@/agent/if-missing";
 import type { ClusterFollower } from "@/agent/tasks/cluster-follower";
+import { ifMissing } from "@/common/if-missing";
 import { readStoredFolders } from "@/features/storage/synced-folders/agent/cib-folders";
 import {
   forget,

@@ -1,5 +1,5 @@
 import { readdir, stat } from "node:fs/promises";
-import { ifMissing } from "@/agent/if-missing";
+import { ifMissing } from "@/common/if-missing";
 import { placesOf } from "@/features/storage/synced-folders/agent/places";
 
 /** When Unison last recorded what this node has in common with another; null: never. */

@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { readFile } from "node:fs/promises";
-import { ifMissing } from "@/agent/if-missing";
+import { ifMissing } from "@/common/if-missing";
 import { placesOf } from "@/features/storage/synced-folders/agent/places";
 import type { Side } from "@/features/storage/synced-folders/model/plan";
 import {

@@ -2,7 +2,7 @@ import { readFile } from "node:fs/promises";
 import { uptime } from "node:os";
 import { withoutHanging } from "@/agent/disks/without-hanging";
 import { keptWhileSame } from "@/agent/host/kept";
-import { ifMissing } from "@/agent/if-missing";
+import { ifMissing } from "@/common/if-missing";
 import { readCib } from "@/compiler/cib-model/read";
 import { lastMounts } from "@/features/storage/synced-folders/agent/bar-self";
 import { CIB_FILE, placesOf } from "@/features/storage/synced-folders/agent/places";

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { readFile, rm, stat } from "node:fs/promises";
-import { ifMissing } from "@/agent/if-missing";
 import { log } from "@/agent/log";
+import { ifMissing } from "@/common/if-missing";
 import { barSelf } from "@/features/storage/synced-folders/agent/bar-self";
 import { barStandbys } from "@/features/storage/synced-folders/agent/bar-standbys";
 import { changePlacement, readStoredFolders } from "@/features/storage/synced-folders/agent/cib-folders";

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { createReadStream, type Stats } from "node:fs";
 import { lstat, readdir, readFile, readlink, stat } from "node:fs/promises";
-import { ifMissing } from "@/agent/if-missing";
+import { ifMissing } from "@/common/if-missing";
 import { CONFLICT_NAME, matcher, TEMPORARY_NAME } from "@/features/storage/synced-folders/compiler/paths";
 import { type Entry, FILES_MAX, type Tree, WATCHED_LIMITS } from "@/features/storage/synced-folders/protocol";
 import { problemError } from "@/protocol/phrase";

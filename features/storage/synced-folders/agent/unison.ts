@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
-import { ifMissing } from "@/agent/if-missing";
 import { type CommandOutput, runCommand } from "@/agent/run-command";
 import { sshOptions } from "@/agent/ssh/client";
+import { ifMissing } from "@/common/if-missing";
 import { placesOf } from "@/features/storage/synced-folders/agent/places";
 import type { Folder } from "@/features/storage/synced-folders/compiler/folders";
 import { CONFLICT_NAME, excludeExpression } from "@/features/storage/synced-folders/compiler/paths";
