@@ -1,4 +1,5 @@
 import { statfs } from "node:fs/promises";
+import { ifMissing } from "@/common/if-missing";
 import { databaseFolder } from "@/server/database/postgres-place";
 import type { LiveState } from "@/server/live/live-state";
 import type { Log } from "@/server/log";
@@ -25,9 +26,6 @@ export function watchDiskSpace(dataDir: string, live: LiveState, log: Log): () =
 
 /** Infinite for a directory that does not exist, such as the embedded database's with DATABASE_URL. */
 async function freeBytes(folder: string): Promise<number> {
-  const found = await statfs(folder).catch((error: NodeJS.ErrnoException) => {
-    if (error.code === "ENOENT") return null;
-    throw error;
-  });
+  const found = await statfs(folder).catch(ifMissing(null));
   return found ? found.bavail * found.bsize : Number.POSITIVE_INFINITY;
 }

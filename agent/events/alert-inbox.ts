@@ -7,6 +7,7 @@ import { keptWhileSame } from "@/agent/host/kept";
 import { log } from "@/agent/log";
 import { paths } from "@/agent/paths";
 import { runCommand } from "@/agent/run-command";
+import { ifMissing } from "@/common/if-missing";
 import { agentEventSchema } from "@/protocol/event";
 
 /** The number of Pacemaker's group; NaN: there is none. */
@@ -40,7 +41,7 @@ export async function emptyAlertInbox(
   const alerts: { path: string; alert: AlertVariables; event: NewEvent | null }[] = [];
   for (const { name } of entries.filter((each) => /^\d+-\d+$/.test(each.name) && !each.isDirectory())) {
     const path = join(directory, name);
-    const alert = await readAlert(path).catch(goneMeanwhile);
+    const alert = await readAlert(path).catch(ifMissing(undefined));
     if (alert === undefined) continue;
     const event = alert && alertEvent(alert, Date.now());
     if (alert && (event === null || isWhole(event))) alerts.push({ path, alert, event });
@@ -66,10 +67,6 @@ async function readAlert(path: string): Promise<AlertVariables | null> {
 
 /** Numbers in an alert may be anything; the spool takes only what the console understands. */
 const isWhole = (event: NewEvent) => agentEventSchema.safeParse({ ...event, boot: "", sequence: 0 }).success;
-
-function goneMeanwhile(thrown: NodeJS.ErrnoException): undefined {
-  if (thrown.code !== "ENOENT") throw thrown;
-}
 
 /** What became a folder meanwhile stays. */
 const removeFile = (path: string) =>

@@ -2,6 +2,7 @@ import { chmod, mkdir, readFile } from "node:fs/promises";
 import { z } from "zod";
 import { paths } from "@/agent/paths";
 import { writeAtomically } from "@/agent/write-atomically";
+import { ifMissing } from "@/common/if-missing";
 import { ProblemError } from "@/protocol/problem";
 
 const configurationSchema = z.object({
@@ -20,10 +21,7 @@ export interface Identity extends z.infer<typeof configurationSchema> {
  * @throws ProblemError `agent.identity-damaged`
  */
 export async function readIdentity(directory: string = paths.configuration): Promise<Identity | null> {
-  const text = await readFile(`${directory}/identity.json`, "utf8").catch((error: NodeJS.ErrnoException) => {
-    if (error.code === "ENOENT") return null;
-    throw error;
-  });
+  const text = await readFile(`${directory}/identity.json`, "utf8").catch(ifMissing(null));
   if (text === null) return null;
   try {
     const pem = { key: z.string(), certificate: z.string(), ca: z.string() };

@@ -1,5 +1,6 @@
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
+import { ifMissing } from "@/common/if-missing";
 import { type Entry, readWhole, type StoredEntry } from "@/server/backup/archive";
 import { Refusal } from "@/server/backup/refusal";
 import type { Config } from "@/server/config";
@@ -25,10 +26,7 @@ export async function readKeptFiles({
   const entries: Entry[] = [];
   for (const name of keptFiles) {
     if (name === SECRETS_KEY && secretsKeyFile !== join(dataDir, SECRETS_KEY)) continue;
-    const data = await readFile(join(dataDir, name)).catch((error: NodeJS.ErrnoException) => {
-      if (error.code === "ENOENT") return null;
-      throw error;
-    });
+    const data = await readFile(join(dataDir, name)).catch(ifMissing(null));
     if (data) entries.push({ name: `data/${name}`, data });
   }
   return entries;

@@ -1,18 +1,14 @@
 import { existsSync } from "node:fs";
 import { open, readFile, rename } from "node:fs/promises";
 import { join } from "node:path";
+import { ifMissing } from "@/common/if-missing";
 
 /** Beside `db`: the database that a migration to a new major version of Postgres fills. */
 export const nextDatabase = (home: string): string => join(home, "db.next");
 
 /** The major version of Postgres that made a database; null: there is no database. */
 export async function majorOf(dbDir: string): Promise<number | null> {
-  try {
-    return Number(await readFile(join(dbDir, "PG_VERSION"), "utf8"));
-  } catch (thrown) {
-    if ((thrown as NodeJS.ErrnoException).code === "ENOENT") return null;
-    throw thrown;
-  }
+  return readFile(join(dbDir, "PG_VERSION"), "utf8").then(Number, ifMissing(null));
 }
 
 /** Replaces `db` with the complete next database. Returns where the old one is kept. */

@@ -1,6 +1,7 @@
 import { readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { verify } from "@node-rs/argon2";
+import { ifMissing } from "@/common/if-missing";
 import type { PrismaClient } from "@/server/database/generated/client";
 import type { Log } from "@/server/log";
 
@@ -47,10 +48,7 @@ export class FirstSignIn {
 
   /** null: there is none, or somebody wrote something else into it. */
   async #read(): Promise<{ name: string; password: string } | null> {
-    const text = await readFile(this.file, "utf8").catch((error) => {
-      if (error.code === "ENOENT") return "";
-      throw error;
-    });
+    const text = await readFile(this.file, "utf8").catch(ifMissing(""));
     const [, name, password] = /^user: (\S+)\npassword: (\S+)\n?$/.exec(text) ?? [];
     return name && password ? { name, password } : null;
   }

@@ -1,13 +1,11 @@
 import { randomBytes } from "node:crypto";
 import { readFile, writeFile } from "node:fs/promises";
+import { ifMissing } from "@/common/if-missing";
 import { StartFault } from "@/server/start/start-fault";
 
 /** Random bytes that are made once and kept in a file only we may read. */
 export async function keptSecret(file: string, bytes: number): Promise<Buffer> {
-  const kept = await readFile(file, "utf8").catch((error: NodeJS.ErrnoException) => {
-    if (error.code === "ENOENT") return null;
-    throw error;
-  });
+  const kept = await readFile(file, "utf8").catch(ifMissing(null));
   if (kept !== null) {
     const secret = Buffer.from(kept.trim(), "base64");
     if (secret.length === bytes) return secret;

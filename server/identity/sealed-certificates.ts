@@ -1,5 +1,6 @@
 import { mkdir, readFile, rename, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { ifMissing } from "@/common/if-missing";
 import type { KeyAndCertificate } from "@/server/identity/certificates";
 import { seal, unseal } from "@/server/identity/secret-box";
 
@@ -14,10 +15,7 @@ export async function authorityIsSealed(dataDir: string): Promise<boolean> {
 type Kept = { certificatePem: string } & ({ sealedKey: string } | { keyPem: string });
 
 async function readKept(file: string): Promise<Kept | null> {
-  const text = await readFile(file, "utf8").catch((error: NodeJS.ErrnoException) => {
-    if (error.code === "ENOENT") return null;
-    throw error;
-  });
+  const text = await readFile(file, "utf8").catch(ifMissing(null));
   return text === null ? null : (JSON.parse(text) as Kept);
 }
 

@@ -1,5 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { z } from "zod";
+import { ifMissing } from "@/common/if-missing";
 import { type CopyRecord, type Engine, engineSchema } from "@/features/database-replication/protocol";
 
 const FOLDER = "/var/lib/understudy-databases";
@@ -26,10 +27,7 @@ const readJson = async (file: string): Promise<unknown> => JSON.parse(await read
 
 /** null: this node has no copy. */
 export const readSettings = (engine: Engine, folder = FOLDER): Promise<StoredSettings | null> =>
-  readJson(`${folder}/${engine}.json`).then(settingsSchema.parse, (thrown: NodeJS.ErrnoException) => {
-    if (thrown.code === "ENOENT") return null;
-    throw thrown;
-  });
+  readJson(`${folder}/${engine}.json`).then(settingsSchema.parse, ifMissing(null));
 
 /** What the resource agent keeps on disk, so it is known while the database is stopped. undefined: unreadable. */
 export const readDatabaseRecords = (folder = FOLDER): Promise<CopyRecord[] | undefined> =>
