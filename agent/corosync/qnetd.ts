@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { paths } from "@/agent/paths";
 import { runCommand } from "@/agent/run-command";
 import { writeAtomically } from "@/agent/write-atomically";
+import { ifMissing } from "@/common/if-missing";
 
 /** corosync-qnetd: the program that votes on a witness. It serves several clusters, each known by its name. */
 const unit = "corosync-qnetd.service";
@@ -12,7 +13,7 @@ const authorityFile = join(paths.witnessServing, "qnetd-cacert.crt");
 
 /** Its certificate authority, made once; the certificate in PEM. @throws ProblemError `command.failed` */
 export async function readAuthority(): Promise<string> {
-  const known = await readFile(authorityFile, "utf8").catch(() => null);
+  const known = await readFile(authorityFile, "utf8").catch(ifMissing(null));
   // Debian's package makes it as it is installed; with other packages nobody did.
   if (known === null) await runCommand("corosync-qnetd-certutil", ["-i"], { timeoutMs: 60_000 });
   return certificateIn(known ?? (await readFile(authorityFile, "utf8")));
@@ -41,7 +42,7 @@ export async function signCertificate(clusterName: string, request: Buffer): Pro
 
 /** Runs from now on and after each boot; answers nobody without TLS where nothing else was decided on this server. */
 export async function startQnetd(timeoutMs: number): Promise<void> {
-  const options = await readFile(paths.witnessOptions, "utf8").catch(() => "");
+  const options = await readFile(paths.witnessOptions, "utf8").catch(ifMissing(""));
   const strict = requiringTls(options);
   if (strict !== options) await writeAtomically(paths.witnessOptions, strict, 0o644);
   await runCommand("systemctl", ["reset-failed", unit], { accept: "any" });

@@ -6,6 +6,7 @@ import { dropCache } from "@/agent/disks/raw-device";
 import { runCommand } from "@/agent/run-command";
 import type { TaskContext } from "@/agent/tasks/task-context";
 import { writeAtomically } from "@/agent/write-atomically";
+import { ifMissing } from "@/common/if-missing";
 import { problemError } from "@/protocol/phrase";
 
 const MIB = 1024 ** 2;
@@ -88,7 +89,7 @@ async function recover(shrinking: Shrinking): Promise<boolean> {
   const attempt: { bootId: string; mountedAt: number | null } | null = await readFile(
     attemptFile,
     "utf8",
-  ).then(JSON.parse, () => null);
+  ).then(JSON.parse, ifMissing(null));
   if (attempt) {
     await dropCache(device);
     const found = await readSuperblock(device).catch(() => null);

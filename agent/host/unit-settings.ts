@@ -2,6 +2,7 @@ import { mkdir, readFile, rm } from "node:fs/promises";
 import { dirname } from "node:path";
 import { runCommand } from "@/agent/run-command";
 import { writeAtomically } from "@/agent/write-atomically";
+import { ifMissing } from "@/common/if-missing";
 
 /** systemd reruns all its generators, which can take more than 10 s on a busy server. */
 const reloadUnits = () => runCommand("systemctl", ["daemon-reload"], { timeoutMs: 60_000 });
@@ -16,7 +17,7 @@ export async function keepUnitSettings(file: string, settings: string): Promise<
 
 /** The unit is as its package has it again. Answers whether it was not. */
 export async function removeUnitSettings(file: string): Promise<boolean> {
-  if ((await readFile(file).catch(() => null)) === null) return false;
+  if ((await readFile(file).catch(ifMissing(null))) === null) return false;
   await rm(file, { force: true });
   await reloadUnits();
   return true;

@@ -8,6 +8,7 @@ import { fetchPackage } from "@/agent/update/fetch-package";
 import { packInstalled } from "@/agent/update/pack-installed";
 import { readOutcome } from "@/agent/update/read-outcome";
 import { writeAtomically } from "@/agent/write-atomically";
+import { ifMissing } from "@/common/if-missing";
 import { problemError } from "@/protocol/phrase";
 
 const UNIT = "understudy-agent-update.service";
@@ -20,7 +21,7 @@ const inFolder = (name: string) => join(paths.update, name);
 export const updateAgent: Executor<"agent.update"> = async ({ id, digest, ...wanted }, context) => {
   const identity = await readIdentity();
   if (!identity) throw new Error("this agent has no console");
-  const going = await readFile(inFolder("going"), "utf8").catch(() => null);
+  const going = await readFile(inFolder("going"), "utf8").catch(ifMissing(null));
   if (going !== null) {
     throw problemError({ code: "agent.updating" });
   }

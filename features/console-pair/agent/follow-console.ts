@@ -8,6 +8,7 @@ import { log } from "@/agent/log";
 import { paths } from "@/agent/paths";
 import type { Executor } from "@/agent/tasks/task-context";
 import { writeAtomically } from "@/agent/write-atomically";
+import { ifMissing } from "@/common/if-missing";
 import { agentPortSchema } from "@/features/console-pair/protocol";
 import { problemError } from "@/protocol/phrase";
 
@@ -47,7 +48,7 @@ export async function followConsole(): Promise<void> {
 async function waitForConsole(): Promise<void> {
   for (;;) {
     const [text, identity] = await Promise.all([
-      readFile(EXPECTED, "utf8").catch(() => null),
+      readFile(EXPECTED, "utf8").catch(ifMissing(null)),
       readIdentity(),
     ]);
     if (text === null || !identity) return;

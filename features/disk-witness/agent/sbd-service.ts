@@ -3,6 +3,7 @@ import { dirname } from "node:path";
 import { blockOf, showUnits } from "@/agent/host/units";
 import { runCommand } from "@/agent/run-command";
 import { writeAtomically } from "@/agent/write-atomically";
+import { ifMissing } from "@/common/if-missing";
 import { disksInSettings, hasSbdSettings, withSbdSettings } from "@/features/disk-witness/agent/sbd-settings";
 import type { DiskWitness, SbdState } from "@/features/disk-witness/protocol";
 import type { Watchdog } from "@/protocol/watchdog";
@@ -19,7 +20,7 @@ export const sbdService = { installedWith: "sbd", unit: sbdUnit } as const;
  * to start or stop it alone.
  */
 export const readSbd = async (shown = showUnits([sbdUnit])): Promise<SbdState | null> =>
-  parseSbd(blockOf(await shown, sbdUnit), await readSettings());
+  parseSbd(blockOf(await shown, sbdUnit), await readSettings().catch(() => ""));
 
 export function parseSbd(shown: string, settings: string): SbdState | null {
   const is = (key: string) => shown.match(new RegExp(`^${key}=(.*)$`, "m"))?.[1] ?? "";
@@ -48,4 +49,4 @@ export async function disableSbd(): Promise<void> {
   await writeAtomically(settingsFile, withSbdSettings(settings, null), 0o644);
 }
 
-const readSettings = (): Promise<string> => readFile(settingsFile, "utf8").catch(() => "");
+const readSettings = (): Promise<string> => readFile(settingsFile, "utf8").catch(ifMissing(""));
