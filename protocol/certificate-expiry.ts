@@ -1,4 +1,4 @@
-const DAY_MS = 86_400_000;
+import { DAY_MS } from "@/common/time-units";
 
 /**
  * Whether a certificate needs renewal, with its last day in UTC; null: it does not. "expires": within 14 days and in the last

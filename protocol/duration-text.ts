@@ -1,13 +1,10 @@
+import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from "@/common/time-units";
+
 const units = {
   en: { second: "s", minute: "min", hour: "h", day: "d" },
   zh: { second: "秒", minute: "分钟", hour: "小时", day: "天" },
 };
 type Unit = keyof (typeof units)["en"];
-
-const SECOND = 1000;
-const MINUTE = 60 * SECOND;
-const HOUR = 60 * MINUTE;
-const DAY = 24 * HOUR;
 
 const wordsOf = (locale: string) => (locale.startsWith("zh") ? units.zh : units.en);
 
@@ -20,14 +17,14 @@ export const amountText = (value: number, unit: Unit, locale: string, digits = 0
  */
 export function durationText(ms: number, locale: string): string {
   const hundredths = Math.round(ms / 10) * 10;
-  if (hundredths < 10 * SECOND) return amountText(hundredths / SECOND, "second", locale, 2);
+  if (hundredths < 10 * SECOND_MS) return amountText(hundredths / SECOND_MS, "second", locale, 2);
   const tenths = Math.round(ms / 100) * 100;
-  if (tenths < MINUTE) return amountText(tenths / SECOND, "second", locale, 1);
-  const seconds = Math.round(ms / SECOND) * SECOND;
-  if (seconds < HOUR) return inTwo(seconds, MINUTE, "minute", SECOND, "second", locale);
-  const minutes = Math.round(ms / MINUTE) * MINUTE;
-  if (minutes < DAY) return inTwo(minutes, HOUR, "hour", MINUTE, "minute", locale);
-  return inTwo(Math.round(ms / HOUR) * HOUR, DAY, "day", HOUR, "hour", locale);
+  if (tenths < MINUTE_MS) return amountText(tenths / SECOND_MS, "second", locale, 1);
+  const seconds = Math.round(ms / SECOND_MS) * SECOND_MS;
+  if (seconds < HOUR_MS) return inTwo(seconds, MINUTE_MS, "minute", SECOND_MS, "second", locale);
+  const minutes = Math.round(ms / MINUTE_MS) * MINUTE_MS;
+  if (minutes < DAY_MS) return inTwo(minutes, HOUR_MS, "hour", MINUTE_MS, "minute", locale);
+  return inTwo(Math.round(ms / HOUR_MS) * HOUR_MS, DAY_MS, "day", HOUR_MS, "hour", locale);
 }
 
 function inTwo(ms: number, large: number, many: Unit, small: number, few: Unit, locale: string): string {

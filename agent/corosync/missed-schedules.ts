@@ -1,6 +1,5 @@
+import { HOUR_MS } from "@/common/time-units";
 import type { Worst } from "@/protocol/fitness";
-
-const HOUR_MS = 3_600_000;
 
 /**
  * When Corosync itself was not scheduled for 0.8 of its token, of the last hour: `stats.schedmiss.N.timestamp` and

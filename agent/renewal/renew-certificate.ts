@@ -2,9 +2,8 @@ import { createPrivateKey, X509Certificate } from "node:crypto";
 import type { ConsoleLink } from "@/agent/connection/console-link";
 import { type Identity, writeIdentity } from "@/agent/join/identity";
 import { paths } from "@/agent/paths";
+import { DAY_MS } from "@/common/time-units";
 import { AGENT_CERTIFICATE_DAYS, RENEWED_BEFORE_DAYS } from "@/protocol/renewal";
-
-const DAY_MS = 24 * 3600_000;
 
 /**
  * Whether a certificate is to be renewed: it ends before long, or only after longer than any is given today (it is of a

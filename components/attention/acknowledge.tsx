@@ -1,6 +1,7 @@
 "use client";
 import { useState } from "react";
 import { useTranslations } from "use-intl";
+import { HOUR_MS } from "@/common/time-units";
 import { callApi } from "@/components/console/api-client";
 import { consoleStore } from "@/components/console/console-store";
 import { useCluster } from "@/components/console/use-console";
@@ -12,7 +13,6 @@ import { Dialog } from "@/components/ui/dialog";
 import { closeDialog } from "@/components/verbs/dialog-request";
 import { type Problem, toProblem } from "@/protocol/problem";
 
-const HOUR_MS = 3_600_000;
 /** null: until the item changes. */
 const ends = { change: null, hour: HOUR_MS, workday: 8 * HOUR_MS, day: 24 * HOUR_MS, week: 168 * HOUR_MS };
 type End = keyof typeof ends;

@@ -2,6 +2,7 @@
 import { ChevronLeft, ChevronRight, ZoomIn, ZoomOut } from "lucide-react";
 import { useEffect, useState } from "react";
 import { useTranslations } from "use-intl";
+import { HOUR_MS } from "@/common/time-units";
 import { pastMoment, usePast } from "@/components/console/past-moment";
 import { Queries } from "@/components/console/queries";
 import { useCluster } from "@/components/console/use-console";
@@ -23,7 +24,6 @@ import { TabPane } from "@/components/ui/tab-pane";
 
 type Span = keyof typeof history.span;
 const spans = Object.keys(history.span) as Span[];
-const HOUR_MS = 3600_000;
 /** Enough for every mark that can be told apart. */
 const MARKS = 500;
 

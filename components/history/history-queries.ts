@@ -1,5 +1,6 @@
 "use client";
 import { keepPreviousData, useInfiniteQuery, useQuery } from "@tanstack/react-query";
+import { DAY_MS } from "@/common/time-units";
 import { callApi } from "@/components/console/api-client";
 import { useConsole } from "@/components/console/use-console";
 import { useNewestEvent } from "@/components/console/use-newest-event";
@@ -39,7 +40,6 @@ export function useStateAt(clusterId: string, at: number) {
   });
 }
 
-const DAY_MS = 86_400_000;
 const INCIDENT_PAGE_MS = 90 * DAY_MS;
 
 /** A page has 90 days. The next one ends at the newest record before them. */

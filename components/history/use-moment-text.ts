@@ -1,8 +1,7 @@
 "use client";
 import { useCallback } from "react";
 import { useLocale } from "use-intl";
-
-const DAY_MS = 24 * 3600_000;
+import { DAY_MS } from "@/common/time-units";
 
 /**
  * Instants as short as the time shown allows: with tenths of a second when it is short, with the day when it is long.

@@ -1,6 +1,7 @@
 "use client";
 import { TriangleAlert } from "lucide-react";
 import { useTranslations } from "use-intl";
+import { DAY_MS, SECOND_MS } from "@/common/time-units";
 import { Checkbox, Field, Select } from "@/components/ui/field";
 import { NumberField } from "@/components/ui/number-field";
 import type { AgentMetadata } from "@/protocol/agent-metadata";
@@ -22,7 +23,7 @@ interface Props {
   onChange: (checks: HealthChecks) => void;
 }
 
-const DAY = 86_400;
+const MAX_SECONDS = DAY_MS / SECOND_MS;
 const DEFAULT_TIMEOUT = 30;
 
 /** Two monitors of one interval are one for Pacemaker. */
@@ -43,16 +44,16 @@ export function HealthCheckFields({ value, metadata, onChange }: Props) {
         label={t("check.every")}
         value={same ? Number.NaN : check.seconds}
         min={1}
-        max={DAY}
-        error={same ? t("check.same") : t("range", { min: 1, max: DAY })}
+        max={MAX_SECONDS}
+        error={same ? t("check.same") : t("range", { min: 1, max: MAX_SECONDS })}
         onChange={(seconds) => change({ ...check, seconds })}
       />
       <NumberField
         label={t("check.timeout")}
         value={check.timeoutSeconds}
         min={1}
-        max={DAY}
-        error={t("range", { min: 1, max: DAY })}
+        max={MAX_SECONDS}
+        error={t("range", { min: 1, max: MAX_SECONDS })}
         onChange={(timeoutSeconds) => change({ ...check, timeoutSeconds })}
       />
     </>

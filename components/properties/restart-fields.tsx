@@ -1,5 +1,6 @@
 "use client";
 import { useTranslations } from "use-intl";
+import { DAY_MS, SECOND_MS } from "@/common/time-units";
 import { Checkbox } from "@/components/ui/field";
 import { NumberField } from "@/components/ui/number-field";
 import type { ResourceProperties, Restarts } from "@/protocol/edit";
@@ -7,8 +8,8 @@ import type { ResourceProperties, Restarts } from "@/protocol/edit";
 type Policy = Pick<ResourceProperties, "restarts" | "pendingTimeoutSeconds" | "critical" | "detection">;
 type Limited = Extract<Restarts, { on: "same-node-first" }>;
 
-const WEEK = 604_800;
-const DAY = 86_400;
+const DAY_SECONDS = DAY_MS / SECOND_MS;
+const WEEK_SECONDS = 7 * DAY_SECONDS;
 
 /** What happens when the resource fails, whether that affects its group, and how long it may take to start or stop. */
 export function RestartFields({
@@ -55,8 +56,8 @@ export function RestartFields({
             label={t("period")}
             value={limited.periodSeconds}
             min={0}
-            max={WEEK}
-            error={t("range", { min: 0, max: WEEK })}
+            max={WEEK_SECONDS}
+            error={t("range", { min: 0, max: WEEK_SECONDS })}
             disabled={never || ignored}
             onChange={(periodSeconds) => onChange({ restarts: { ...limited, periodSeconds } })}
           />
@@ -74,8 +75,8 @@ export function RestartFields({
           label={t("pendingTimeout")}
           value={value.pendingTimeoutSeconds}
           min={1}
-          max={DAY}
-          error={t("range", { min: 1, max: DAY })}
+          max={DAY_SECONDS}
+          error={t("range", { min: 1, max: DAY_SECONDS })}
           onChange={(pendingTimeoutSeconds) => onChange({ pendingTimeoutSeconds })}
         />
       </div>

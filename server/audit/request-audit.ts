@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import { MINUTE_MS } from "@/common/time-units";
 import { api, type EndpointName } from "@/protocol/api";
 import type { AuditEntry } from "@/protocol/audit";
 import type { auditActions } from "@/protocol/audit-actions";
@@ -10,7 +11,6 @@ import type { AuditLog, AuditRecord } from "@/server/audit/audit-log";
 import { maskedValues } from "@/server/audit/masked-values";
 import { RepeatCounter } from "@/server/audit/repeat-counter";
 
-const MINUTE_MS = 60_000;
 const REFUSALS_PER_MINUTE = 30;
 
 /** What is done at sign-in and around it, not through the API's table. */

@@ -1,4 +1,5 @@
 import { createHash, randomBytes, randomUUID } from "node:crypto";
+import { DAY_MS } from "@/common/time-units";
 import { type ApiToken, tokenRightsSchema } from "@/protocol/api-tokens";
 import { problemError } from "@/protocol/phrase";
 import { rightsWithin } from "@/protocol/role-order";
@@ -8,7 +9,6 @@ import type { TokenHolder } from "@/server/identity/caller";
 import { requireClusters } from "@/server/identity/people";
 import { rightsOf, type SignedIn } from "@/server/identity/standing-sessions";
 
-const DAY_MS = 24 * 3600_000;
 const EXPIRED_LISTED_MS = 30 * DAY_MS;
 /** Valid ones of a person. Every viewer can create them, and owners list them all. */
 const PERSONAL_MAX = 100;

@@ -1,3 +1,4 @@
+import { DAY_MS } from "@/common/time-units";
 import "reflect-metadata";
 import { createHash, webcrypto } from "node:crypto";
 import { isIP } from "node:net";
@@ -8,7 +9,6 @@ x509.cryptoProvider.set(webcrypto as Crypto);
 
 const keys = { name: "ECDSA", namedCurve: "P-256" } as const;
 const signing = { name: "ECDSA", hash: "SHA-256" } as const;
-const DAY_MS = 24 * 3600 * 1000;
 /** Clocks of servers may be behind ours when they join. */
 const VALID_SINCE_MS = 2 * DAY_MS;
 

@@ -1,10 +1,10 @@
+import { MINUTE_MS } from "@/common/time-units";
 import type { Interval } from "@/features/availability/protocol";
 
 /** A period is the beginning of an ISO date; its length gives its unit. */
 export const periodLengths = { day: 10, month: 7, year: 4 } as const;
 export type PeriodUnit = keyof typeof periodLengths;
 
-const MINUTE_MS = 60_000;
 const DAY_MINUTES = 24 * 60;
 
 export const unitOf = ({ length }: string): PeriodUnit =>

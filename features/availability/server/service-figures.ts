@@ -1,9 +1,9 @@
+import { DAY_MS } from "@/common/time-units";
 import { type Interval, type ReadServiceFigures, ratioOf } from "@/features/availability/protocol";
 import { Ledger } from "@/features/availability/server/ledger";
 import type { Sources } from "@/features/availability/server/read-availability";
 import { keyOf, type ServiceId } from "@/features/availability/server/span-store";
 
-const DAY_MS = 86_400_000;
 const rollingDays = [1, 30, 365];
 /** Prometheus may scrape every second. */
 const CACHED_MS = 60_000;

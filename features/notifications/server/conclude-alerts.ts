@@ -1,30 +1,28 @@
+import { MINUTE_MS, SECOND_MS } from "@/common/time-units";
 import type { Alert, NotifiedIncident, Telling } from "@/features/notifications/server/alert";
 import type { Attention } from "@/protocol/attention";
 import type { Incident } from "@/protocol/history";
 
-const SECOND = 1000;
-const MINUTE = 60 * SECOND;
-
 /** Longer than a usual failover, which is reported as a failover and not as an outage. */
-const DOWN_AFTER = 8 * SECOND;
+const DOWN_AFTER = 8 * SECOND_MS;
 /** Longer than reboots and manual changes usually take. */
-const AT_RISK_AFTER = 2 * MINUTE;
+const AT_RISK_AFTER = 2 * MINUTE_MS;
 /** What begins so soon after a failure belongs to it. */
-const SAME_FAILURE = 2 * MINUTE;
+const SAME_FAILURE = 2 * MINUTE_MS;
 /** Starts on other nodes may still be reported. */
-const SETTLED_AFTER = 2 * SECOND;
-const FENCED_AFTER = 15 * SECOND;
-const UNSETTLED_AFTER = 90 * SECOND;
+const SETTLED_AFTER = 2 * SECOND_MS;
+const FENCED_AFTER = 15 * SECOND_MS;
+const UNSETTLED_AFTER = 90 * SECOND_MS;
 /** A group that came up a moment ago may still be shown as down. */
-const SHOWN_LATE = 10 * SECOND;
+const SHOWN_LATE = 10 * SECOND_MS;
 /** How long the end of a failure waits for what came with it to end too. */
-const WAIT_FOR_RISKS = MINUTE;
+const WAIT_FOR_RISKS = MINUTE_MS;
 /** A failed node that is up so long afterwards is back, even if its incident does not say so. */
-const REJOIN_UNRECORDED = MINUTE;
+const REJOIN_UNRECORDED = MINUTE_MS;
 /** Time in which a maintenance window ends the cluster's maintenance, which is a risk itself. */
-const AFTER_WINDOW = 30 * SECOND;
+const AFTER_WINDOW = 30 * SECOND_MS;
 /** The third of its kind within this time is flapping, which ends when it was quiet for so long. */
-export const FLAPPING_WITHIN = 10 * MINUTE;
+export const FLAPPING_WITHIN = 10 * MINUTE_MS;
 const FLAPPING_COUNT = 3;
 
 export type Item = Pick<Attention, "id" | "level" | "about" | "phrase" | "causes" | "acknowledged"> & {
@@ -283,7 +281,7 @@ const isNear = (one: number, other: number) => Math.abs(one - other) <= SAME_FAI
 /** Reports that come late may change with which event an incident begins. */
 const isSame = (told: NotifiedIncident, incident: Incident) =>
   told.id === incident.id ||
-  (Math.abs(told.begin - incident.begin) < 30 * SECOND &&
+  (Math.abs(told.begin - incident.begin) < 30 * SECOND_MS &&
     (told.subject === incident.subject || told.node === incident.node));
 
 /** Whether the incident is the reported outage, or its cause. */
@@ -291,11 +289,11 @@ function isPartOf(incident: Incident, { kind, groups, begin, endedAt, incidents 
   if (kind !== "service-down") return false;
   if (groups.length === 0) return isNear(incident.begin, begin);
   // The failure behind an outage may be reported late. Once it is known, the next one is a failure of its own.
-  const late = incidents.length === 0 ? 10 * SECOND : 0;
+  const late = incidents.length === 0 ? 10 * SECOND_MS : 0;
   return (
     incident.groups.some(({ name }) => groups.includes(name)) &&
     incident.begin <= (endedAt ?? Number.POSITIVE_INFINITY) + late &&
-    incident.end >= begin - 10 * SECOND
+    incident.end >= begin - 10 * SECOND_MS
   );
 }
 

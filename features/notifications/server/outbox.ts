@@ -1,4 +1,5 @@
 import { setTimeout } from "node:timers/promises";
+import { HOUR_MS, SECOND_MS } from "@/common/time-units";
 import { channelOf } from "@/features/notifications/channels/all";
 import type { Message } from "@/features/notifications/channels/channel";
 import {
@@ -16,15 +17,13 @@ import type { Database } from "@/server/database/database";
 import type { Prisma } from "@/server/database/generated/client";
 import type { Log } from "@/server/log";
 
-const SECOND = 1000;
-const LOOK_EVERY = SECOND;
+const LOOK_EVERY = SECOND_MS;
 /** Then every hour. */
-const DELAYS = [10, 30, 60, 120, 300, 600, 1200, 1800].map((seconds) => seconds * SECOND);
-const HOUR = 3600 * SECOND;
-const GIVE_UP_AFTER = 24 * HOUR;
+const DELAYS = [10, 30, 60, 120, 300, 600, 1200, 1800].map((seconds) => seconds * SECOND_MS);
+const GIVE_UP_AFTER = 24 * HOUR_MS;
 /** For each channel and look: merged into one message, or sent one by one. */
 const AT_ONCE = 40;
-const CLOSE_WITHIN = 2 * SECOND;
+const CLOSE_WITHIN = 2 * SECOND_MS;
 
 type Row = Prisma.NotificationDeliveryGetPayload<object>;
 export type Send = (channel: OpenChannel, message: Message) => Promise<Outcome>;
@@ -121,7 +120,7 @@ export class Outbox {
   /** Sends one message for these rows, and returns whether the service accepted it. */
   async #attempt(channelId: string, rows: Row[], send: () => Promise<Outcome>): Promise<boolean> {
     const triedAt = new Date(this.#now);
-    const retryAt = ({ attempts }: Row) => triedAt.getTime() + (DELAYS[attempts] ?? HOUR);
+    const retryAt = ({ attempts }: Row) => triedAt.getTime() + (DELAYS[attempts] ?? HOUR_MS);
     // First the next attempt: if the console ends while it sends, the message is sent again rather than lost.
     for (const row of rows) {
       const { number, attempts } = row;

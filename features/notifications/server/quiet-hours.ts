@@ -1,7 +1,7 @@
+import { MINUTE_MS } from "@/common/time-units";
 import type { NotificationRule } from "@/features/notifications/protocol";
 import type { Alert } from "@/features/notifications/server/alert";
 
-const MINUTE = 60_000;
 const DAY_MINUTES = 24 * 60;
 
 /** When a message may be sent: now, or at the end of the channel's quiet hours. */
@@ -24,9 +24,9 @@ export function dueAt(
   };
   if (!isQuiet(now)) return now;
   // Minute by minute on the clock of the zone, which may be set forward or back within these hours.
-  const begin = Math.floor(now / MINUTE) * MINUTE;
+  const begin = Math.floor(now / MINUTE_MS) * MINUTE_MS;
   for (let minutes = 1; minutes <= DAY_MINUTES; minutes++)
-    if (!isQuiet(begin + minutes * MINUTE)) return begin + minutes * MINUTE;
+    if (!isQuiet(begin + minutes * MINUTE_MS)) return begin + minutes * MINUTE_MS;
   return now;
 }
 

@@ -1,4 +1,5 @@
 import { randomUUID } from "node:crypto";
+import { DAY_MS } from "@/common/time-units";
 import type { WindowsOf } from "@/features/maintenance-windows/protocol";
 import type { PlannedFailure, ReadPlannedFailures } from "@/features/notifications/protocol";
 import { type Alert, alertSchema, isStillNeeded, type Telling } from "@/features/notifications/server/alert";
@@ -15,7 +16,6 @@ import type { Incident } from "@/protocol/history";
 import type { FeatureParts } from "@/server/feature-parts";
 
 const LOOK_EVERY = 1000;
-const DAY = 24 * 3600_000;
 /** Also without new events, in case a reading missed what was stored late. */
 const READ_EVERY = 10_000;
 /** Nodes record the last of a drill after its end. */
@@ -103,7 +103,7 @@ export class ClusterWatch {
   async #look(cluster: ClusterState, alerts: Map<string, Alert[]>, isDue: boolean): Promise<void> {
     const now = Date.now();
     const known = [...(alerts.get(cluster.id) ?? [])];
-    const isFlood = known.filter(({ begin }) => begin > now - DAY).length >= ALERTS_PER_DAY;
+    const isFlood = known.filter(({ begin }) => begin > now - DAY_MS).length >= ALERTS_PER_DAY;
     const watched = await this.#read(cluster.id, now, { isDue, isFlood });
     const up = Object.values(cluster.nodes).filter(({ state }) => state === "up");
     const { changed, tellings } = concludeAlerts(known, {
@@ -168,7 +168,7 @@ export class ClusterWatch {
     for (const operation of Object.values(operations)) {
       const clusterId = operation.clusterId ?? "";
       const known = alerts.get(clusterId) ?? [];
-      const telling = now - operation.requestedAt < DAY && emergencyOf(operation, known, now);
+      const telling = now - operation.requestedAt < DAY_MS && emergencyOf(operation, known, now);
       if (!telling) continue;
       await this.#keep([telling.alert], [telling], clusters[clusterId]?.name ?? operation.subject);
       alerts.set(clusterId, [...known, telling.alert]);
@@ -185,7 +185,7 @@ export class ClusterWatch {
     const isChanging = operations.changeOf(clusterId) !== null;
     const known = this.#watched.get(clusterId);
     if (known?.recent === recent && !known.wasChanging && !isChanging && !isDue) return known;
-    const since = now - DAY;
+    const since = now - DAY_MS;
     // Read as the history reads them, so that the figures are the same.
     const incidents = isFlood ? [] : await clusters.readIncidents(clusters.require(clusterId), {});
     const watched = {
@@ -205,7 +205,7 @@ export class ClusterWatch {
   async #readAlerts(): Promise<Map<string, Alert[]>> {
     const { notificationAlert } = this.parts.database.prisma;
     const rows = await notificationAlert.findMany({
-      where: { OR: [{ endedAt: null }, { begin: { gt: new Date(Date.now() - 2 * DAY) } }] },
+      where: { OR: [{ endedAt: null }, { begin: { gt: new Date(Date.now() - 2 * DAY_MS) } }] },
     });
     const alerts = new Map<string, Alert[]>();
     for (const alert of rows.flatMap((row) => alertSchema.safeParse(row.alert).data ?? []))

@@ -7,8 +7,6 @@ import {
 } from "@/features/retention/protocol";
 import type { Database } from "@/server/database/database";
 
-export const DAY_MS = 86_400_000;
-
 export const forEachKind = <Value>(of: (kind: RetentionKind) => Value) =>
   Object.fromEntries(retentionKinds.map((kind) => [kind, of(kind)])) as Record<RetentionKind, Value>;
 

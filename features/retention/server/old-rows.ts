@@ -1,5 +1,6 @@
+import { DAY_MS } from "@/common/time-units";
 import type { RetentionDays, RetentionKind } from "@/features/retention/protocol";
-import { DAY_MS, forEachKind, noteDeletion, readRetention } from "@/features/retention/server/limit-store";
+import { forEachKind, noteDeletion, readRetention } from "@/features/retention/server/limit-store";
 import { type AgeRule, retentionTable } from "@/features/retention/server/retention-table";
 import type { Database } from "@/server/database/database";
 import { Prisma } from "@/server/database/generated/client";

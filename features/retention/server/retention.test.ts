@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { DAY_MS } from "@/common/time-units";
 import { defaultDays, type RetentionDays } from "@/features/retention/protocol";
-import { DAY_MS } from "@/features/retention/server/limit-store";
 import { deleteOld } from "@/features/retention/server/old-rows";
 import type { Database } from "@/server/database/database";
 import type { Prisma } from "@/server/database/generated/client";

@@ -1,4 +1,5 @@
 import { setTimeout as pause } from "node:timers/promises";
+import { MINUTE_MS } from "@/common/time-units";
 import type { ReadKeptFrom, retentionApi } from "@/features/retention/protocol";
 import { readRetention, writeDays } from "@/features/retention/server/limit-store";
 import { countOld, deleteOld } from "@/features/retention/server/old-rows";
@@ -7,7 +8,6 @@ import type { Handlers } from "@/server/http/api-routes";
 import { repeat } from "@/server/repeat";
 import type { Ending } from "@/server/shut-down";
 
-const MINUTE_MS = 60_000;
 /** The console is busiest after its start. */
 const FIRST_AFTER_MS = 10 * MINUTE_MS;
 const EVERY_MS = 60 * MINUTE_MS;

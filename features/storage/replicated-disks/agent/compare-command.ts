@@ -1,12 +1,11 @@
 import { runCommand } from "@/agent/run-command";
+import { DAY_MS } from "@/common/time-units";
 import { peerVolumeArguments } from "@/features/storage/replicated-disks/agent/drbdsetup-arguments";
 import { readDrbd } from "@/features/storage/replicated-disks/agent/read-drbd";
 import { requireIdle } from "@/features/storage/replicated-disks/agent/volumes";
 import type { DrbdVolume } from "@/features/storage/replicated-disks/protocol";
 import { problemError } from "@/protocol/phrase";
 import { toProblem } from "@/protocol/problem";
-
-const DAY_MS = 86_400_000;
 
 /** A timer runs it on both nodes every night, so the schedule follows the disk and needs no console. */
 export const compareCommand = {

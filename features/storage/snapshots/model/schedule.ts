@@ -1,6 +1,6 @@
+import { HOUR_MS } from "@/common/time-units";
 import { periods, type Snapshot, type SnapshotSettings } from "@/features/storage/snapshots/protocol";
 
-const HOUR_MS = 3_600_000;
 const periodMs = { hourly: HOUR_MS, daily: 24 * HOUR_MS, weekly: 168 * HOUR_MS };
 /** Periods are counted in UTC from a Monday, so that all nodes agree. */
 const MONDAY = Date.UTC(1970, 0, 5);
