@@ -1,7 +1,7 @@
+import { remember } from "@/common/remember";
 import { writeConfiguration } from "@/compiler/cib-model/write";
 import { keepForeign } from "@/compiler/corosync-conf/keep-foreign";
 import { corosyncConf } from "@/compiler/corosync-conf/write-corosync-conf";
-import { remember } from "@/compiler/remember";
 import { withSecrets } from "@/compiler/secret-values";
 import type { Definition, Secrets } from "@/protocol/definition";
 

@@ -1,8 +1,8 @@
+import { perObject } from "@/common/remember";
 import type { Claim } from "@/compiler/applications/claim";
 import { followersOf, promotableParts } from "@/compiler/applications/promotable-parts";
 import { type GroupObject, groupsOf } from "@/compiler/editing/cluster-objects";
 import { relationsOf } from "@/compiler/editing/dependency-relations";
-import { perDefinition } from "@/compiler/remember";
 import { claimFinders } from "@/features/compiler";
 import type { Application, Endpoint } from "@/protocol/application";
 import type { Definition } from "@/protocol/definition";
@@ -13,7 +13,7 @@ import { proposedPort } from "@/protocol/service-port";
 export type DefinedApplication = Omit<Application, "dataSets"> & { claims: Claim[] };
 
 /** The claims of all features, and one for each promotable clone that none of them knows. */
-export const claimsOf = perDefinition((definition): Claim[] => {
+export const claimsOf = perObject((definition: Definition): Claim[] => {
   const claims = Object.values(claimFinders).flatMap((find) => find(definition));
   const claimed = new Set(claims.flatMap(({ groups }) => groups));
   const others = groupsOf(definition).filter(({ kind, name }) => kind === "promotable" && !claimed.has(name));
@@ -29,7 +29,7 @@ function promotableClaim(definition: Definition, clone: GroupObject): Claim[] {
 }
 
 /** Every group is part of exactly one application. Claims that share a group are one application. */
-export const applicationsOf = perDefinition((definition): DefinedApplication[] => {
+export const applicationsOf = perObject((definition: Definition): DefinedApplication[] => {
   const groups = new Map(groupsOf(definition).map((group) => [group.name, group]));
   const claimsByGroup = new Map<string, Claim[]>();
   for (const claim of claimsOf(definition))

@@ -1,3 +1,4 @@
+import { remember } from "@/common/remember";
 import { applyPolicyEdit, isPolicyEdit } from "@/compiler/editing/apply-policy-edit";
 import { groupsOf, objectsByName, preferencesOf } from "@/compiler/editing/cluster-objects";
 import { applyClusterEdit, isClusterEdit } from "@/compiler/editing/cluster-properties";
@@ -32,7 +33,6 @@ import { unknownObject } from "@/compiler/editing/unknown-object";
 import { withConfiguration } from "@/compiler/editing/with-configuration";
 import { atField, inPart, problemsOf, type Report, requireNone, unique } from "@/compiler/field-problems";
 import { isCarriedWhole } from "@/compiler/pacemaker-text";
-import { remember } from "@/compiler/remember";
 import type { Constraint } from "@/protocol/cib-model/constraints";
 import type { Definition } from "@/protocol/definition";
 import type { Edit, GroupProperties, ResourceProperties } from "@/protocol/edit";

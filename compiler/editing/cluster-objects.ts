@@ -1,3 +1,4 @@
+import { perObject } from "@/common/remember";
 import { unwrapped } from "@/compiler/editing/delay-wrapper";
 import { fencingState } from "@/compiler/editing/fencing-state";
 import { findResource } from "@/compiler/editing/find-resource";
@@ -7,7 +8,6 @@ import { PAUSE_PREFIX } from "@/compiler/editing/make-constraints";
 import { valuesOf } from "@/compiler/editing/name-values";
 import { nodeNameIn } from "@/compiler/editing/node-names";
 import { inStartOrder } from "@/compiler/member-order";
-import { perDefinition } from "@/compiler/remember";
 import { scoreNumber } from "@/compiler/score";
 import type { Bundle } from "@/protocol/cib-model/bundles";
 import type { Location } from "@/protocol/cib-model/constraints";
@@ -64,7 +64,7 @@ export function groupsOf(definition: Definition): readonly GroupObject[] {
 }
 
 /** Groups and resources by name. Of two with the same name, the first. */
-export const objectsByName = perDefinition((definition) => {
+export const objectsByName = perObject((definition: Definition) => {
   const byName = <Named extends { name: string }>(all: readonly Named[]): ReadonlyMap<string, Named> =>
     new Map([...all].reverse().map((each) => [each.name, each]));
   const groups = groupsOf(definition);

@@ -1,5 +1,5 @@
+import { perObject } from "@/common/remember";
 import { type Relation, relationsOf } from "@/compiler/editing/dependency-relations";
-import { perDefinition } from "@/compiler/remember";
 import { isNative } from "@/protocol/cib-model/native-part";
 import type { Resource } from "@/protocol/cib-model/resources";
 import type { Definition } from "@/protocol/definition";
@@ -45,7 +45,7 @@ export function circleCandidates(definition: Definition): Set<string> {
 
 type Graph = ReadonlyMap<string, ReadonlySet<string>>;
 
-const graphsOf = perDefinition((definition) => ({
+const graphsOf = perObject((definition: Definition) => ({
   order: graphOf(definition, "order"),
   together: graphOf(definition, "together"),
 }));

@@ -1,5 +1,5 @@
+import { perObject } from "@/common/remember";
 import { withConfiguration } from "@/compiler/editing/with-configuration";
-import { perObject } from "@/compiler/remember";
 import { isNative } from "@/protocol/cib-model/native-part";
 import type { Primitive } from "@/protocol/cib-model/primitives";
 import type { Resource } from "@/protocol/cib-model/resources";

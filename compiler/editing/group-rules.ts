@@ -1,7 +1,7 @@
+import { perObject } from "@/common/remember";
 import { type GroupObject, groupsOf } from "@/compiler/editing/cluster-objects";
 import { relationsOf } from "@/compiler/editing/dependency-relations";
 import { possibleOwnersOf } from "@/compiler/editing/possible-owners";
-import { perDefinition } from "@/compiler/remember";
 import { INFINITY, scoreNumber } from "@/compiler/score";
 import type { Definition } from "@/protocol/definition";
 import type { GroupRule } from "@/protocol/dependencies";
@@ -62,7 +62,7 @@ export const runsOnOneNode = ({ kind }: GroupObject): boolean => kind === "group
 type Tie = { rule: string; other: string };
 
 /** By group, in both directions. Clones tie nothing: two groups can run with different instances. */
-const tiesOf = perDefinition((definition) => {
+const tiesOf = perObject((definition: Definition) => {
   const single = groupsOf(definition).filter(runsOnOneNode);
   const ties = new Map(single.map(({ name }): [string, Tie[]] => [name, []]));
   for (const { id: rule, kind, isMandatory, from, to } of groupRulesOf(definition)) {

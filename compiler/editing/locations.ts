@@ -1,4 +1,4 @@
-import { perObject } from "@/compiler/remember";
+import { perObject } from "@/common/remember";
 import type { Constraint, Location } from "@/protocol/cib-model/constraints";
 import type { Definition } from "@/protocol/definition";
 

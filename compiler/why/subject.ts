@@ -1,5 +1,5 @@
+import { perObject } from "@/common/remember";
 import { valuesOf } from "@/compiler/editing/name-values";
-import { perObject } from "@/compiler/remember";
 import type { CibConfiguration } from "@/protocol/cib-model/cib";
 import { isNative } from "@/protocol/cib-model/native-part";
 import type { Resource } from "@/protocol/cib-model/resources";

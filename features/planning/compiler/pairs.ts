@@ -1,8 +1,8 @@
+import { perObject } from "@/common/remember";
 import { type GroupObject, groupsOf, objectsByName } from "@/compiler/editing/cluster-objects";
 import type { FeatureEditors } from "@/compiler/editing/feature-decisions";
 import { allowedNodesOf, groupRulesOf, runsOnOneNode, tyingRules } from "@/compiler/editing/group-rules";
 import { requireNone } from "@/compiler/field-problems";
-import { perDefinition } from "@/compiler/remember";
 import { isNative } from "@/protocol/cib-model/native-part";
 import type { Tag } from "@/protocol/cib-model/tags";
 import type { Definition } from "@/protocol/definition";
@@ -30,8 +30,8 @@ export const homesOf = (pair: Pair): string[] => [
 ];
 
 /** By group. Of several pairs, the first counts. */
-const partnersOf = perDefinition(
-  (definition) =>
+const partnersOf = perObject(
+  (definition: Definition) =>
     new Map(
       pairsOf(definition)
         .flatMap(([one, other]) => [[one.name, other.name] as const, [other.name, one.name] as const])
@@ -66,7 +66,7 @@ function requireMovable(definition: Definition, field: string, name: string): vo
   else if (!runsOnOneNode(group)) requireNone({ [field]: "group.not-moving" });
 }
 
-const apartRulesOf = perDefinition((definition) =>
+const apartRulesOf = perObject((definition: Definition) =>
   groupRulesOf(definition).filter(({ kind, isMandatory }) => kind === "apart" && isMandatory),
 );
 

@@ -1,6 +1,6 @@
+import { perObject } from "@/common/remember";
 import { clusterOptionsOf, type GroupObject, groupsOf } from "@/compiler/editing/cluster-objects";
 import { valuesOf } from "@/compiler/editing/name-values";
-import { perDefinition } from "@/compiler/remember";
 import { findSubject, metaOf } from "@/compiler/why/subject";
 import {
   type Amounts,
@@ -31,8 +31,8 @@ export function rankedGroups(definition: Definition): readonly RankedGroup[] {
   return groups;
 }
 
-export const rankedByName = perDefinition(
-  (definition): ReadonlyMap<string, RankedGroup> =>
+export const rankedByName = perObject(
+  (definition: Definition): ReadonlyMap<string, RankedGroup> =>
     new Map(rankedGroups(definition).map((group) => [group.name, group])),
 );
 

@@ -1,5 +1,3 @@
-import type { Definition } from "@/protocol/definition";
-
 /**
  * Caches the results of a pure function of two objects as long as both objects exist. A change of a cluster is checked, shown
  * and applied in several places, which need the same results. Definitions and edits are never modified in place.
@@ -28,8 +26,3 @@ export function perObject<Part extends object, Result extends object>(
     return result;
   };
 }
-
-/** Every report of a node needs such results, and definitions seldom change. */
-export const perDefinition = <Result extends object>(
-  make: (definition: Definition) => Result,
-): ((definition: Definition) => Result) => perObject(make);

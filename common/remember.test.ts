@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { remember } from "@/compiler/remember";
+import { remember } from "@/common/remember";
 
 test("the same two objects are worked on once, and an error is not remembered", () => {
   const asked: string[] = [];
