@@ -1,5 +1,5 @@
-import { expect, test } from "vitest";
-import { remember } from "@/common/remember";
+import { expect, test, vi } from "vitest";
+import { perObject, remember } from "@/common/remember";
 
 test("the same two objects are worked on once, and an error is not remembered", () => {
   const asked: string[] = [];
@@ -16,4 +16,12 @@ test("the same two objects are worked on once, and an error is not remembered", 
   expect(() => join(a, empty)).toThrow("nothing");
   expect(join({ text: "a" }, b)).toEqual({ text: "ab" });
   expect(asked).toEqual(["ab", "ba", "a", "a", "ab"]);
+});
+
+test("a result is cached per object, also if it is null", () => {
+  const make = vi.fn((_: object) => null);
+  const cached = perObject(make);
+  const key = {};
+  expect([cached(key), cached(key), cached({})]).toEqual([null, null, null]);
+  expect(make).toHaveBeenCalledTimes(2);
 });

@@ -1,28 +1,19 @@
 /**
- * Caches the results of a pure function of two objects as long as both objects exist. A change of a cluster is checked, shown
- * and applied in several places, which need the same results. Definitions and edits are never modified in place.
+ * Caches the result of a function of one object, such as a definition, as long as the object exists. Neither the object nor the
+ * result of a pure function may be modified in place. Errors are not cached.
  */
-export function remember<A extends object, B extends object, Result extends object>(
-  make: (a: A, b: B) => Result,
-): (a: A, b: B) => Result {
-  const known = new WeakMap<A, WeakMap<B, Result>>();
-  return (a, b) => {
-    const ofA = known.get(a) ?? new WeakMap<B, Result>();
-    known.set(a, ofA);
-    const result = ofA.get(b) ?? make(a, b);
-    ofA.set(b, result);
-    return result;
+export function perObject<Key extends object, Result>(make: (key: Key) => Result): (key: Key) => Result {
+  const known = new WeakMap<Key, Result>();
+  return (key) => {
+    if (!known.has(key)) known.set(key, make(key));
+    return known.get(key) as Result;
   };
 }
 
-/** The same for a function of one object, such as a definition's list of resources. */
-export function perObject<Part extends object, Result extends object>(
-  make: (part: Part) => Result,
-): (part: Part) => Result {
-  const known = new WeakMap<Part, Result>();
-  return (part) => {
-    const result = known.get(part) ?? make(part);
-    known.set(part, result);
-    return result;
-  };
+/** The same for two objects. A change of a cluster is checked, shown and applied in several places, which need the same results. */
+export function remember<A extends object, B extends object, Result>(
+  make: (a: A, b: B) => Result,
+): (a: A, b: B) => Result {
+  const ofFirst = perObject((a: A) => perObject((b: B) => make(a, b)));
+  return (a, b) => ofFirst(a)(b);
 }

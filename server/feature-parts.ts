@@ -1,3 +1,4 @@
+import { perObject } from "@/common/remember";
 import type { OperationRequest } from "@/protocol/operation";
 import type { Access } from "@/server/access/access";
 import type { AgentHub } from "@/server/agents/agent-hub";
@@ -56,13 +57,4 @@ export type FeatureOperationParts = Pick<
 };
 
 /** For an object that a feature's handlers and its background work share. Tests run several consoles in one process. */
-export function oncePerConsole<Shared>(
-  create: (parts: FeatureParts) => Shared,
-): (parts: FeatureParts) => Shared {
-  const created = new WeakMap<FeatureParts, Shared>();
-  return (parts) => {
-    const shared = created.get(parts) ?? create(parts);
-    created.set(parts, shared);
-    return shared;
-  };
-}
+export const oncePerConsole = <Shared>(create: (parts: FeatureParts) => Shared) => perObject(create);

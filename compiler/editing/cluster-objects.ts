@@ -53,15 +53,8 @@ export interface FenceDeviceObject {
   plugs: Record<string, string>;
 }
 
-/** Asked many times a second of a definition that seldom changes. */
-const known = new WeakMap<Definition, GroupObject[]>();
-
 /** All groups of a definition: those with members in the CIB's order, then the empty ones. */
-export function groupsOf(definition: Definition): readonly GroupObject[] {
-  const found = known.get(definition) ?? readGroups(definition);
-  known.set(definition, found);
-  return found;
-}
+export const groupsOf: (definition: Definition) => readonly GroupObject[] = perObject(readGroups);
 
 /** Groups and resources by name. Of two with the same name, the first. */
 export const objectsByName = perObject((definition: Definition) => {

@@ -1,4 +1,5 @@
 import type { ReactNode } from "react";
+import { perObject } from "@/common/remember";
 import type { lists } from "@/components/i18n/en/lists";
 import { addressOf, type Place } from "@/components/place/place";
 
@@ -37,13 +38,6 @@ export function makeRow(key: string, place: Place | null, cells: ObjectRow["cell
 export function keptRows<E extends object>(
   build: (entry: E) => ObjectRow,
 ): (entries: readonly E[]) => ObjectRow[] {
-  const kept = new WeakMap<E, ObjectRow>();
-  return (entries) =>
-    entries.map((entry) => {
-      const before = kept.get(entry);
-      if (before) return before;
-      const row = build(entry);
-      kept.set(entry, row);
-      return row;
-    });
+  const rowOf = perObject(build);
+  return (entries) => entries.map(rowOf);
 }

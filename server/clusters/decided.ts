@@ -1,3 +1,4 @@
+import { perObject } from "@/common/remember";
 import { linkNumbers } from "@/compiler/corosync-conf/links";
 import {
   clusterAddressOf,
@@ -10,18 +11,11 @@ import { networkPathOf } from "@/compiler/editing/network-path";
 import { tellsEvents } from "@/compiler/editing/our-alert";
 import type { Definition } from "@/protocol/definition";
 
-type Decided = ReturnType<typeof read>;
-const known = new WeakMap<Definition, Decided>();
-
 /**
  * What a cluster's state takes from its definition alone. It is read once per definition, because every report needs it.
  * Neither a stored definition nor this answer may be changed in place.
  */
-export function decidedIn(definition: Definition): Decided {
-  const decided = known.get(definition) ?? read(definition);
-  known.set(definition, decided);
-  return decided;
-}
+export const decidedIn = perObject(read);
 
 function read(definition: Definition) {
   return {

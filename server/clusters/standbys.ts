@@ -1,3 +1,4 @@
+import { perObject } from "@/common/remember";
 import { clusterOptionsOf, type GroupObject, groupsOf } from "@/compiler/editing/cluster-objects";
 import { possibleOwnersOf } from "@/compiler/editing/possible-owners";
 import { findSubject, metaOf } from "@/compiler/why/subject";
@@ -57,14 +58,9 @@ interface Rules {
 }
 
 /** Cache: rules are needed several times a second, and definitions seldom change. */
-const known = new WeakMap<Definition, Map<string, Rules>>();
-
-function rulesOf(definition: Definition): Map<string, Rules> {
-  const found =
-    known.get(definition) ?? new Map(groupsOf(definition).map((group) => readRules(definition, group)));
-  known.set(definition, found);
-  return found;
-}
+const rulesOf = perObject(
+  (definition: Definition) => new Map(groupsOf(definition).map((group) => readRules(definition, group))),
+);
 
 function readRules(definition: Definition, { name, resources }: GroupObject): [string, Rules] {
   const ids = [name, ...resources.map((each) => each.name)];

@@ -1,3 +1,4 @@
+import { perObject } from "@/common/remember";
 import { byResource } from "@/protocol/clone-instance";
 import { groupBy } from "@/protocol/group-by";
 import type { Evidence } from "@/server/clusters/evidence";
@@ -19,11 +20,5 @@ function buildIndex({ chosen, nodes }: Evidence) {
   };
 }
 
-const indexes = new WeakMap<Evidence, ReturnType<typeof buildIndex>>();
-
 /** The lists of the chosen view by name, so that a merge does not search them once for each resource. */
-export function indexOf(evidence: Evidence): ReturnType<typeof buildIndex> {
-  const index = indexes.get(evidence) ?? buildIndex(evidence);
-  indexes.set(evidence, index);
-  return index;
-}
+export const indexOf = perObject(buildIndex);

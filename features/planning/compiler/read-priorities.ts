@@ -16,20 +16,13 @@ export interface RankedGroup extends GroupObject {
   needs: Amounts;
 }
 
-/** The cluster's state needs them several times a second. */
-const cache = new WeakMap<Definition, RankedGroup[]>();
-
 /** Groups that can have a priority and needs, the most important first. */
-export function rankedGroups(definition: Definition): readonly RankedGroup[] {
-  const groups =
-    cache.get(definition) ??
-    groupsOf(definition)
-      .filter(({ kind, resources }) => kind !== "bundle" && resources.length > 0)
-      .map((group) => ranked(definition, group))
-      .sort((a, b) => b.priority - a.priority);
-  cache.set(definition, groups);
-  return groups;
-}
+export const rankedGroups = perObject((definition: Definition): readonly RankedGroup[] =>
+  groupsOf(definition)
+    .filter(({ kind, resources }) => kind !== "bundle" && resources.length > 0)
+    .map((group) => ranked(definition, group))
+    .sort((a, b) => b.priority - a.priority),
+);
 
 export const rankedByName = perObject(
   (definition: Definition): ReadonlyMap<string, RankedGroup> =>
