@@ -2,6 +2,7 @@ import { z } from "zod";
 import { type HelperProgram, startHelperProgram } from "@/agent/helper-program";
 import { type CrmMonView, parseCrmMon } from "@/agent/pacemaker/crm-mon";
 import { parseXml, type XmlElement } from "@/agent/pacemaker/xml";
+import { Mutex } from "@/common/mutex";
 
 const answerSchema = z.union([
   z.object({ digest: z.string(), cib: z.string(), status: z.string() }),
@@ -34,7 +35,7 @@ export class PacemakerReader {
   #restartMs = RESTART_MS;
   #closed = false;
   #take: ((answer: Answer | "ended" | "late") => void) | null = null;
-  #looking: Promise<unknown> = Promise.resolve();
+  readonly #looking = new Mutex();
   #last: { digest: string; askedAt: number; now: PacemakerNow } | null = null;
   #outdatedAt = Number.NEGATIVE_INFINITY;
 
@@ -47,9 +48,7 @@ export class PacemakerReader {
    * is unchanged. Returns null if the program cannot read it. @throws Error if Pacemaker does not answer
    */
   read({ isAll = false } = {}): Promise<PacemakerNow | null> {
-    const look = this.#looking.then(() => this.#look(isAll));
-    this.#looking = look.catch(() => undefined);
-    return look;
+    return this.#looking.run(() => this.#look(isAll));
   }
 
   async #look(isAll: boolean): Promise<PacemakerNow | null> {

@@ -2,6 +2,7 @@ import type { z } from "zod";
 import { awaitJobs } from "@/agent/jobs/await-jobs";
 import { executors } from "@/agent/tasks/executors";
 import type { Executor, TaskContext } from "@/agent/tasks/task-context";
+import { Mutex } from "@/common/mutex";
 import { MESSAGE_BYTES_MAX, MESSAGE_VALUES_MAX, weightOf } from "@/protocol/agent-limits";
 import type { agentToConsole } from "@/protocol/agent-messages";
 import {
@@ -36,7 +37,7 @@ export interface TaskRunnerEvents {
 export class TaskRunner {
   readonly #ended = new Map<string, TaskEnd>();
   readonly #running = new Map<string, AbortController>();
-  #changing: Promise<unknown> = Promise.resolve();
+  readonly #changing = new Mutex();
 
   constructor(private readonly events: TaskRunnerEvents) {}
 
@@ -65,8 +66,7 @@ export class TaskRunner {
   async #run(envelope: TaskEnvelope, input: unknown, stopping: AbortController): Promise<void> {
     const work = () => this.#execute(envelope, input, stopping);
     const { isParallel, isResultKept = true }: TaskKind = agentTasks[envelope.type];
-    const ending = isParallel ? work() : this.#changing.then(work);
-    if (!isParallel) this.#changing = ending;
+    const ending = isParallel ? work() : this.#changing.run(work);
     const end = sendable(await ending, envelope.type);
     this.#running.delete(envelope.id);
     if (isResultKept) this.#ended.set(envelope.id, end);

@@ -1,4 +1,5 @@
 import { io } from "socket.io-client";
+import { Mutex } from "@/common/mutex";
 import { aged, consoleStore, type LiveMessage, received } from "@/components/console/console-store";
 
 /** A session in which somebody does something does not end for want of use. */
@@ -22,10 +23,10 @@ export function openLiveConnection(refused: () => void): () => void {
     if (resync) socket.emit("resync", {});
   };
   // Unpacking is asynchronous, and later messages must wait for it.
-  let applied = Promise.resolve();
+  const applying = new Mutex();
   const take = (message: LiveMessage | Promise<LiveMessage>) => {
     const at = Date.now();
-    applied = applied.then(async () => apply(await message, at)).catch(reportError);
+    applying.run(async () => apply(await message, at)).catch(reportError);
   };
   // Their forms are the console's own, and the schemas would be a quarter of the first page's scripts.
   socket.on("snapshot", (message) => take({ kind: "snapshot", ...message }));

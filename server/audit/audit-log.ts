@@ -1,3 +1,4 @@
+import { Mutex } from "@/common/mutex";
 import type { AuditEntry, AuditVerification } from "@/protocol/audit";
 import { CHAIN_BEGIN, type ChainHead, macOf } from "@/server/audit/audit-chain";
 import { AuditHead } from "@/server/audit/audit-head";
@@ -19,7 +20,7 @@ const TRIES = 3;
 
 /** The record of who asked for what: entries are added one after another, each holding the one before. */
 export class AuditLog {
-  #writing: Promise<void> = Promise.resolve();
+  readonly #writing = new Mutex();
   #waiting: Omit<AuditEntry, "id">[] = [];
   #last: ChainHead | null = null;
   /** Of the first that waits. */
@@ -46,7 +47,7 @@ export class AuditLog {
   record(record: AuditRecord): Promise<void> {
     if (this.#waiting.length >= (record.outcome === "refused" ? WAITING_MAX_FOR_REFUSALS : WAITING_MAX)) {
       this.log.error({ audit: record }, "the audit could not be written: this entry is only here");
-      return this.#writing;
+      return this.#writing.idle();
     }
     this.#waiting.push({ ...record, at: Date.now() });
     return this.#write();
@@ -60,8 +61,7 @@ export class AuditLog {
   }
 
   #write(): Promise<void> {
-    this.#writing = this.#writing.then(() => this.#store());
-    return this.#writing;
+    return this.#writing.run(() => this.#store());
   }
 
   async #store(): Promise<void> {

@@ -1,5 +1,6 @@
 import { once } from "node:events";
 import { Worker } from "node:worker_threads";
+import { Mutex } from "@/common/mutex";
 import { driftOf } from "@/compiler/live-configuration";
 import type { ConfigurationChange } from "@/protocol/configuration-change";
 import type { Definition, Secrets } from "@/protocol/definition";
@@ -34,11 +35,10 @@ export function compareHere({ definition, secrets, xml }: Compared): Differences
  * @param worker the built drift-worker.ts; null: everything is compared in this thread
  */
 export function cibComparer(worker: URL | null): (compared: Compared) => Promise<Differences> {
-  let previous: Promise<unknown> = Promise.resolve();
+  const workers = new Mutex();
   return async (compared) => {
     if (!worker || compared.xml.length < LARGE_CIB_CHARACTERS) return compareHere(compared);
-    const answered = previous.then(() => once(new Worker(worker, { workerData: compared }), "message"));
-    previous = answered.catch(() => undefined);
+    const answered = workers.run(() => once(new Worker(worker, { workerData: compared }), "message"));
     const [answer] = (await answered) as [WorkerAnswer];
     if ("problem" in answer) throw new ProblemError(answer.problem);
     return answer.differences;

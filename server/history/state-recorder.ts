@@ -1,3 +1,4 @@
+import { Mutex } from "@/common/mutex";
 import { Allowance } from "@/protocol/allowance";
 import type { ClusterState } from "@/protocol/console-state";
 import { patchBetween, type StatePatch } from "@/protocol/state-patch";
@@ -45,7 +46,7 @@ export class StateRecorder {
   #open = new Map<string, OpenSpan>();
   #waiting: Observation[] = [];
   #seen: Record<string, ClusterState> = {};
-  #writing: Promise<void> = Promise.resolve();
+  readonly #writing = new Mutex();
   /** Grows with each gap: what was being written before it must not be continued. */
   #watch = 0;
   #ticked = Date.now();
@@ -80,8 +81,7 @@ export class StateRecorder {
   /** Writes what waits and that the clusters are watched until now. Resolves when done or given up; never rejects. */
   write(): Promise<void> {
     clearTimeout(this.#collecting);
-    this.#writing = this.#writing.then(() => this.#writeNow());
-    return this.#writing;
+    return this.#writing.run(() => this.#writeNow());
   }
 
   async close(): Promise<void> {

@@ -1,4 +1,5 @@
 import { Agent } from "node:http";
+import { Mutex } from "@/common/mutex";
 import type { ServiceCheck } from "@/features/availability/protocol";
 import { askForConnection, askForPage } from "@/server/ask-service";
 
@@ -12,7 +13,7 @@ const agent = new Agent({ keepAlive: false });
 /** Asks one service at its interval. Requests do not wait for each other, but their results are passed on in order. */
 export class CheckRun {
   readonly #timer: NodeJS.Timeout;
-  #results: Promise<void> = Promise.resolve();
+  readonly #results = new Mutex();
   #isStopped = false;
 
   /** `take` gets the time of the request, and whether it was answered; null: unknown. */
@@ -32,7 +33,7 @@ export class CheckRun {
   #ask(): void {
     const at = Date.now();
     const answer = ask(this.check);
-    this.#results = this.#results.then(async () => {
+    void this.#results.run(async () => {
       const up = await answer;
       if (!this.#isStopped) this.take(at, up);
     });

@@ -1,4 +1,5 @@
 import { randomUUID } from "node:crypto";
+import { Mutex } from "@/common/mutex";
 import type { Interval } from "@/features/availability/protocol";
 import type { Ledger } from "@/features/availability/server/ledger";
 import type { Database } from "@/server/database/database";
@@ -18,7 +19,7 @@ export const keyOf = ({ clusterId, group }: ServiceId): string => `${clusterId} 
 export class SpanStore {
   readonly #last = new Map<string, Span>();
   readonly #unsaved = new Map<string, Span>();
-  #saving: Promise<void> = Promise.resolve();
+  readonly #saving = new Mutex();
 
   constructor(private readonly database: Database) {}
 
@@ -61,8 +62,7 @@ export class SpanStore {
   }
 
   save(): Promise<void> {
-    this.#saving = this.#saving.catch(() => undefined).then(() => this.#write());
-    return this.#saving;
+    return this.#saving.run(() => this.#write());
   }
 
   async #write(): Promise<void> {

@@ -1,3 +1,4 @@
+import { Mutex } from "@/common/mutex";
 import type { DirectoryState } from "@/protocol/directory";
 import { problemError } from "@/protocol/phrase";
 import { type Problem, toProblem } from "@/protocol/problem";
@@ -17,7 +18,7 @@ export type Admission = { userId: string; name: string } | { refusal: string };
 /** Sign-in with LDAP or Active Directory, and the check that keeps rights in step with it. */
 export class Directory {
   #lastCheck: DirectoryState["lastCheck"] = null;
-  #checking: Promise<void> = Promise.resolve();
+  readonly #checking = new Mutex();
 
   constructor(
     readonly store: SettingsStore,
@@ -73,7 +74,7 @@ export class Directory {
 
   /** Compares all admitted people with the directory. Checks run in turn, so the newest settings are applied last. */
   check(): Promise<void> {
-    this.#checking = this.#checking.then(async () => {
+    return this.#checking.run(async () => {
       const problem = await this.#checkEverybody().then(
         () => null,
         (thrown: unknown): Problem => toProblem(thrown),
@@ -82,7 +83,6 @@ export class Directory {
         this.log.warn({ problem }, "the directory's people could not be checked");
       this.#lastCheck = { at: Date.now(), problem };
     });
-    return this.#checking;
   }
 
   /** Only a complete answer about a person changes that person. */

@@ -1,6 +1,7 @@
 import { mkdir, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { z } from "zod";
+import { Mutex } from "@/common/mutex";
 import { RESUMED_WITHIN_MS } from "@/protocol/job";
 import { operationRequestSchema } from "@/protocol/operation";
 import { stepSchema } from "@/protocol/step";
@@ -28,7 +29,7 @@ export type Journal = z.infer<typeof journalSchema>;
  */
 export class Journals {
   readonly #folder: string;
-  #writing: Promise<unknown> = Promise.resolve();
+  readonly #writing = new Mutex();
 
   constructor(
     dataDir: string,
@@ -58,7 +59,7 @@ export class Journals {
     const { id } = journal.request;
     const file = join(this.#folder, id);
     const sealed = seal(JSON.stringify(journal), this.key, context(id));
-    return this.#inOrder(async () => {
+    return this.#writing.run(async () => {
       await mkdir(this.#folder, { recursive: true, mode: 0o700 });
       await writeFile(`${file}.new`, sealed, { mode: 0o600, flush: true });
       await rename(`${file}.new`, file);
@@ -66,22 +67,16 @@ export class Journals {
   }
 
   remove(id: string): Promise<void> {
-    return this.#inOrder(() => rm(join(this.#folder, id), { force: true })).catch((err) =>
-      this.log.warn({ err, operation: id }, "an operation's journal could not be removed"),
-    );
+    return this.#writing
+      .run(() => rm(join(this.#folder, id), { force: true }))
+      .catch((err) => this.log.warn({ err, operation: id }, "an operation's journal could not be removed"));
   }
 
   /** Later calls never return. So an operation that the console's shutdown makes fail neither rolls back nor ends. */
   async close(): Promise<void> {
-    const pending = this.#writing;
-    this.#writing = new Promise(() => {});
+    const pending = this.#writing.idle();
+    void this.#writing.run(() => new Promise(() => {}));
     await pending;
-  }
-
-  #inOrder(work: () => Promise<void>): Promise<void> {
-    const done = this.#writing.then(work);
-    this.#writing = done.catch(() => {});
-    return done;
   }
 }
 

@@ -7,6 +7,7 @@ import { ownNodeName } from "@/agent/pacemaker/crm-node";
 import { askCrmMon } from "@/agent/pacemaker/live";
 import { runCommand } from "@/agent/run-command";
 import { writeAtomically } from "@/agent/write-atomically";
+import { Mutex } from "@/common/mutex";
 import { recordComparison, watchComparisons } from "@/features/storage/replicated-disks/agent/comparisons";
 import { drbdadm } from "@/features/storage/replicated-disks/agent/drbdadm";
 import { isDrbdLoaded } from "@/features/storage/replicated-disks/agent/read-drbd";
@@ -34,9 +35,9 @@ async function guardDisks(): Promise<string> {
   const guard = new SplitBrainGuard(server, await readNotes());
   const comparisons = watchComparisons(recordComparison);
   // One line after the other, and no retry between them.
-  let queue = Promise.resolve();
+  const queue = new Mutex();
   const next = (work: () => Promise<void>) => {
-    queue = queue.then(work).catch((error) => log.error({ err: error }, "a replicated disk is not guarded"));
+    queue.run(work).catch((error) => log.error({ err: error }, "a replicated disk is not guarded"));
   };
   const timer = setInterval(() => next(() => guard.retry()), RETRY_MS);
   await new Promise<void>((ended) => {
@@ -49,7 +50,7 @@ async function guardDisks(): Promise<string> {
     });
   });
   clearInterval(timer);
-  await queue;
+  await queue.idle();
   return "DRBD does not report any more.";
 }
 
