@@ -1,3 +1,4 @@
+import { poll } from "@/common/poll";
 import type { TaskInput, TaskResult, TaskType } from "@/protocol/agent-task";
 import type { JobProgress } from "@/protocol/job";
 import type { ParamsArgument, PhraseCode } from "@/protocol/phrase";
@@ -34,13 +35,12 @@ export async function waitUntil<R>(
   found: () => Promise<R | false>,
   late: () => ProblemError | Promise<ProblemError>,
 ): Promise<R> {
-  // performance.now() is not affected if the clock is set meanwhile.
-  const until = performance.now() + seconds * 1000;
-  for (;;) {
+  const look = async () => {
     const answer = await found();
-    if (answer !== false) return answer;
-    if (context.signal.aborted) throw context.signal.reason;
-    if (performance.now() >= until) throw await late();
-    await new Promise((resolve) => setTimeout(resolve, 200));
-  }
+    if (answer === false && context.signal.aborted) throw context.signal.reason;
+    return answer;
+  };
+  const answer = await poll(look, { withinMs: seconds * 1000, everyMs: 200 });
+  if (answer === false) throw await late();
+  return answer;
 }

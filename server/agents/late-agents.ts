@@ -1,4 +1,4 @@
-import { setTimeout as pause } from "node:timers/promises";
+import { poll } from "@/common/poll";
 import type { AgentHub } from "@/server/agents/agent-hub";
 
 /** An agent that has been silent for longer is not just busy. */
@@ -14,6 +14,5 @@ export async function awaitLateAgents(
     !hub.isReachable(id) &&
     hub.greetingOf(id) !== null &&
     Date.now() - (hub.heardAt(id) ?? 0) < LATE_AT_MOST_MS;
-  const deadline = performance.now() + LATE_AT_MOST_MS;
-  while (serverIds.some(isLate) && performance.now() < deadline) await pause(LOOK_EVERY_MS);
+  await poll(() => !serverIds.some(isLate), { withinMs: LATE_AT_MOST_MS, everyMs: LOOK_EVERY_MS });
 }

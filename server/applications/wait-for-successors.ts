@@ -1,4 +1,4 @@
-import { setTimeout as pause } from "node:timers/promises";
+import { poll } from "@/common/poll";
 import { isUpToDate } from "@/protocol/application";
 import type { ClusterState } from "@/protocol/console-state";
 import { problemError } from "@/protocol/phrase";
@@ -19,12 +19,11 @@ export async function waitForSuccessors(
     ({ name, dataSets }) => dataSets.length > 0 && before?.groups[name]?.owner === node,
   );
   const deadline = performance.now() + seconds * 1000;
-  for (const { name: application } of served)
-    while (!isServedElsewhere(stateNow(), application, node)) {
-      if (performance.now() > deadline)
-        throw problemError({ code: "application.not-taken-over", params: { application, node } });
-      await pause(250);
-    }
+  for (const { name: application } of served) {
+    const timing = { withinMs: deadline - performance.now(), everyMs: 250 };
+    if (!(await poll(() => isServedElsewhere(stateNow(), application, node), timing)))
+      throw problemError({ code: "application.not-taken-over", params: { application, node } });
+  }
 }
 
 function isServedElsewhere(state: ClusterState | null, name: string, node: string): boolean {

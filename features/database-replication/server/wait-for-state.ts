@@ -1,4 +1,4 @@
-import { setTimeout as pause } from "node:timers/promises";
+import { poll } from "@/common/poll";
 import type { ReplicatedDatabase } from "@/features/database-replication/protocol";
 import type { ClusterState } from "@/protocol/console-state";
 import { phrase, problemError } from "@/protocol/phrase";
@@ -13,12 +13,9 @@ export async function becomes(
   seconds: number,
   isWanted: (database: ReplicatedDatabase) => boolean,
 ): Promise<boolean> {
-  const deadline = performance.now() + seconds * 1000;
-  while (!cluster()?.databases.some((each) => each.name === database && isWanted(each))) {
-    if (performance.now() > deadline) return false;
-    await pause(250);
-  }
-  return true;
+  const isReached = () =>
+    cluster()?.databases.some((each) => each.name === database && isWanted(each)) ?? false;
+  return poll(isReached, { withinMs: seconds * 1000, everyMs: 250 });
 }
 
 /** Pacemaker is idle while the nodes agree on a primary, so waiting for its transition would end too early. */

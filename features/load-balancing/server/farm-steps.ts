@@ -1,4 +1,4 @@
-import { setTimeout as pause } from "node:timers/promises";
+import { poll } from "@/common/poll";
 import type { DefinedFarm } from "@/features/load-balancing/compiler/read-farms";
 import type { Farm } from "@/features/load-balancing/protocol";
 import { inspectFarm, type Scope, type Site } from "@/features/load-balancing/server/inspect-farm";
@@ -72,24 +72,20 @@ export async function waitForServers(
 ): Promise<void> {
   if (!farm.isOnline) return;
   await run.step(phrase("step.wait-farm", { farm: farm.name }), {}, async () => {
-    const deadline = performance.now() + WAIT_SECONDS * 1000;
-    for (;;) {
+    let late = nodes;
+    const isReady = async () => {
       const site = await load();
       const ready = await serversIn(site, farm, "serving", "draining", "drained");
-      const late = nodes.filter((node) => !ready.includes(node));
-      if (late.length === 0) return;
+      late = nodes.filter((node) => !ready.includes(node));
       for (const { node, last } of site.state?.resources[farm.resource]?.failCounts ?? [])
         if (late.includes(node) && last?.operation === "start")
           throw problemError({
             code: "resource.failed",
             params: { resource: farm.resource, operation: "start", node, reason: last.text },
           });
-      if (performance.now() > deadline)
-        throw problemError({
-          code: "farm.not-ready",
-          params: { nodes: late.join(", "), seconds: WAIT_SECONDS },
-        });
-      await pause(500);
-    }
+      return late.length === 0;
+    };
+    if (await poll(isReady, { withinMs: WAIT_SECONDS * 1000, everyMs: 500 })) return;
+    throw problemError({ code: "farm.not-ready", params: { nodes: late.join(", "), seconds: WAIT_SECONDS } });
   });
 }

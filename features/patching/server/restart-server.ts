@@ -1,4 +1,5 @@
 import { setTimeout as pause } from "node:timers/promises";
+import { poll } from "@/common/poll";
 import { phrase, problemError } from "@/protocol/phrase";
 import { toProblem } from "@/protocol/problem";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
@@ -20,12 +21,14 @@ export async function restartServer(
       // The agent may end before its answer arrives.
       if (toProblem(thrown).code !== "agent.lost") throw thrown;
     });
-    for (const deadline = performance.now() + limits.withinMs; performance.now() < deadline; ) {
-      await pause(limits.everyMs);
-      if (!run.isConnected(server)) continue;
+    const isBack = async () => {
+      if (!run.isConnected(server)) return false;
       const report = await run.task(server, "host.report", {}, 15).catch(() => null);
-      if (report && report.bootId !== bootId) return;
-    }
+      return report !== null && report.bootId !== bootId;
+    };
+    const { withinMs, everyMs } = limits;
+    await pause(everyMs);
+    if (await poll(isBack, { withinMs: withinMs - everyMs, everyMs })) return;
     throw problemError({
       code: "patching.not-back",
       params: { node, minutes: Math.ceil(limits.withinMs / 60_000) },

@@ -1,4 +1,4 @@
-import { setTimeout as pause } from "node:timers/promises";
+import { poll } from "@/common/poll";
 import { isCancelled } from "@/protocol/cancellation";
 import type { ClusterState } from "@/protocol/console-state";
 import { phrase, problemError } from "@/protocol/phrase";
@@ -130,10 +130,10 @@ interface Waiting {
 }
 
 async function until(seconds: number, isDone: () => boolean, { isExtended, each, late }: Waiting) {
-  let deadline = performance.now() + seconds * 1000;
-  for (; !isDone(); await pause(LOOK_EVERY_MS)) {
+  const look = () => {
+    if (isDone()) return true;
     each?.();
-    if (isExtended?.()) deadline = performance.now() + seconds * 1000;
-    if (performance.now() > deadline) throw late();
-  }
+    return false;
+  };
+  if (!(await poll(look, { withinMs: seconds * 1000, everyMs: LOOK_EVERY_MS, isExtended }))) throw late();
 }

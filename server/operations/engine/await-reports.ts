@@ -1,4 +1,4 @@
-import { setTimeout as pause } from "node:timers/promises";
+import { poll } from "@/common/poll";
 import type { AgentHub } from "@/server/agents/agent-hub";
 import { SILENT_AT_MOST_MS } from "@/server/agents/run-as-job";
 import type { LiveState } from "@/server/live/live-state";
@@ -23,7 +23,5 @@ export async function awaitReports(
   await waitAtMost(WAITED_MS, () => targets.every(hasReported));
 }
 
-async function waitAtMost(ms: number, isDone: () => boolean): Promise<void> {
-  const deadline = performance.now() + ms;
-  while (!isDone() && performance.now() < deadline) await pause(200, null, { ref: false });
-}
+const waitAtMost = (withinMs: number, isDone: () => boolean) =>
+  poll(isDone, { withinMs, everyMs: 200, ref: false });

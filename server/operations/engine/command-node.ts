@@ -1,4 +1,4 @@
-import { setTimeout as pause } from "node:timers/promises";
+import { poll } from "@/common/poll";
 import type { ClusterState } from "@/protocol/console-state";
 import { problemError } from "@/protocol/phrase";
 
@@ -33,11 +33,13 @@ async function untilReported(
   state: () => Seen | null,
   withinMs: number,
 ): Promise<Seen | null> {
-  for (const deadline = performance.now() + withinMs; ; await pause(LOOK_EVERY_MS)) {
+  const reported = () => {
     const seen = state();
-    if (!seen || isReported(seen)) return seen;
-    if (performance.now() > deadline) throw notKnown(cluster);
-  }
+    return !seen || isReported(seen) ? seen : false;
+  };
+  const seen = await poll(reported, { withinMs, everyMs: LOOK_EVERY_MS });
+  if (seen === false) throw notKnown(cluster);
+  return seen;
 }
 
 const notKnown = (cluster: string) => problemError({ code: "cluster.not-known", params: { cluster } });

@@ -1,5 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { setTimeout as pause } from "node:timers/promises";
+import { poll } from "@/common/poll";
 import type { AgentPackage } from "@/protocol/agent-package";
 import type { RequestOf } from "@/protocol/operation";
 import { phrase } from "@/protocol/phrase";
@@ -78,17 +79,17 @@ async function updateOne(
     // The agent ended before its answer came, as it is meant to: the next one says how it went.
     if (!(thrown instanceof ProblemError && thrown.problem.code === "agent.lost")) throw thrown;
   });
-  for (const until = performance.now() + limits.withinMs; performance.now() < until; ) {
-    await pause(limits.everyMs);
-    if (!run.isReachable(server)) continue;
+  const isUpdated = async () => {
+    if (!run.isReachable(server)) return false;
     // Whichever agent is there: the new one for good, the old one again, or one that is ended in a moment.
     const told = await run.task(server, "agent.update-outcome", { id }, 5).catch(() => null);
-    if (!told || told.outcome === "going") continue;
-    if (told.outcome === "updated" && parts.agentOf(server.serverId) !== digest) continue;
-    if (told.outcome === "updated") return;
+    if (!told || told.outcome === "going") return false;
+    if (told.outcome === "updated") return parts.agentOf(server.serverId) === digest;
     throw updateFailed(server.name, told);
-  }
-  throw undecided(server.name);
+  };
+  const { withinMs, everyMs } = limits;
+  await pause(everyMs);
+  if (!(await poll(isUpdated, { withinMs: withinMs - everyMs, everyMs }))) throw undecided(server.name);
 }
 
 /** @throws ProblemError `agent.not-connected` | `agent.cannot-update` */

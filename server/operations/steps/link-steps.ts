@@ -1,4 +1,4 @@
-import { setTimeout as pause } from "node:timers/promises";
+import { poll } from "@/common/poll";
 import { compile } from "@/compiler/compile";
 import { engineNameOf } from "@/compiler/corosync-conf/engine-name";
 import { heartbeatLinks } from "@/compiler/corosync-conf/links";
@@ -65,18 +65,21 @@ export async function readTogether(
   definition: Definition,
   patienceMs: number,
 ): Promise<Speaker[]> {
-  const latest = performance.now() + patienceMs;
-  for (;;) {
+  let apart: unknown;
+  const together = async () => {
     const speakers = await readSpeakers(run, nodes, definition);
     const links = new Set(speakers.flatMap((speaker) => speaker.links.map(({ link }) => link)));
     try {
       requireTogether(speakers, [...links]);
       return speakers;
     } catch (thrown) {
-      if (performance.now() >= latest) throw thrown;
+      apart = thrown;
+      return false;
     }
-    await pause(LOOK_AGAIN_MS);
-  }
+  };
+  const speakers = await poll(together, { withinMs: patienceMs, everyMs: LOOK_AGAIN_MS });
+  if (!speakers) throw apart;
+  return speakers;
 }
 
 /** The corosync.conf of a stage on every node, then all reread it. */

@@ -1,4 +1,4 @@
-import { setTimeout as pause } from "node:timers/promises";
+import { poll } from "@/common/poll";
 import { phrase, problemError } from "@/protocol/phrase";
 import type { ClusterParts } from "@/server/operations/engine/commander";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
@@ -19,11 +19,10 @@ export async function waitReportedUp(
   withinSeconds: number = REPORTED_WITHIN_S,
 ): Promise<void> {
   await run.step(phrase("step.wait-reported"), {}, async () => {
-    for (const deadline = performance.now() + withinSeconds * 1000; ; await pause(LOOK_EVERY_MS)) {
-      const missing = nodes.find(({ name }) => parts.nodeState(clusterId, name) !== "up");
-      if (!missing) return;
-      if (performance.now() > deadline) throw notReported(missing.name, withinSeconds);
-    }
+    const findMissing = () => nodes.find(({ name }) => parts.nodeState(clusterId, name) !== "up");
+    if (await poll(() => !findMissing(), { withinMs: withinSeconds * 1000, everyMs: LOOK_EVERY_MS })) return;
+    const missing = findMissing();
+    if (missing) throw notReported(missing.name, withinSeconds);
   });
 }
 
