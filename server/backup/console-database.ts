@@ -1,7 +1,7 @@
 import { stat } from "node:fs/promises";
 import { join } from "node:path";
-import { setTimeout as pause } from "node:timers/promises";
 import pg from "pg";
+import { poll } from "@/common/poll";
 import { Refusal } from "@/server/backup/refusal";
 import type { Config } from "@/server/config";
 import { connectionFault } from "@/server/database/connection-fault";
@@ -72,8 +72,8 @@ export async function connect(
   seconds: number,
   endings: Ending[],
 ): Promise<pg.Client> {
-  const deadline = Date.now() + seconds * 1000;
-  for (;;) {
+  let failure: unknown;
+  const connect = async () => {
     const client = new pg.Client({
       ...connection,
       connectionTimeoutMillis: 5000,
@@ -89,11 +89,13 @@ export async function connect(
       client.end().catch(() => undefined);
       const fault = connectionFault(cause, client);
       if (fault) throw new Refusal(fault);
-      if (Date.now() > deadline)
-        throw new Refusal(
-          `The database does not answer: ${cause instanceof Error ? cause.message : cause}. If the console uses DATABASE_URL, set it for this command too.`,
-        );
-      await pause(50);
+      failure = cause;
+      return false;
     }
-  }
+  };
+  const client = await poll(connect, { withinMs: seconds * 1000, everyMs: 50 });
+  if (client) return client;
+  throw new Refusal(
+    `The database does not answer: ${failure instanceof Error ? failure.message : failure}. If the console uses DATABASE_URL, set it for this command too.`,
+  );
 }

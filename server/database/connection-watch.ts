@@ -34,12 +34,12 @@ export class ConnectionWatch {
    * @throws StartFault if waiting cannot help
    */
   async firstConnection(): Promise<void> {
-    let warnAt = Date.now() + 10_000;
+    let warnAt = performance.now() + 10_000;
     while (this.state === "down") {
       await pause(20);
       if (this.#failure?.fault) throw new StartFault(this.#failure.fault);
-      if (Date.now() < warnAt) continue;
-      warnAt = Date.now() + WARN_EVERY_MS;
+      if (performance.now() < warnAt) continue;
+      warnAt = performance.now() + WARN_EVERY_MS;
       this.log.warn({ reason: String(this.#failure?.error) }, "still waiting for the database");
     }
   }

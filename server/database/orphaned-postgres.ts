@@ -1,6 +1,6 @@
 import { readFile, readlink, unlink } from "node:fs/promises";
 import { join } from "node:path";
-import { setTimeout as pause } from "node:timers/promises";
+import { poll } from "@/common/poll";
 import type { Log } from "@/server/log";
 
 /**
@@ -21,9 +21,8 @@ export async function endOrphanedPostgres(dbDir: string, log: Log): Promise<void
       ["SIGKILL", 5],
     ] as const) {
       process.kill(pid, signal);
-      const deadline = Date.now() + seconds * 1000;
-      while (Date.now() < deadline && (await isPostgresOn(pid, dbDir))) await pause(25);
-      if (!(await isPostgresOn(pid, dbDir))) break;
+      const hasEnded = async () => !(await isPostgresOn(pid, dbDir));
+      if (await poll(hasEnded, { withinMs: seconds * 1000, everyMs: 25 })) break;
     }
   }
   await unlink(pidFile).catch(() => undefined);

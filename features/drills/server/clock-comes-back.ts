@@ -1,4 +1,4 @@
-import { setTimeout as pause } from "node:timers/promises";
+import { poll } from "@/common/poll";
 import { clocksNotRight } from "@/features/drills/server/clock-guard";
 import type { PlannedFault } from "@/features/drills/server/drill-fault";
 import type { Failed } from "@/features/drills/server/drill-parts";
@@ -33,8 +33,8 @@ export async function clockComesBack(
       // Without the node's agent, the state only covers the clocks of the other nodes.
       return state !== null && state.nodes[node]?.agent === "connected" && clocksNotRight(state).length === 0;
     };
-    while (!isBack() && Date.now() < until) await pause(100);
-    failed.undoneAt = Math.min(Date.now(), until);
+    const cameBack = await poll(isBack, { withinMs: until - Date.now(), everyMs: 100 });
+    failed.undoneAt = cameBack ? Math.min(Date.now(), until) : until;
     const inTime = failed.undoneAt < until;
     const { undone, wasOver } = await takeBack();
     if (undone && wasOver) return;

@@ -1,4 +1,5 @@
 import { setTimeout as pause } from "node:timers/promises";
+import { poll, retry } from "@/common/poll";
 import type { DrillFailure } from "@/features/drills/protocol";
 import { clockComesBack, type TakenBack } from "@/features/drills/server/clock-comes-back";
 import type { PlannedFault } from "@/features/drills/server/drill-fault";
@@ -35,8 +36,10 @@ export async function failBy(
   const noticed = () => isNoticed(failure, before, stateNow());
   const lastsMs = "seconds" in failure ? failure.seconds * 1000 : null;
   await run.step(phrase("step.drill-watch"), {}, async () => {
-    await pause(Math.max(0, failedAt + (lastsMs ?? KNOWN_AFTER_MS) - Date.now()));
-    while (lastsMs === null && !noticed() && Date.now() < failedAt + NOTICED_WITHIN_MS) await pause(100);
+    const sinceMs = Date.now() - failedAt;
+    await pause(Math.max(0, (lastsMs ?? KNOWN_AFTER_MS) - sinceMs));
+    const withinMs = NOTICED_WITHIN_MS - Math.max(KNOWN_AFTER_MS, sinceMs);
+    if (lastsMs === null) await poll(noticed, { withinMs, everyMs: 100 });
   });
   if (fault.kind === "crash") return;
   if (fault.kind === "clock-ahead")
@@ -49,15 +52,8 @@ export async function failBy(
 }
 
 /** Retries, as the failure may have disconnected the agent. */
-async function undo(run: OperationRun, on: PlannedFault["on"]): Promise<TakenBack> {
-  for (const deadline = Date.now() + UNDONE_WITHIN_MS; ; await pause(500)) {
-    try {
-      return await run.task(on, "fault.undo", { id: run.id }, 15);
-    } catch (thrown) {
-      if (Date.now() > deadline) throw thrown;
-    }
-  }
-}
+const undo = (run: OperationRun, on: PlannedFault["on"]): Promise<TakenBack> =>
+  retry(() => run.task(on, "fault.undo", { id: run.id }, 15), { withinMs: UNDONE_WITHIN_MS, everyMs: 500 });
 
 /** Failures that the console causes itself: it moves a group, or disconnects the agents. */
 export async function failHere(

@@ -1,4 +1,4 @@
-import { setTimeout as pause } from "node:timers/promises";
+import { poll } from "@/common/poll";
 import type { DrillPlan } from "@/features/drills/protocol";
 import { clocksNotRight } from "@/features/drills/server/clock-guard";
 import { obstaclesOf } from "@/features/drills/server/drill-guard";
@@ -18,20 +18,22 @@ export async function recover(
   probing: Probing,
 ): Promise<void> {
   const asked: DrillPlan = { ...plan, failure: { kind: "console-off", seconds: 5 } };
-  for (const deadline = Date.now() + RECOVERED_WITHIN_MS; ; await pause(200)) {
-    const state = stateNow();
+  const obstacles = (state: ClusterState | null) => {
     const facts = { takenOver: {}, leavesWithout: {}, checkedEvery: {}, clockHost: null, other: null };
-    const left = [
+    return [
       ...obstaclesOf({ ...facts, state, plan: asked }),
       ...(state && plan.failure.kind === "clock-changed" ? clocksNotRight(state) : []),
     ];
+  };
+  const isRecovered = () => {
+    const state = stateNow();
     const served = probing.status().every(({ inARow }) => inARow >= SERVED);
-    if (left.length === 0 && served && devicesOf(state) === devicesOf(before)) return;
-    if (Date.now() < deadline) continue;
-    for (const each of left) await run.check(each, {}, async () => ({ state: "failed", finding: null }));
-    const seconds = RECOVERED_WITHIN_MS / 1000;
-    throw problemError({ code: "drill.not-recovered", params: { seconds } });
-  }
+    return obstacles(state).length === 0 && served && devicesOf(state) === devicesOf(before);
+  };
+  if (await poll(isRecovered, { withinMs: RECOVERED_WITHIN_MS, everyMs: 200 })) return;
+  for (const each of obstacles(stateNow()))
+    await run.check(each, {}, async () => ({ state: "failed", finding: null }));
+  throw problemError({ code: "drill.not-recovered", params: { seconds: RECOVERED_WITHIN_MS / 1000 } });
 }
 
 const devicesOf = (state: ClusterState | null) =>

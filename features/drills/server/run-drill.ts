@@ -1,4 +1,4 @@
-import { setTimeout as pause } from "node:timers/promises";
+import { poll } from "@/common/poll";
 import { type DrillPlan, worstOutage } from "@/features/drills/protocol";
 import { LEDGER_SINCE } from "@/features/drills/protocol-faults";
 import { checkDrill } from "@/features/drills/server/check-drill";
@@ -112,9 +112,7 @@ async function refused(run: OperationRun, obstacles: readonly Phrase[]): Promise
 
 async function reach(plan: DrillPlan, probing: Probing): Promise<void> {
   const missing = () => probing.status().findIndex(({ inARow }) => inARow < SERVED);
-  for (const deadline = Date.now() + REACHED_WITHIN_MS; missing() >= 0; await pause(100)) {
-    if (Date.now() < deadline) continue;
-    const { address = "", port = 0 } = plan.probes[missing()] ?? {};
-    throw problemError({ code: "drill.not-reached", params: { address, port: String(port) } });
-  }
+  if (await poll(() => missing() < 0, { withinMs: REACHED_WITHIN_MS, everyMs: 100 })) return;
+  const { address = "", port = 0 } = plan.probes[missing()] ?? {};
+  throw problemError({ code: "drill.not-reached", params: { address, port: String(port) } });
 }

@@ -1,4 +1,4 @@
-import { setTimeout as pause } from "node:timers/promises";
+import { poll } from "@/common/poll";
 import { engineNameOf } from "@/compiler/corosync-conf/engine-name";
 import { phrase } from "@/protocol/phrase";
 import { surroundingsOf } from "@/protocol/surroundings";
@@ -55,12 +55,13 @@ export function executorParts(
       ),
     async outageSince(clusterId, group, resources, since) {
       const owner = clusters.state(clusterId)?.groups[group]?.owner ?? null;
-      for (const deadline = Date.now() + RECORDS_WAIT_MS; ; await pause(100)) {
+      const recorded = async () => {
         // What was done stays done when the records cannot be read.
         const events = await clusters.events(clusterId).catch(() => []);
-        const outage = outageSince(events, resources, owner, since)?.outageMs ?? null;
-        if (outage !== null || Date.now() > deadline) return outage;
-      }
+        return outageSince(events, resources, owner, since)?.outageMs ?? false;
+      };
+      const outage = await poll(recorded, { withinMs: RECORDS_WAIT_MS, everyMs: 100 });
+      return outage === false ? null : outage;
     },
     groupsOn: (clusterId, node) => groupsOn(clusters.state(clusterId)?.groups ?? {}, node),
     clusterNames: () => clusters.all().map(({ definition }) => definition.name),
