@@ -1,9 +1,8 @@
-import { existsSync, readFileSync } from "node:fs";
-import { fileURLToPath } from "node:url";
 import { Worker } from "node:worker_threads";
 import type { DrillProbe } from "@/features/drills/protocol";
 import type { Sample } from "@/features/drills/server/measure-samples";
 import { ProbeRun, type ProbeStatus } from "@/features/drills/server/probe-run";
+import { builtWorker } from "@/server/built-worker";
 
 /** All probes of one drill while it runs; in the order in which they were given. */
 export interface Probing {
@@ -17,12 +16,7 @@ export type WorkerMessage = { status: ProbeStatus[] } | { samples: Sample[][] };
 
 /** Answers in a row after which a service counts as reached: half a second. */
 export const SERVED = 50;
-/** Beside the console's program where it is built; from its sources there is none. */
-const file = fileURLToPath(new URL("drill-probe.mjs", import.meta.url));
-/** Read at the start of the console, because a later build may replace the file. */
-const worker = existsSync(file)
-  ? new URL(`data:text/javascript;base64,${readFileSync(file, "base64")}`)
-  : null;
+const worker = builtWorker("drill-probe");
 
 /**
  * Starts the probes in their own thread, so that work of the console does not look like an outage. In development and tests
