@@ -14,6 +14,8 @@ import { attentionLevelSchema } from "@/protocol/attention-level";
 import type { ClusterState } from "@/protocol/console-state";
 import type { Incident } from "@/protocol/history";
 import type { FeatureParts } from "@/server/feature-parts";
+import { repeat } from "@/server/repeat";
+import type { Ending } from "@/server/shut-down";
 
 const LOOK_EVERY = 1000;
 /** Also without new events, in case a reading missed what was stored late. */
@@ -42,13 +44,12 @@ type Parts = Pick<FeatureParts, "database" | "live" | "clusters" | "log" | "oper
 
 /** Looks at every cluster each second, and puts a message into the outbox for each thing that broke and for its end. */
 export class ClusterWatch {
-  readonly #timer: NodeJS.Timeout;
+  readonly close: Ending[1];
   readonly #startedAt = Date.now();
   readonly #watched = new Map<string, Watched>();
   readonly #ofConsole = new SeenItems(this.#startedAt);
   /** By cluster id. */
   #alerts: Map<string, Alert[]> | null = null;
-  #busy: Promise<void> | null = null;
 
   constructor(
     private readonly parts: Parts,
@@ -56,25 +57,13 @@ export class ClusterWatch {
     private readonly planned: ReadPlannedFailures,
     private readonly windowsOf: WindowsOf,
   ) {
-    this.#timer = setInterval(() => this.#tick(), LOOK_EVERY);
-  }
-
-  async close(): Promise<void> {
-    clearInterval(this.#timer);
-    await this.#busy;
-  }
-
-  #tick(): void {
-    if (this.parts.database.state === "down") return;
-    this.#busy ??= this.#lookAtAll()
-      .catch((error) => {
+    [, this.close] = repeat("notifications", LOOK_EVERY, parts, () =>
+      this.#lookAtAll().catch((error) => {
         // Starts again from the stored alerts, as the changed ones were not saved.
         this.#alerts = null;
-        this.parts.log.warn({ err: error }, "notifications could not be concluded");
-      })
-      .finally(() => {
-        this.#busy = null;
-      });
+        throw error;
+      }),
+    );
   }
 
   async #lookAtAll(): Promise<void> {
