@@ -27,7 +27,7 @@ const sources = ["agent", "cli", "common", "compiler", "features", "protocol", "
 it("no shell anywhere (Hawk CVE-2020-35458): programs get lists of arguments, and few files start any", () => {
   expect(sources.length).toBeGreaterThan(300);
   const starting = sources.filter(({ text }) => text.includes("child_process")).map(({ path }) => path);
-  expect(starting.sort()).toEqual(starters);
+  expect(starting.sort()).toEqual(starters.toSorted());
   for (const { path, text } of sources) {
     expect([path, /\bshell\s*:|\b(exec|execSync)\(\s*[`"'a-z]/.test(withoutMethods(text))]).toEqual([
       path,
