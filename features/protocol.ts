@@ -2,7 +2,7 @@ import { z } from "zod";
 import { applicationProtocol } from "@/features/application-templates/protocol";
 import { availabilityProtocol } from "@/features/availability/protocol";
 import { backupProtocol } from "@/features/backups/protocol";
-import { asCloudAddress, CLOUD_FENCE_TYPE, cloudProtocol, cloudRange } from "@/features/cloud/protocol";
+import { cloudProtocol } from "@/features/cloud/protocol";
 import { timeProtocol } from "@/features/cluster-time/protocol";
 import { consolePairProtocol } from "@/features/console-pair/protocol";
 import { databaseProtocol } from "@/features/database-replication/protocol";
@@ -98,12 +98,3 @@ export function featureConfiguration(environment: object) {
 
 /** A node's utilization attributes, from the cluster's options. Agents write them with every change of the CIB. */
 export const nodeUtilization = capacityAttributes;
-
-/** The range of the groups' addresses in a cluster with these fence devices; null: the nodes' subnets. */
-export const hostedRange = cloudRange;
-
-/** What a new resource becomes in a cluster with these fence devices. */
-export const hostedResource = asCloudAddress;
-
-/** Head starts in seconds, for fence agents that need longer than a power switch. */
-export const featureHeadStarts: Readonly<Record<string, number>> = { [CLOUD_FENCE_TYPE]: 15 };

@@ -1,4 +1,5 @@
 import type { z } from "zod";
+import type { Hosting, Typed } from "@/protocol/hosting";
 
 type Fields = Readonly<Record<string, z.ZodType>>;
 type Names = Readonly<Record<string, string>>;
@@ -39,4 +40,6 @@ export interface FeatureProtocol {
   settings?: Names;
   /** How the ids of constraints begin that its programs on the nodes add and remove by themselves. */
   temporaryConstraints?: string;
+  /** How the hosting of a cluster with these fence devices differs from a LAN; null: none of them is the feature's. */
+  hosting?(devices: readonly Typed[]): Partial<Hosting> | null;
 }

@@ -7,11 +7,11 @@ import { withValue } from "@/compiler/editing/name-values";
 import { notesOn, notesOnResource, withoutNotes } from "@/compiler/editing/notes";
 import { withConfiguration } from "@/compiler/editing/with-configuration";
 import { inStartOrder } from "@/compiler/member-order";
-import { hostedResource } from "@/features/protocol";
 import { isNative } from "@/protocol/cib-model/native-part";
 import type { Primitive } from "@/protocol/cib-model/primitives";
 import type { Group } from "@/protocol/cib-model/resources";
 import type { Definition, GroupDefinition, ResourceDefinition } from "@/protocol/definition";
+import { hostedResource } from "@/protocol/hosting-of";
 
 /** Edits of a definition's groups and resources. Each changes only what it names; unknown ids change nothing. */
 

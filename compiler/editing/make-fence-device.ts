@@ -1,9 +1,9 @@
 import { writeHostMap } from "@/compiler/editing/host-map";
 import { nameValueSets } from "@/compiler/editing/name-values";
-import { featureHeadStarts } from "@/features/protocol";
 import { type Primitive, primitiveSchema } from "@/protocol/cib-model/primitives";
 import type { FenceDeviceDefinition } from "@/protocol/definition";
 import { HEAD_START_SECONDS } from "@/protocol/head-start";
+import { hostingOf } from "@/protocol/hosting-of";
 
 export const SBD_FENCE_TYPE = "fence_sbd";
 
@@ -58,7 +58,9 @@ export function hostParameters(
 export const hasOwnHeadStart = (type: string): boolean => headStart(type) !== HEAD_START_SECONDS;
 
 const headStart = (type: string) =>
-  type === SBD_FENCE_TYPE ? HEAD_START_BY_DISK_SECONDS : (featureHeadStarts[type] ?? HEAD_START_SECONDS);
+  type === SBD_FENCE_TYPE
+    ? HEAD_START_BY_DISK_SECONDS
+    : hostingOf([{ type, parameters: {} }]).headStartSeconds;
 
 /** Which nodes a device fences, under what name, and how long it waits for one of them (null: no longer than others). */
 export function nodeParameters(plugs: Record<string, string>, delay: string | null) {

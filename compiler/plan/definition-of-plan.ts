@@ -7,9 +7,9 @@ import { nameValueSet } from "@/compiler/editing/name-values";
 import { notesOn } from "@/compiler/editing/notes";
 import { ourAlert } from "@/compiler/editing/our-alert";
 import { plannedGroups } from "@/compiler/plan/cluster-group";
-import { hostedResource } from "@/features/protocol";
 import type { ClusterPlan } from "@/protocol/cluster-plan";
 import { type Definition, definitionSchema } from "@/protocol/definition";
+import { hostedResource } from "@/protocol/hosting-of";
 
 /** A group's stickiness is the sum over its members; one member's alone already beats every preference. */
 const STICKINESS = 1000;

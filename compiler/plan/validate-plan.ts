@@ -4,9 +4,9 @@ import { type FieldProblems, problemsOf, type Report, requireNone, unique } from
 import { definitionOfPlan } from "@/compiler/plan/definition-of-plan";
 import { requireSafe } from "@/compiler/safety/check-safety";
 import { checkMembers } from "@/compiler/validate-definition";
-import { hostedRange } from "@/features/protocol";
 import type { ClusterPlan } from "@/protocol/cluster-plan";
 import { CLUSTER_ADDRESS_RESOURCE, CLUSTER_GROUP } from "@/protocol/definition";
+import { hostingOf } from "@/protocol/hosting-of";
 import { isPlug } from "@/protocol/names";
 import { isSecretName } from "@/protocol/secret-name";
 import { isHostAddress, isSameAddress } from "@/protocol/subnet";
@@ -63,7 +63,7 @@ function checkAddress({ address, networks, groups, fencing }: ClusterPlan, repor
   const network = networks.find(({ name }) => name === address.network);
   if (!network) return report("address.network", "network.unknown");
   if (!network.enabled || network.role === "private") report("address.network", "network.not-for-clients");
-  if (!isHostAddress(address.address, hostedRange(fencing.devices) ?? network.subnet))
+  if (!isHostAddress(address.address, hostingOf(fencing.devices).range ?? network.subnet))
     report("address.address", "address.not-in-subnet");
   const own = networks.some(({ interfaces }) =>
     interfaces.some((entry) => isSameAddress(entry.address, address.address)),

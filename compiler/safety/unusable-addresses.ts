@@ -1,7 +1,7 @@
 import { fenceDevicesOf, groupsOf } from "@/compiler/editing/cluster-objects";
 import type { Danger } from "@/compiler/safety/danger";
-import { hostedRange } from "@/features/protocol";
 import type { Definition } from "@/protocol/definition";
+import { hostingOf } from "@/protocol/hosting-of";
 import { phrase } from "@/protocol/phrase";
 import { claimsOf } from "@/protocol/resource-claims";
 import { addressForm, isHostAddress } from "@/protocol/subnet";
@@ -10,7 +10,7 @@ import { canHaveAddress, type Surroundings } from "@/protocol/surroundings";
 /** Addresses of groups that belong to a node, to none of the nodes' networks, or to no host (network, broadcast). */
 export function unusableAddresses(definition: Definition, around: Surroundings): Danger[] {
   const subnets = [...definition.networks.map(({ subnet }) => subnet), ...around.subnets];
-  const range = hostedRange(fenceDevicesOf(definition));
+  const { range } = hostingOf(fenceDevicesOf(definition));
   const owners = new Map(
     definition.networks.flatMap(({ interfaces }) =>
       interfaces.map(({ address, node }) => [addressForm(address), node]),

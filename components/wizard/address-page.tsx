@@ -9,8 +9,8 @@ import { Checkbox, Field, Input, Select } from "@/components/ui/field";
 import { Spinner } from "@/components/ui/spinner";
 import { clientNetworks, type Draft } from "@/components/wizard/draft";
 import { candidateAddresses } from "@/components/wizard/find-networks";
-import { hostedRange } from "@/features/protocol";
 import type { ServerState } from "@/protocol/console-state";
+import { hostingOf } from "@/protocol/hosting-of";
 import { ipAddressSchema } from "@/protocol/names";
 import { toProblem } from "@/protocol/problem";
 import { subnetOf } from "@/protocol/subnet";
@@ -25,7 +25,7 @@ interface Props {
 export function useAddressCheck({ draft, servers }: Omit<Props, "onChange">) {
   const { network, address } = draft.address;
   const subnet =
-    hostedRange([draft.fencing]) ?? draft.networks.find(({ name }) => name === network)?.subnet ?? "";
+    hostingOf([draft.fencing]).range ?? draft.networks.find(({ name }) => name === network)?.subnet ?? "";
   const valid = ipAddressSchema.safeParse(address).success && !isOutside(address, subnet);
   const interfaces = draft.networks.find(({ name }) => name === network)?.interfaces ?? [];
   const adapters = Object.fromEntries(
@@ -55,7 +55,7 @@ export function AddressPage({ draft, onChange, servers }: Props) {
   const check = useAddressCheck({ draft, servers });
   const choices = clientNetworks(draft).map((each) => ({
     ...each,
-    subnet: hostedRange([draft.fencing]) ?? each.subnet,
+    subnet: hostingOf([draft.fencing]).range ?? each.subnet,
   }));
   const chosen = choices.find(({ name }) => name === network);
   const used = draft.networks.flatMap(({ interfaces }) => interfaces.map((entry) => entry.address));

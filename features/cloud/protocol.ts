@@ -1,8 +1,7 @@
 import { z } from "zod";
 import type { FeatureProtocol } from "@/protocol/feature-protocol";
+import type { Hosting, Typed } from "@/protocol/hosting";
 import { idSchema, parameterNameSchema } from "@/protocol/names";
-import { isLanAddress } from "@/protocol/resource-claims";
-import type { ResourceDefinition } from "@/protocol/resource-definition";
 
 /** Its parameters are the cloud settings of the whole cluster. */
 export const CLOUD_FENCE_TYPE = "fence_understudy_cloud";
@@ -132,7 +131,6 @@ const cloudAttention = {
 } as const;
 
 const rangeSchema = z.cidrv4();
-type Typed = Pick<ResourceDefinition, "type" | "parameters">;
 
 export const cloudDeviceOf = <Device extends Typed>(devices: readonly Device[]): Device | undefined =>
   devices.find(({ type }) => type === CLOUD_FENCE_TYPE);
@@ -141,19 +139,23 @@ export const cloudRange = (devices: readonly Typed[]): string | null =>
   rangeSchema.safeParse(cloudDeviceOf(devices)?.parameters.address_range).data ?? null;
 
 /** Cloud networks ignore ARP, so an IPaddr2 would be online and unreachable. */
-export function asCloudAddress<Resource extends Typed & Partial<ResourceDefinition>>(
-  devices: readonly Typed[],
-  resource: Resource,
-): Resource {
-  if (!cloudDeviceOf(devices) || !(isLanAddress(resource.type) || resource.type === CLOUD_ADDRESS_TYPE))
-    return resource;
+const asAddress: Hosting["asAddress"] = (resource) => ({
+  ...resource,
+  type: CLOUD_ADDRESS_TYPE,
+  parameters: { ip: resource.parameters.ip ?? "" },
+  // Each monitor counts against the API's rate limit.
+  monitorSeconds: Math.max(30, resource.monitorSeconds ?? 0),
+  pendingTimeoutSeconds: Math.max(180, resource.pendingTimeoutSeconds ?? 0),
+});
+
+function cloudHosting(devices: readonly Typed[]): Partial<Hosting> | null {
+  if (!cloudDeviceOf(devices)) return null;
+  const range = cloudRange(devices);
+  // A provider's API can take minutes to move an address or to stop an instance.
   return {
-    ...resource,
-    type: CLOUD_ADDRESS_TYPE,
-    parameters: { ip: resource.parameters.ip ?? "" },
-    // Each monitor counts against the API's rate limit.
-    monitorSeconds: Math.max(30, resource.monitorSeconds ?? 0),
-    pendingTimeoutSeconds: Math.max(180, resource.pendingTimeoutSeconds ?? 0),
+    asAddress,
+    headStartSeconds: 15,
+    ...(range !== null && { range, addressSeconds: 200, fenceSeconds: 600 }),
   };
 }
 
@@ -162,4 +164,5 @@ export const cloudProtocol = {
   tasks: cloudTasks,
   state: cloudState,
   attention: cloudAttention,
+  hosting: cloudHosting,
 } as const satisfies FeatureProtocol;

@@ -1,6 +1,6 @@
 import { fenceDevicesOf, groupsOf } from "@/compiler/editing/cluster-objects";
-import { hostedRange } from "@/features/protocol";
 import type { Definition } from "@/protocol/definition";
+import { hostingOf } from "@/protocol/hosting-of";
 import { addressOfResource } from "@/protocol/resource-claims";
 import { isInSubnet, isSameAddress } from "@/protocol/subnet";
 import { surroundingsOf } from "@/protocol/surroundings";
@@ -27,7 +27,7 @@ export function isInOwnNetworks(
   const isIn = (subnet: string | null) => subnet !== null && isInSubnet(address, subnet);
   if (LOCAL.some(isIn)) return false;
   if (definition.networks.some(({ subnet }) => isIn(subnet))) return true;
-  if (isIn(hostedRange(fenceDevicesOf(definition)))) return true;
+  if (isIn(hostingOf(fenceDevicesOf(definition)).range)) return true;
   // A group's address in a foreign subnet is the adapter's first address there, and would vouch for itself.
   const ofGroups = groupsOf(definition).flatMap(({ resources }) =>
     resources.flatMap((resource) => addressOfResource(resource) ?? []),

@@ -1,5 +1,4 @@
 import { clusterOptionsOf, fenceDevicesOf, groupsOf } from "@/compiler/editing/cluster-objects";
-import { cloudRange } from "@/features/cloud/protocol";
 import { hazardPhrase } from "@/features/database-replication/model/hazards";
 import {
   DATABASE_AGENT,
@@ -10,6 +9,7 @@ import {
 import { FOLLOWS_SINCE } from "@/protocol/agent-protocol";
 import { type DataSet, newestCopyOf } from "@/protocol/application";
 import type { Definition, NetworkDefinition } from "@/protocol/definition";
+import { hostingOf } from "@/protocol/hosting-of";
 import { problemError } from "@/protocol/phrase";
 import { ProblemError } from "@/protocol/problem";
 import { isHostAddress } from "@/protocol/subnet";
@@ -70,7 +70,7 @@ export function replicationAddresses(
 }
 
 export function clientNetwork(definition: Definition, addresses: readonly string[]): NetworkDefinition {
-  const range = cloudRange(fenceDevicesOf(definition));
+  const { range } = hostingOf(fenceDevicesOf(definition));
   const network = definition.networks.find(
     ({ subnet, role }) =>
       (range === null || role !== "private") &&

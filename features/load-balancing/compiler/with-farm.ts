@@ -5,7 +5,6 @@ import { changePrimitive } from "@/compiler/editing/find-resource";
 import { withValue } from "@/compiler/editing/name-values";
 import { withNetworkWatch } from "@/compiler/editing/network-watch";
 import { withConfiguration } from "@/compiler/editing/with-configuration";
-import { cloudRange } from "@/features/cloud/protocol";
 import {
   type DefinedFarm,
   type FarmLayout,
@@ -15,6 +14,7 @@ import type { FarmSettings, Mechanism, Member } from "@/features/load-balancing/
 import { type Constraint, constraintSchema } from "@/protocol/cib-model/constraints";
 import { type Definition, groupDefinitionSchema } from "@/protocol/definition";
 import type { FailoverLimit } from "@/protocol/failover-limit";
+import { hostingOf } from "@/protocol/hosting-of";
 import { problemError } from "@/protocol/phrase";
 import { addressForm, isHostAddress, isInSubnet, prefixOf, subnetOf } from "@/protocol/subnet";
 
@@ -28,7 +28,7 @@ export function layoutOf(
   before: readonly Member[] = [],
 ): FarmLayout {
   const { networks, nodes, name: cluster } = definition;
-  const range = cloudRange(fenceDevicesOf(definition));
+  const { range } = hostingOf(fenceDevicesOf(definition));
   const forClients = networks.filter(({ role }) => role !== "private");
   const network = forClients.find(({ subnet }) => isHostAddress(address, range ?? subnet));
   if (!network)

@@ -1,10 +1,10 @@
 import { fenceDevicesOf, isFencingEnabled } from "@/compiler/editing/cluster-objects";
-import { cloudRange } from "@/features/cloud/protocol";
 import type { FarmLayout } from "@/features/load-balancing/compiler/read-farms";
 import { serversInSubnet } from "@/features/load-balancing/compiler/with-farm";
 import type { Findings, Inspection } from "@/features/load-balancing/protocol";
 import { type Rule, readsHttp } from "@/features/load-balancing/protocol-settings";
 import type { Definition } from "@/protocol/definition";
+import { hostingOf } from "@/protocol/hosting-of";
 import { phrase } from "@/protocol/phrase";
 import type { Phrase } from "@/protocol/problem";
 
@@ -28,7 +28,7 @@ export function designFaults(definition: Definition, farm: FarmLayout): Findings
   const ports = rules.reduce((sum, { from, to }) => sum + to - from + 1, 0);
   return {
     shares: [
-      ...when(cloudRange(fenceDevicesOf(definition)) !== null, phrase("farm.in-cloud")),
+      ...when(hostingOf(fenceDevicesOf(definition)).range !== null, phrase("farm.in-cloud")),
       ...when(ip.includes(":"), phrase("farm.address-family")),
       ...when(
         rules.some((rule) => readsHttp(rule) || changesPort(rule)),

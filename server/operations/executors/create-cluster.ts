@@ -4,10 +4,10 @@ import { clusterAddressOf, fenceDevicesOf } from "@/compiler/editing/cluster-obj
 import { noDecisions } from "@/compiler/editing/feature-decisions";
 import { definitionOfPlan } from "@/compiler/plan/definition-of-plan";
 import { requireValidPlan } from "@/compiler/plan/validate-plan";
-import { hostedRange } from "@/features/protocol";
 import type { ClusterPlan } from "@/protocol/cluster-plan";
 import { CLUSTER_ADDRESS_RESOURCE, type Definition, type Secrets } from "@/protocol/definition";
 import { clusterPackageNames } from "@/protocol/host-report";
+import { hostingOf } from "@/protocol/hosting-of";
 import type { RequestOf } from "@/protocol/operation";
 import { phrase, problemError } from "@/protocol/phrase";
 import { ProblemError } from "@/protocol/problem";
@@ -173,8 +173,7 @@ async function build(
     ...(clusterAddressOf(definition) ? [CLUSTER_ADDRESS_RESOURCE] : []),
   ];
   if (expected.length === 0) return;
-  // A provider's API can take minutes to move an address.
-  const seconds = hostedRange(fenceDevicesOf(definition)) ? 200 : 60;
+  const seconds = hostingOf(fenceDevicesOf(definition)).addressSeconds;
   await run.step(phrase("step.wait-resources", { resources: expected.join(", ") }), {}, () =>
     run.wait(first, "resources.wait", { active: expected, inactive: [], seconds }, seconds + 10, {
       leaves: "cancelled.rolled-back",

@@ -1,14 +1,10 @@
 import { fenceDevicesOf } from "@/compiler/editing/cluster-objects";
-import { hostedRange } from "@/features/protocol";
+import { hostingOf } from "@/protocol/hosting-of";
 import type { RequestOf } from "@/protocol/operation";
 import { phrase, problemError } from "@/protocol/phrase";
 import { type ClusterParts, participantsOf } from "@/server/operations/engine/commander";
 import type { OperationRun } from "@/server/operations/engine/operation-run";
 import { requireConfirmed } from "@/server/operations/executors/remove-cluster";
-
-const SECONDS = 120;
-/** A provider's API can take minutes to stop an instance. */
-const HOSTED_SECONDS = 600;
 
 /** node.fence: by the cluster's own fencer, asked through another node that is in a partition which may act. */
 export async function fenceNode(
@@ -26,7 +22,7 @@ export async function fenceNode(
   // Switching a node on is safe, and may bring quorum back.
   if (commanding === null && action !== "on") throw nobodyElse(node);
   const on = others.find(({ name }) => name === commanding) ?? any;
-  const seconds = hostedRange(fenceDevicesOf(definition)) ? HOSTED_SECONDS : SECONDS;
+  const seconds = hostingOf(fenceDevicesOf(definition)).fenceSeconds;
   await run.step(stepOf(request), { node: on.name }, () =>
     run.task(on, "node.fence", { node, action, seconds }, seconds + 20),
   );

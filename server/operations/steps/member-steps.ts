@@ -1,8 +1,8 @@
 import { fenceDevicesOf, type GroupObject, groupsOf, resourceIds } from "@/compiler/editing/cluster-objects";
-import { hostedResource } from "@/features/protocol";
 import { refusalOf } from "@/protocol/agent-refusal";
 import type { ClusterState } from "@/protocol/console-state";
 import type { Definition, ResourceDefinition } from "@/protocol/definition";
+import { hostedResource } from "@/protocol/hosting-of";
 import { phrase, problemError } from "@/protocol/phrase";
 import { ProblemError } from "@/protocol/problem";
 import { usualTypeOf } from "@/protocol/resource-claims";
