@@ -2,6 +2,7 @@ import type { LucideIcon } from "lucide-react";
 import type { ComponentType } from "react";
 import type { FeaturePage } from "@/components/place/place";
 import type { Verb } from "@/components/verbs/verb";
+import type { WizardHosting } from "@/components/wizard/wizard-hosting";
 import type { ClusterState } from "@/protocol/console-state";
 import type { HostReport } from "@/protocol/host-report";
 
@@ -39,6 +40,8 @@ export interface FeatureUi {
   serverFact?: { name: string; Label: ComponentType; Value: ComponentType<{ report: HostReport }> };
   /** Pages of the New Cluster wizard. */
   wizardQuestions?: Loaded<object>;
+  /** The choice of a provider in that wizard, and its page. Only one feature can have it. */
+  wizardHosting?: { load(): Promise<WizardHosting> };
   /** Witnesses of Configure Quorum beside a server, by the decision that each sets. */
   witnessKinds?: Loaded<object>;
 }

@@ -6,7 +6,6 @@ import {
   type Draft,
   draftSchema,
   emptyDraft,
-  FENCE_DEVICE,
   heartbeatNetworks,
   moveNetwork,
   nameIsValid,
@@ -14,6 +13,7 @@ import {
   withServers,
 } from "@/components/wizard/draft";
 import { chosenServer } from "@/components/wizard/testing/chosen-server";
+import { FENCE_DEVICE } from "@/components/wizard/wizard-hosting";
 import { clusterPlanSchema } from "@/protocol/cluster-plan";
 
 const alpha = chosenServer("alpha", 1, { eth0: ["192.0.2.11/24"], eth1: ["198.51.100.11/24"] });

@@ -1,18 +1,20 @@
 import { z } from "zod";
-import { devicesOf, fencingAnswersSchema } from "@/components/fencing/fencing-answers";
+import { devicesOf } from "@/components/fencing/fencing-answers";
 import { type FeatureAnswers, featureQuestions } from "@/components/wizard/feature-questions";
 import { findNetworks } from "@/components/wizard/find-networks";
+import {
+  emptyHostingDraft,
+  FENCE_DEVICE,
+  HOSTED,
+  hostingDraftSchema,
+} from "@/components/wizard/wizard-hosting";
 import type { ClusterPlanInput } from "@/protocol/cluster-plan";
 import type { ServerState } from "@/protocol/console-state";
 import type { Secrets } from "@/protocol/definition";
 import { networkRoleSchema } from "@/protocol/definition";
 import { objectNameSchema } from "@/protocol/names";
 import { routedNetwork } from "@/protocol/routed-network";
-import { profileNames, profileTiming } from "@/protocol/timing-profile";
-
-export const FENCE_DEVICE = "fence-device";
-/** In place of a maker: the servers run at a provider (features/ui-wizard.ts). */
-export const HOSTED = "hosted";
+import { profileTiming } from "@/protocol/timing-profile";
 
 const answersShape = Object.fromEntries(featureQuestions.map(([name, { schema }]) => [name, schema])) as {
   [Name in keyof FeatureAnswers]: z.ZodDefault<z.ZodType<FeatureAnswers[Name]>>;
@@ -33,17 +35,8 @@ export const draftSchema = z.strictObject({
       interfaces: z.array(z.strictObject({ node: z.string(), adapter: z.string(), address: z.string() })),
     }),
   ),
-  fencing: z.strictObject({
-    without: z.boolean(),
-    /** The cluster's name typed to go without. */
-    confirm: z.string(),
-    ...fencingAnswersSchema.shape,
-  }),
-  /** How soon a lost node is declared lost. */
-  profile: z.enum(profileNames).default("lan-safe"),
+  ...hostingDraftSchema.shape,
   ...answersShape,
-  /** "": none wanted. */
-  address: z.strictObject({ network: z.string(), address: z.string() }),
 });
 export type Draft = z.infer<typeof draftSchema>;
 export type DraftNetwork = Draft["networks"][number];
@@ -53,10 +46,8 @@ export const emptyDraft: Draft = {
   name: "",
   serverIds: [],
   networks: [],
-  fencing: { without: false, confirm: "", maker: "", type: "", parameters: {}, plugs: {}, boards: {} },
-  profile: "lan-safe",
+  ...emptyHostingDraft,
   ...z.object(answersShape).parse({}),
-  address: { network: "", address: "" },
 };
 
 /** Choosing other servers starts what hangs on them anew: networks, plugs and the address. */

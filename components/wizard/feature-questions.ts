@@ -1,5 +1,6 @@
 import type { WizardQuestion } from "@/components/wizard/wizard-question";
-import { wizardQuestions } from "@/features/ui";
+import { uiFeatures, wizardQuestions } from "@/features/ui";
+import { mergedParts } from "@/protocol/feature-list";
 
 type Questions = {
   [Name in keyof typeof wizardQuestions]: Awaited<ReturnType<(typeof wizardQuestions)[Name]>>;
@@ -7,9 +8,12 @@ type Questions = {
 type AnswerOf<Question> = Question extends WizardQuestion<infer Answer> ? Answer : never;
 export type FeatureAnswers = { [Name in keyof Questions]: AnswerOf<Questions[Name]> };
 
-const named = await Promise.all(
-  Object.entries(wizardQuestions).map(async ([name, load]) => [name, await load()] as const),
-);
+const [hosting, named] = await Promise.all([
+  mergedParts(uiFeatures, "wizardHosting").load(),
+  Promise.all(Object.entries(wizardQuestions).map(async ([name, load]) => [name, await load()] as const)),
+]);
+
+export { hosting };
 
 /** Questions of features in the order of their pages. Loaded with the wizard, not with the first page. */
 export const featureQuestions = named as [keyof FeatureAnswers, WizardQuestion<unknown>][];

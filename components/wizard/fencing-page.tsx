@@ -3,8 +3,9 @@ import { useTranslations } from "use-intl";
 import { fencingIsAnswered } from "@/components/fencing/fencing-answers";
 import { FencingFields } from "@/components/fencing/fencing-fields";
 import { Checkbox, Field, Input } from "@/components/ui/field";
-import { type Draft, FENCE_DEVICE } from "@/components/wizard/draft";
+import type { Draft } from "@/components/wizard/draft";
 import { type FencingTest, FencingTestView } from "@/components/wizard/fencing-test";
+import { FENCE_DEVICE } from "@/components/wizard/wizard-hosting";
 import type { AgentMetadata } from "@/protocol/agent-metadata";
 import type { Secrets } from "@/protocol/definition";
 

@@ -7,7 +7,8 @@ import { OperationProgress } from "@/components/operation/operation-progress";
 import { ProblemView } from "@/components/operation/problem-view";
 import { Button } from "@/components/ui/button";
 import { Checkbox } from "@/components/ui/field";
-import { type Draft, FENCE_DEVICE } from "@/components/wizard/draft";
+import type { Draft } from "@/components/wizard/draft";
+import { FENCE_DEVICE } from "@/components/wizard/wizard-hosting";
 import type { Secrets } from "@/protocol/definition";
 
 /** Tests the fence devices as entered now. Changing an answer invalidates the result. */

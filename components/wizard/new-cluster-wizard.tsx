@@ -15,8 +15,8 @@ import { AddressPage, useAddressCheck } from "@/components/wizard/address-page";
 import type { AnalysisOutcome } from "@/components/wizard/analysis-outcome";
 import { AnalysisPage } from "@/components/wizard/analysis-page";
 import { CreatePage } from "@/components/wizard/create-page";
-import { HOSTED, heartbeatNetworks, nameIsValid, toPlan, withServers } from "@/components/wizard/draft";
-import { featureQuestions } from "@/components/wizard/feature-questions";
+import { heartbeatNetworks, nameIsValid, toPlan, withServers } from "@/components/wizard/draft";
+import { featureQuestions, hosting } from "@/components/wizard/feature-questions";
 import { FencingPage, fencingIsComplete } from "@/components/wizard/fencing-page";
 import { FencingTestView, useFencingTest } from "@/components/wizard/fencing-test";
 import { NetworksPage, PriorityPage } from "@/components/wizard/networks-page";
@@ -24,7 +24,7 @@ import { ReviewPage, useCompiled } from "@/components/wizard/review-page";
 import { ServersPage, whyNotNode } from "@/components/wizard/servers-page";
 import { useDraft } from "@/components/wizard/use-draft";
 import { WizardFrame, type WizardPage } from "@/components/wizard/wizard-frame";
-import { HostingChoice, HostingPage, hostingIsAnswered } from "@/features/ui-wizard";
+import { HOSTED } from "@/components/wizard/wizard-hosting";
 import type { Secrets } from "@/protocol/definition";
 import { objectNameSchema } from "@/protocol/names";
 
@@ -47,7 +47,7 @@ export function NewClusterWizard() {
   const fencingTest = useFencingTest(draft, secrets);
   const isHosted = draft.fencing.maker === HOSTED;
   const fencingComplete = isHosted
-    ? hostingIsAnswered(draft, secrets)
+    ? hosting.isAnswered(draft, secrets)
     : fencingIsComplete(draft, secrets, fenceType.data);
   const plan = toPlan(draft, servers, secrets);
   const compiled = useCompiled(plan, at === REVIEW);
@@ -95,12 +95,12 @@ export function NewClusterWizard() {
       "servers",
       <>
         <ServersPage chosen={draft.serverIds} onChange={chooseServers} />
-        <HostingChoice
+        <hosting.Choice
           draft={draft}
           servers={servers}
-          onChange={(next) => {
+          onChange={(changes) => {
             setSecrets({});
-            change(next);
+            change(withServers({ ...draft, ...changes }, servers));
           }}
         />
       </>,
@@ -144,11 +144,11 @@ export function NewClusterWizard() {
       ? page(
           "hosting",
           <>
-            <HostingPage
+            <hosting.Page
               draft={draft}
               secrets={secrets}
               servers={servers}
-              onChange={change}
+              onChange={(changes) => change({ ...draft, ...changes })}
               onSecrets={setSecrets}
             />
             <FencingTestView test={fencingTest} complete={fencingComplete} required />

@@ -1,17 +1,21 @@
-import { type Draft, emptyDraft, FENCE_DEVICE, HOSTED } from "@/components/wizard/draft";
+import {
+  emptyHostingDraft,
+  FENCE_DEVICE,
+  HOSTED,
+  type HostingDraft,
+} from "@/components/wizard/wizard-hosting";
 import { CLOUD_FENCE_TYPE, type ProviderId, providerIdSchema } from "@/features/cloud/protocol";
 import { providers } from "@/features/cloud/providers/all-providers";
 import type { Settings } from "@/features/cloud/providers/provider";
 import { wrongSettings } from "@/features/cloud/providers/wrong-settings";
 import type { Secrets } from "@/protocol/definition";
 
-export const providerOf = ({ fencing }: Draft): ProviderId | undefined =>
+export const providerOf = ({ fencing }: HostingDraft): ProviderId | undefined =>
   fencing.maker === HOSTED ? providerIdSchema.safeParse(fencing.parameters.provider).data : undefined;
 
 /** Starts fencing, timing and the cluster's address over. */
-export function withProvider(draft: Draft, id: ProviderId | undefined): Draft {
-  const { fencing, address, profile } = emptyDraft;
-  if (!id) return { ...draft, fencing, address, profile };
+export function answersFor(id: ProviderId | undefined): HostingDraft {
+  if (!id) return emptyHostingDraft;
   const { endpoints, methods } = providers[id];
   const parameters = {
     provider: id,
@@ -21,10 +25,9 @@ export function withProvider(draft: Draft, id: ProviderId | undefined): Draft {
     pcmk_off_timeout: "600",
   };
   return {
-    ...draft,
-    address,
+    ...emptyHostingDraft,
     profile: "cloud",
-    fencing: { ...fencing, maker: HOSTED, type: CLOUD_FENCE_TYPE, parameters },
+    fencing: { ...emptyHostingDraft.fencing, maker: HOSTED, type: CLOUD_FENCE_TYPE, parameters },
   };
 }
 
@@ -36,11 +39,11 @@ export function withSettings(id: ProviderId, before: Settings, changes: Settings
   return { ...after, ...Object.fromEntries(followed) };
 }
 
-export const settingsOf = ({ fencing }: Draft, secrets: Secrets): Settings => ({
+export const settingsOf = ({ fencing }: HostingDraft, secrets: Secrets): Settings => ({
   ...fencing.parameters,
   ...secrets[FENCE_DEVICE],
 });
 
-export const cloudIsAnswered = (draft: Draft, secrets: Secrets): boolean =>
+export const cloudIsAnswered = (draft: HostingDraft, secrets: Secrets): boolean =>
   wrongSettings(settingsOf(draft, secrets)).length === 0 &&
   Object.values(draft.fencing.plugs).every((plug) => plug !== "");

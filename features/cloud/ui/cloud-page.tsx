@@ -2,25 +2,15 @@
 import { useTranslations } from "use-intl";
 import { CopyText } from "@/components/ui/copy-text";
 import { Checkbox, Field, Input, Select } from "@/components/ui/field";
-import { type Draft, FENCE_DEVICE } from "@/components/wizard/draft";
+import { FENCE_DEVICE, type HostingPageProps } from "@/components/wizard/wizard-hosting";
 import { providers } from "@/features/cloud/providers/all-providers";
 import type { EndpointName, SettingName, Settings } from "@/features/cloud/providers/provider";
 import { questionsOf, wrongSettings } from "@/features/cloud/providers/wrong-settings";
 import { providerOf, settingsOf, withSettings } from "@/features/cloud/ui/cloud-draft";
 import { InstanceFields } from "@/features/cloud/ui/instance-fields";
-import type { ServerState } from "@/protocol/console-state";
-import type { Secrets } from "@/protocol/definition";
-
-interface Props {
-  draft: Draft;
-  secrets: Secrets;
-  servers: ServerState[];
-  onChange: (draft: Draft) => void;
-  onSecrets: (secrets: Secrets) => void;
-}
 
 /** What the nodes need to fence each other and move addresses through the provider's API. */
-export function CloudPage({ draft, secrets, servers, onChange, onSecrets }: Props) {
+export function CloudPage({ draft, secrets, servers, onChange, onSecrets }: HostingPageProps) {
   const t = useTranslations("cloud");
   const id = providerOf(draft);
   if (!id) return null;
@@ -31,7 +21,6 @@ export function CloudPage({ draft, secrets, servers, onChange, onSecrets }: Prop
   const method = settings.method === "route" ? "route" : "secondary";
   const set = (parameters: Settings, plugs: Settings = {}) =>
     onChange({
-      ...draft,
       fencing: {
         ...fencing,
         parameters: withSettings(id, fencing.parameters, parameters),

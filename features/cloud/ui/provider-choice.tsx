@@ -2,26 +2,18 @@
 import { useTranslations } from "use-intl";
 import { Button } from "@/components/ui/button";
 import { Field, Select } from "@/components/ui/field";
-import { type Draft, withServers } from "@/components/wizard/draft";
+import type { HostingChoiceProps } from "@/components/wizard/wizard-hosting";
 import { providerIdSchema } from "@/features/cloud/protocol";
 import { guessProvider } from "@/features/cloud/providers/all-providers";
 import { providerNames } from "@/features/cloud/providers/provider-names";
-import { providerOf, withProvider } from "@/features/cloud/ui/cloud-draft";
-import type { ServerState } from "@/protocol/console-state";
-
-interface Props {
-  draft: Draft;
-  servers: ServerState[];
-  onChange: (draft: Draft) => void;
-}
+import { answersFor, providerOf } from "@/features/cloud/ui/cloud-draft";
 
 /** The firmware only suggests a provider. Nothing contacts one until the user has chosen it. */
-export function ProviderChoice({ draft, servers, onChange }: Props) {
+export function ProviderChoice({ draft, servers, onChange }: HostingChoiceProps) {
   const t = useTranslations("cloud.choice");
   const chosen = providerOf(draft);
   const guess = guessProvider(servers.map(({ report }) => report?.hardware));
-  const choose = (id: string) =>
-    onChange(withServers(withProvider(draft, providerIdSchema.safeParse(id).data), servers));
+  const choose = (id: string) => onChange(answersFor(providerIdSchema.safeParse(id).data));
   return (
     <>
       <Field label={t("question")} hint={t("hint")}>
