@@ -1,5 +1,6 @@
 import type { z } from "zod";
 import type { Hosting, Typed } from "@/protocol/hosting";
+import type { ResourceType } from "@/protocol/resource-type";
 
 type Fields = Readonly<Record<string, z.ZodType>>;
 type Names = Readonly<Record<string, string>>;
@@ -40,6 +41,8 @@ export interface FeatureProtocol {
   settings?: Names;
   /** How the ids of constraints begin that its programs on the nodes add and remove by themselves. */
   temporaryConstraints?: string;
+  /** Its resource agents, by their type. Only those that claim something or that forms offer need an entry. */
+  resourceTypes?: Readonly<Record<string, ResourceType>>;
   /** How the hosting of a cluster with these fence devices differs from a LAN; null: none of them is the feature's. */
   hosting?(devices: readonly Typed[]): Partial<Hosting> | null;
 }

@@ -2,7 +2,7 @@ import { protocolFeatures } from "@/features/protocol";
 import { partsOf } from "@/protocol/feature-list";
 import { HEAD_START_SECONDS } from "@/protocol/head-start";
 import type { Hosting, Typed } from "@/protocol/hosting";
-import { isLanAddress } from "@/protocol/resource-claims";
+import { addressKindOf } from "@/protocol/resource-claims";
 
 const lan: Hosting = {
   range: null,
@@ -21,10 +21,10 @@ export const hostingOf = (devices: readonly Typed[]): Hosting => ({
 });
 
 /** What a new resource becomes in a cluster with these fence devices. */
-export const hostedResource = <Resource extends Typed>(
+export function hostedResource<Resource extends Typed>(
   devices: readonly Typed[],
   resource: Resource,
-): Resource =>
-  isLanAddress(resource.type) || resource.type === "ocf:understudy:cloud-address"
-    ? hostingOf(devices).asAddress(resource)
-    : resource;
+): Resource {
+  const kind = addressKindOf(resource);
+  return kind === "lan" || kind === "hosted" ? hostingOf(devices).asAddress(resource) : resource;
+}

@@ -1,3 +1,7 @@
+import { protocolFeatures } from "@/features/protocol";
+import { mergedParts } from "@/protocol/feature-list";
+import type { Typed } from "@/protocol/hosting";
+import type { AddressKind, ResourceType } from "@/protocol/resource-type";
 import { addressForm } from "@/protocol/subnet";
 
 /** Something that a resource needs exclusively on every node. Two resources with the same claim stop each other. */
@@ -47,27 +51,22 @@ const usualUnits: Record<string, string> = {
 const sharedFileSystem =
   /^(nfs4?|cifs|smb\w*|gluster\w*|ceph|gfs2|ocfs2|lustre|gpfs|tmpfs|overlay|aufs|none|bind|fuse.*)$/;
 
-export const FARM_AGENT = "ocf:understudy:farm";
-export const FAST_ADDRESS_AGENT = "ocf:understudy:address";
+export const featureResourceTypes = mergedParts(protocolFeatures, "resourceTypes");
+const declared = new Map<string, ResourceType>(Object.entries(featureResourceTypes));
 
-/** Agents that add the address `ip` to an adapter and announce it on the LAN. */
-export const isLanAddress = (type: string): boolean => /:IPaddr2?$/.test(type) || type === FAST_ADDRESS_AGENT;
-
-/** A web farm with shares has its address on all its servers. With HAProxy, an IPaddr2 has it. */
-const sharesAddress = (type: string, { mechanism }: Readonly<Record<string, string>>): boolean =>
-  type === FARM_AGENT && mechanism === "shares";
+/** How a resource brings its address to its node; null: it brings none, or its standard agent moves it in another way. */
+export const addressKindOf = ({ type, parameters }: Typed): AddressKind | null =>
+  /:IPaddr2?$/.test(type) ? "lan" : (declared.get(type)?.address?.(parameters) ?? null);
 
 /** Resource agents that run the same program have the same usual type. */
-export const usualTypeOf = (type: string): string =>
-  type === "ocf:understudy:nginx" ? "ocf:heartbeat:nginx" : type;
+export const usualTypeOf = (type: string): string => declared.get(type)?.usualType ?? type;
 
 /** Claims of a resource with this type and these parameters. Unknown types claim nothing. */
 export function claimsOf(type: string, parameters: Readonly<Record<string, string>>): ResourceClaim[] {
   const [standard, provider, agent = ""] = type.split(":");
   if (standard === "systemd" || standard === "service" || standard === "lsb")
     return [service(type.replace(/^[^:]*:/, "").replace(/\.service$/, ""))];
-  if (sharesAddress(type, parameters) || agent === "cloud-address" || type === FAST_ADDRESS_AGENT)
-    return claimsOf("ocf:heartbeat:IPaddr2", parameters);
+  if (declared.get(type)?.address?.(parameters)) return claimsOf("ocf:heartbeat:IPaddr2", parameters);
   if (usualTypeOf(type) !== type) return claimsOf(usualTypeOf(type), parameters);
   if (standard !== "ocf" || provider !== "heartbeat") return [];
   if (agent === "Filesystem") return fileSystemClaims(parameters);
@@ -113,18 +112,8 @@ const withoutPrefix = (address: string) => addressForm(address.replace(/\/.*$/, 
 const trimmed = (directory: string) => directory.replace(/(.)\/+$/, "$1");
 
 /** The address that a resource brings to its node; null: it brings none. */
-export const addressOfResource = ({
-  type,
-  parameters,
-}: {
-  type: string;
-  parameters: Readonly<Record<string, string>>;
-}): string | null =>
-  ((isLanAddress(type) ||
-    /:(cloud-address|aws-vpc-move-ip)$/.test(type) ||
-    sharesAddress(type, parameters)) &&
-    parameters.ip) ||
-  null;
+export const addressOfResource = (resource: Typed): string | null =>
+  ((addressKindOf(resource) || resource.type.endsWith(":aws-vpc-move-ip")) && resource.parameters.ip) || null;
 
 /** Conflicting claims have the same key. */
 export const claimKey = ({ what, value }: Pick<ResourceClaim, "what" | "value">) => `${what} ${value}`;

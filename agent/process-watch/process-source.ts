@@ -4,6 +4,7 @@ import { readResourceMetadata } from "@/agent/pacemaker/agent-metadata";
 import { readPidFile } from "@/agent/process-watch/pid-file";
 import type { WatchedResource } from "@/agent/process-watch/watched-resources";
 import { runCommand } from "@/agent/run-command";
+import { usualTypeOf } from "@/protocol/resource-claims";
 
 /** Where the number of a resource's main process is found. */
 export type ProcessSource = { pidFile: string } | { unit: string };
@@ -18,7 +19,6 @@ const nginxFile = (parameters: Parameters) =>
 /** Agents without a parameter for the PID file: the service's configuration names it, or it is where Debian has it. */
 const ownFiles: Record<string, (parameters: Parameters) => Promise<string> | string> = {
   "ocf:heartbeat:nginx": nginxFile,
-  "ocf:understudy:nginx": nginxFile,
   "ocf:heartbeat:apache": (parameters) =>
     directive(
       parameters.get("configfile") ?? "/etc/apache2/apache2.conf",
@@ -40,7 +40,7 @@ export async function processSource({
   if (pidFile !== null) return { pidFile };
   if (type === null) return null;
   if (type.startsWith("systemd:")) return { unit: `${type.slice("systemd:".length)}.service` };
-  const own = ownFiles[type];
+  const own = ownFiles[usualTypeOf(type)];
   if (own) return { pidFile: await own(parameters) };
   const metadata = await readResourceMetadata(type).catch(() => null);
   const named = metadata?.parameters.find(({ name }) => namesPidFile.test(name));

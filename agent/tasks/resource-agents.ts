@@ -4,6 +4,7 @@ import { runCommand } from "@/agent/run-command";
 import type { Executor } from "@/agent/tasks/task-context";
 import type { ResourceType } from "@/protocol/agent-metadata";
 import { resourceTypeNameSchema } from "@/protocol/names";
+import { usualTypeOf } from "@/protocol/resource-claims";
 
 /** Lines of `crm_resource --list-agents STANDARD`; blank ones and unit templates are left out. */
 export function parseAgentList(output: string, standard: string): string[] {
@@ -66,7 +67,7 @@ export const describeResourceType: Executor<"resource-type.describe"> = ({ type 
 const OCF_ERR_UNIMPLEMENTED = 3;
 const OCF_NOT_RUNNING = 7;
 /** Agents that identify their process only by the PID file in their configuration: another resource's process can match. */
-const foundByPidFile = ["ocf:heartbeat:nginx", "ocf:understudy:nginx", "ocf:heartbeat:apache"];
+const foundByPidFile = ["ocf:heartbeat:nginx", "ocf:heartbeat:apache"];
 
 /**
  * Refusals that are the agent's own mistake, not the administrator's: it refuses a value that it made up itself
@@ -115,7 +116,7 @@ export const validateResource: Executor<"resource.validate"> = async ({ type, pa
   const { configfile } = parameters;
   // Like Pacemaker's probe before a start, but with `configfile` alone: other parameters could name commands to run.
   const probe =
-    valid && foundByPidFile.includes(type)
+    valid && foundByPidFile.includes(usualTypeOf(type))
       ? await run("monitor", { ...(configfile ? { configfile } : {}), CRM_meta_interval: "0" })
       : null;
   return {

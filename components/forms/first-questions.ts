@@ -1,4 +1,5 @@
 import type { forms } from "@/components/i18n/en/forms";
+import { featureResourceTypes, usualTypeOf } from "@/protocol/resource-claims";
 
 export interface Question {
   parameter: string;
@@ -15,17 +16,14 @@ const container: Question[] = [
   { parameter: "run_opts", label: "options" },
 ];
 
-/** What people set first, type by type. Everything else is under More, by the agent's own names. */
-export const firstQuestions: Readonly<Record<string, readonly Question[]>> = {
+const ofStandardTypes: Readonly<Record<string, readonly Question[]>> = {
   "ocf:heartbeat:IPaddr2": [{ parameter: "ip", label: "address" }],
-  "ocf:understudy:address": [{ parameter: "ip", label: "address" }],
   "ocf:heartbeat:Filesystem": [
     { parameter: "device", label: "device", placeholder: "/dev/disk/by-id/…" },
     { parameter: "directory", label: "mountPoint" },
     { parameter: "fstype", label: "fileSystem", placeholder: "ext4" },
   ],
   "ocf:heartbeat:nginx": [configuration("configfile")],
-  "ocf:understudy:nginx": [configuration("configfile")],
   "ocf:heartbeat:apache": [configuration("configfile")],
   "ocf:heartbeat:pgsql": [
     {
@@ -55,17 +53,24 @@ export const firstQuestions: Readonly<Record<string, readonly Question[]>> = {
     { parameter: "vgname", label: "volumeGroup" },
     { parameter: "vg_access_mode", label: "accessMode" },
   ],
-  "ocf:understudy:program": [
-    { parameter: "start", label: "start", placeholder: "/usr/local/bin/shop start" },
-    { parameter: "stop", label: "stop", placeholder: "/usr/local/bin/shop stop" },
-    { parameter: "status", label: "status", placeholder: "/usr/local/bin/shop status" },
-    { parameter: "pidfile", label: "pidFile", placeholder: "/run/shop.pid" },
-  ],
   "ocf:heartbeat:anything": [
     { parameter: "binfile", label: "program" },
     { parameter: "cmdline_options", label: "options" },
     { parameter: "user", label: "user" },
   ],
+};
+
+const ofFeatures = Object.entries(featureResourceTypes).map(
+  ([type, declared]): [string, readonly Question[] | undefined] => [
+    type,
+    "questions" in declared ? declared.questions : ofStandardTypes[usualTypeOf(type)],
+  ],
+);
+
+/** What people set first, type by type. Everything else is under More, by the agent's own names. */
+export const firstQuestions: Readonly<Record<string, readonly Question[] | undefined>> = {
+  ...ofStandardTypes,
+  ...Object.fromEntries(ofFeatures),
 };
 
 /** The answer that a parameter's value holds; null: it has another form, and is shown as it is. */

@@ -221,10 +221,26 @@ export const applicationOperations = [
   }),
 ] as const;
 
+export const FAST_ADDRESS_AGENT = "ocf:understudy:address";
+
+const resourceTypes = {
+  [FAST_ADDRESS_AGENT]: { address: () => "lan", questions: [{ parameter: "ip", label: "address" }] },
+  "ocf:understudy:nginx": { usualType: "ocf:heartbeat:nginx" },
+  "ocf:understudy:program": {
+    questions: [
+      { parameter: "start", label: "start", placeholder: "/usr/local/bin/shop start" },
+      { parameter: "stop", label: "stop", placeholder: "/usr/local/bin/shop stop" },
+      { parameter: "status", label: "status", placeholder: "/usr/local/bin/shop status" },
+      { parameter: "pidfile", label: "pidFile", placeholder: "/run/shop.pid" },
+    ],
+  },
+} as const satisfies FeatureProtocol["resourceTypes"];
+
 export const applicationProtocol = {
   api: applicationApi,
   operations: applicationOperations,
   tasks: applicationTasks,
   report: applicationReport,
   attention: { "starts-at-boot": "fence-device-failed" },
+  resourceTypes,
 } as const satisfies FeatureProtocol;

@@ -165,4 +165,5 @@ export const cloudProtocol = {
   state: cloudState,
   attention: cloudAttention,
   hosting: cloudHosting,
+  resourceTypes: { [CLOUD_ADDRESS_TYPE]: { address: () => "hosted" } },
 } as const satisfies FeatureProtocol;

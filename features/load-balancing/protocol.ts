@@ -204,6 +204,8 @@ const farmTasks = {
   },
 } as const;
 
+export const FARM_AGENT = "ocf:understudy:farm";
+
 export const farmProtocol = {
   api: farmApi,
   operations: farmOperations,
@@ -213,4 +215,6 @@ export const farmProtocol = {
   state: { farms: z.array(farmSchema).default([]) },
   attention: { "farm-degraded": "node-down", "farm-pages-differ": "node-down" },
   remedies: [z.strictObject({ do: z.literal("farms") })],
+  // A web farm with shares has its address on all its servers. With HAProxy, an IPaddr2 has it.
+  resourceTypes: { [FARM_AGENT]: { address: ({ mechanism }) => (mechanism === "shares" ? "shared" : null) } },
 } as const satisfies FeatureProtocol;

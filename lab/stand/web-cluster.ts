@@ -1,7 +1,6 @@
 import type { Lab, LabHost } from "@/lab/lab";
 import type { ClusterPlanInput } from "@/protocol/cluster-plan";
 import type { GroupDefinition, ResourceDefinition, Secrets } from "@/protocol/definition";
-import { FAST_ADDRESS_AGENT } from "@/protocol/resource-claims";
 
 export interface LabCluster {
   name: string;
@@ -81,7 +80,7 @@ export const addressResource = (
   fastAgent: boolean,
 ): Pick<ResourceDefinition, "type" | "parameters"> =>
   fastAgent
-    ? { type: FAST_ADDRESS_AGENT, parameters: { ip } }
+    ? { type: "ocf:understudy:address", parameters: { ip } }
     : { type: "ocf:heartbeat:IPaddr2", parameters: { ip, cidr_netmask: "24" } };
 
 /** The group "Web": an address and nginx behind it. `fastAgents`: Understudy's instead of those of resource-agents. */

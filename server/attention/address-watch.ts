@@ -1,6 +1,6 @@
 import type { ClusterState } from "@/protocol/console-state";
 import type { HostReport } from "@/protocol/host-report";
-import { addressOfResource } from "@/protocol/resource-claims";
+import { addressKindOf, addressOfResource } from "@/protocol/resource-claims";
 import { isSameAddress } from "@/protocol/subnet";
 import type { AgentHub } from "@/server/agents/agent-hub";
 import type { Log } from "@/server/log";
@@ -97,9 +97,8 @@ const macsOf = (host: HostReport | null): string[] =>
 const ownedAddresses = ({ resources, nodes }: ClusterState) =>
   Object.values(resources).flatMap((resource) => {
     // Only addresses that move by ARP: the router of a cloud may answer ARP for every address.
-    const address = /:(cloud-address|aws-vpc-move-ip)$/.test(resource.type)
-      ? null
-      : addressOfResource(resource);
+    const kind = addressKindOf(resource);
+    const address = kind === "lan" || kind === "shared" ? addressOfResource(resource) : null;
     const node = resource.owner === null ? undefined : nodes[resource.owner];
     if (address === null || resource.state !== "online" || node?.agent !== "connected") return [];
     return [{ address, serverId: node.serverId }];

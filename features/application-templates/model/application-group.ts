@@ -7,10 +7,10 @@ import {
   runsEverywhere,
 } from "@/features/application-templates/model/application-draft";
 import { hostNameOf } from "@/features/application-templates/model/host-name";
+import { FAST_ADDRESS_AGENT } from "@/features/application-templates/protocol";
 import { templateOf } from "@/features/application-templates/templates/all";
 import type { Check, Part } from "@/features/application-templates/templates/template";
 import { DEFAULT_FAILOVER_LIMIT, type FailoverLimit } from "@/protocol/failover-limit";
-import { FAST_ADDRESS_AGENT } from "@/protocol/resource-claims";
 import { isIPv6Form } from "@/protocol/subnet";
 
 export interface Member {

@@ -10,7 +10,7 @@ import { providers } from "@/features/cloud/providers/all-providers";
 import type { ClusterState } from "@/protocol/console-state";
 import type { Definition } from "@/protocol/definition";
 import { phrase } from "@/protocol/phrase";
-import { isLanAddress } from "@/protocol/resource-claims";
+import { addressKindOf } from "@/protocol/resource-claims";
 import type { FindTrouble } from "@/server/attention/situation";
 import type { StatePart } from "@/server/clusters/state-parts";
 
@@ -40,7 +40,7 @@ export const cloudPart: StatePart<ClusterState["cloud"]> = (definition) => {
 /** An IPaddr2 can still come from an XML edit, an import or another tool. */
 export const unroutedAddresses: FindTrouble = ({ cluster }) =>
   Object.values(cluster.cloud?.range ? cluster.resources : {})
-    .filter(({ type }) => isLanAddress(type))
+    .filter((resource) => addressKindOf(resource) === "lan")
     .map(({ name }) => ({
       kind: "cloud-address",
       level: "at-risk",

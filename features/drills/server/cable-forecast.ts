@@ -1,11 +1,11 @@
 import { groupsOf } from "@/compiler/editing/cluster-objects";
 import { monitorSecondsOf } from "@/compiler/editing/monitor-seconds";
+import { FAST_ADDRESS_AGENT } from "@/features/application-templates/protocol";
 import type { DrillFailure, DrillPlan } from "@/features/drills/protocol";
 import type { ClusterState } from "@/protocol/console-state";
 import type { Definition } from "@/protocol/definition";
 import { phrase } from "@/protocol/phrase";
 import type { Phrase } from "@/protocol/problem";
-import { FAST_ADDRESS_AGENT } from "@/protocol/resource-claims";
 import { subnetOf } from "@/protocol/subnet";
 
 export interface CableFacts {

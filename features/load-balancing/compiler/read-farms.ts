@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { groupsOf } from "@/compiler/editing/cluster-objects";
+import { FARM_AGENT } from "@/features/load-balancing/protocol";
 import {
   checkSchema,
   mechanismSchema,
@@ -7,7 +8,7 @@ import {
   settingsShape,
 } from "@/features/load-balancing/protocol-settings";
 import type { Definition } from "@/protocol/definition";
-import { addressOfResource, FARM_AGENT } from "@/protocol/resource-claims";
+import { addressOfResource } from "@/protocol/resource-claims";
 
 /** How the id of the order after the service's clone ends. */
 export const SERVICE_ORDER = ".farm-service";

@@ -5,9 +5,9 @@ import { TextField } from "@/components/forms/text-field";
 import { Choice } from "@/components/ui/choice";
 import { Checkbox } from "@/components/ui/field";
 import { NumberField } from "@/components/ui/number-field";
+import { FARM_AGENT } from "@/features/load-balancing/protocol";
 import { checkSchema, type FarmSettings } from "@/features/load-balancing/protocol-settings";
 import type { ClusterState } from "@/protocol/console-state";
-import { FARM_AGENT } from "@/protocol/resource-claims";
 
 export interface SettingsProps {
   settings: FarmSettings;
