@@ -1,3 +1,4 @@
+import { addressResource } from "@/protocol/address-resource";
 import type { ClusterPlan } from "@/protocol/cluster-plan";
 import {
   CLUSTER_ADDRESS_RESOURCE,
@@ -5,7 +6,6 @@ import {
   type GroupDefinition,
   groupDefinitionSchema,
 } from "@/protocol/definition";
-import { prefixOf } from "@/protocol/subnet";
 
 /** All groups a planned cluster has: its own (with its address) first, then the administrator's. */
 export function plannedGroups(plan: ClusterPlan): GroupDefinition[] {
@@ -14,16 +14,7 @@ export function plannedGroups(plan: ClusterPlan): GroupDefinition[] {
   const network = plan.networks.find(({ name }) => name === address.network);
   const own = groupDefinitionSchema.parse({
     name: CLUSTER_GROUP,
-    resources: [
-      {
-        name: CLUSTER_ADDRESS_RESOURCE,
-        type: "ocf:heartbeat:IPaddr2",
-        parameters: {
-          ip: address.address,
-          ...(network ? { cidr_netmask: String(prefixOf(network.subnet)) } : {}),
-        },
-      },
-    ],
+    resources: [addressResource(CLUSTER_ADDRESS_RESOURCE, address.address, network?.subnet)],
   });
   return [own, ...plan.groups];
 }

@@ -10,6 +10,7 @@ import { hostNameOf } from "@/features/application-templates/model/host-name";
 import { FAST_ADDRESS_AGENT } from "@/features/application-templates/protocol";
 import { templateOf } from "@/features/application-templates/templates/all";
 import type { Check, Part } from "@/features/application-templates/templates/template";
+import { addressResource } from "@/protocol/address-resource";
 import { DEFAULT_FAILOVER_LIMIT, type FailoverLimit } from "@/protocol/failover-limit";
 import { isIPv6Form } from "@/protocol/subnet";
 
@@ -60,12 +61,7 @@ export function partsOf(draft: ApplicationDraft, site: ApplicationSite): Member[
 function addressOf(draft: ApplicationDraft, site: ApplicationSite): Member {
   const [name, ip] = [`${draft.name}-Address`, draft.address];
   if (runsEverywhere(draft) && !isIPv6Form(ip)) return { name, type: FAST_ADDRESS_AGENT, parameters: { ip } };
-  const prefix = site.subnet.split("/")[1];
-  return {
-    name,
-    type: "ocf:heartbeat:IPaddr2",
-    parameters: { ip, ...(prefix ? { cidr_netmask: prefix } : {}) },
-  };
+  return addressResource(name, ip, site.subnet);
 }
 
 /** Its resources in the order they start; each needs the one before it. */

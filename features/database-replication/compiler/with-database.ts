@@ -10,6 +10,7 @@ import {
   type Mode,
   type ReplicatedDatabase,
 } from "@/features/database-replication/protocol";
+import { addressResource } from "@/protocol/address-resource";
 import type { Resource } from "@/protocol/cib-model/resources";
 import type { SectionName } from "@/protocol/configuration-element";
 import type { Definition, GroupDefinition } from "@/protocol/definition";
@@ -71,9 +72,7 @@ const addressGroup = (name: string, resource: string, ip: string, subnet: string
   online: true,
   resources: [
     {
-      name: resource,
-      type: "ocf:heartbeat:IPaddr2",
-      parameters: { ip, cidr_netmask: subnet.split("/")[1] ?? "" },
+      ...addressResource(resource, ip, subnet),
       description: "",
       dependsOn: [],
       online: true,

@@ -11,6 +11,7 @@ import {
   SERVICE_ORDER,
 } from "@/features/load-balancing/compiler/read-farms";
 import type { FarmSettings, Mechanism, Member } from "@/features/load-balancing/protocol-settings";
+import { addressResource } from "@/protocol/address-resource";
 import { type Constraint, constraintSchema } from "@/protocol/cib-model/constraints";
 import { type Definition, groupDefinitionSchema } from "@/protocol/definition";
 import type { FailoverLimit } from "@/protocol/failover-limit";
@@ -84,19 +85,22 @@ export function withFarm(
     </primitive>
   </clone>`;
   const cloned = applyElementEdit(definition, { type: "set-element", section: "resources", id: null, xml });
-  return withSettings(farm.addressResource ? withFloatingAddress(cloned, farm, failoverLimit) : cloned, farm);
+  return withSettings(
+    farm.addressResource ? withFloatingAddress(cloned, farm.addressResource, farm, failoverLimit) : cloned,
+    farm,
+  );
 }
 
 function withFloatingAddress(
   definition: Definition,
-  { name, clone, addressResource, ip, subnet }: DefinedFarm,
+  resource: string,
+  { name, clone, ip, subnet }: DefinedFarm,
   failoverLimit?: FailoverLimit | null,
 ): Definition {
-  const parameters = { ip, cidr_netmask: `${prefixOf(subnet)}` };
   const group = groupDefinitionSchema.parse({
     name,
     failoverLimit,
-    resources: [{ name: addressResource, type: "ocf:heartbeat:IPaddr2", parameters }],
+    resources: [addressResource(resource, ip, subnet)],
   });
   const watched = definition.networks.filter((each) => each.subnet === subnet).map((each) => each.name);
   const together = {

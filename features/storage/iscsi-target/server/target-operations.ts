@@ -5,6 +5,7 @@ import { withValue } from "@/compiler/editing/name-values";
 import { requireSafe } from "@/compiler/safety/check-safety";
 import { withoutSecrets } from "@/compiler/secret-values";
 import { type targetOperations as entries, TARGET_AGENT } from "@/features/storage/iscsi-target/protocol";
+import { addressResource } from "@/protocol/address-resource";
 import type { Definition, Secrets } from "@/protocol/definition";
 import type { RequestOf } from "@/protocol/operation";
 import type { TypeOf } from "@/protocol/operation-entry";
@@ -134,9 +135,7 @@ function withTarget(
   const serving = withMember(definition, group, { ...common, name, type: TARGET_AGENT, parameters });
   return withMember(withAccess(serving, name, request), group, {
     ...common,
-    name: portal,
-    type: "ocf:heartbeat:IPaddr2",
-    parameters: { ip: address },
+    ...addressResource(portal, address),
     dependsOn: [name],
   });
 }
