@@ -22,7 +22,6 @@ import { notificationProtocol } from "@/features/notifications/protocol";
 import { patchingProtocol } from "@/features/patching/protocol";
 import { performanceProtocol } from "@/features/performance/protocol";
 import { planningProtocol } from "@/features/planning/protocol";
-import { capacityAttributes } from "@/features/planning/protocol-priorities";
 import { retentionProtocol } from "@/features/retention/protocol";
 import { storageProtocol } from "@/features/storage/disks/protocol";
 import { targetProtocol } from "@/features/storage/iscsi-target/protocol";
@@ -95,6 +94,3 @@ export function featureConfiguration(environment: object) {
   const known = z.object(featureEnvironment).parse(environment);
   return merged(partsOf(protocolFeatures, "configuration").map((configure) => configure(known)));
 }
-
-/** A node's utilization attributes, from the cluster's options. Agents write them with every change of the CIB. */
-export const nodeUtilization = capacityAttributes;

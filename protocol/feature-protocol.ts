@@ -41,6 +41,8 @@ export interface FeatureProtocol {
   settings?: Names;
   /** How the ids of constraints begin that its programs on the nodes add and remove by themselves. */
   temporaryConstraints?: string;
+  /** A node's utilization attributes, from the cluster's options. Agents write them with every change of the CIB. */
+  nodeUtilization?(options: Names, node: string): Names;
   /** Its resource agents, by their type. Only those that claim something or that forms offer need an entry. */
   resourceTypes?: Readonly<Record<string, ResourceType>>;
   /** How the hosting of a cluster with these fence devices differs from a LAN; null: none of them is the feature's. */

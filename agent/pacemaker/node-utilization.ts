@@ -1,6 +1,6 @@
 import { childElements, type XmlElement } from "@/compiler/xml-document/tree";
 import type { WrittenElement } from "@/compiler/xml-document/write-xml";
-import { nodeUtilization } from "@/features/protocol";
+import { nodeUtilization } from "@/protocol/node-utilization";
 
 /** The live `<nodes>` with the utilization attributes that follow from the wanted `<crm_config>`. Others stay. */
 export function withUtilization(nodes: XmlElement, clusterOptions: XmlElement): WrittenElement | string {

@@ -6,6 +6,7 @@ import {
   scheduledMoveRemedies,
 } from "@/features/planning/protocol-moves";
 import {
+  capacityAttributes,
   priorityApi,
   priorityAttention,
   priorityEdits,
@@ -26,4 +27,5 @@ export const planningProtocol = {
   edits: [...priorityEdits, ...standbyEdits],
   attention: { ...priorityAttention, ...standbyAttention, ...scheduledMoveAttention },
   remedies: [...priorityRemedies, ...standbyRemedies, ...scheduledMoveRemedies],
+  nodeUtilization: capacityAttributes,
 } as const satisfies FeatureProtocol;

@@ -11,8 +11,8 @@ import {
 } from "@/features/equivalent-commands/compiler/elements";
 import { resourceCommands } from "@/features/equivalent-commands/compiler/resource-commands";
 import { addElement, removeElement } from "@/features/equivalent-commands/compiler/rule-commands";
-import { nodeUtilization } from "@/features/protocol";
 import type { Definition } from "@/protocol/definition";
+import { nodeUtilization } from "@/protocol/node-utilization";
 import { sh } from "@/protocol/shell-line";
 
 /** The commands that turn one definition's CIB into another's. Secrets are masked. */
