@@ -1,7 +1,9 @@
 import type { Place } from "@/components/place/place";
+import { clusterPageKinds } from "@/components/place/place";
 import { verbTable } from "@/components/verb-table/verbs";
 import type { BarMenu, MenuName, SubmenuId } from "@/components/verbs/menu-names";
 import { applies, inCluster, type MenuSpot, type Verb, type VerbId } from "@/components/verbs/verb";
+import { clusterPages } from "@/features/pages";
 
 /** Lines in a menu at most, so that people read them all. The rest is in submenus. */
 export const MOST_LINES = 12;
@@ -113,6 +115,9 @@ export const barMenu = (menu: BarMenu): MenuShape =>
     ),
   );
 
+/** The cluster's menu is full, so a page can keep the commands of its own menu out of it. */
+const pagesWithOwnCommands = clusterPageKinds.filter((kind) => "keepsCommands" in clusterPages[kind]);
+
 /** The verbs that act on an object. Those that act on its whole cluster are in the cluster's own menu. */
 export function objectMenu(place: Place, creating = false): MenuShape {
   if (creating) return withPlaced("unfinished-cluster", unfinishedCluster);
@@ -120,10 +125,9 @@ export function objectMenu(place: Place, creating = false): MenuShape {
     (verb) => verb.on !== "any" && applies(verb, place) && !ofCreation.includes(verb.id),
   );
   const shape = withPlaced(place.kind, objectMenus[place.kind] ?? otherObjects);
-  // The cluster's menu is full, so the Planning, Web Farms and Storage pages have their commands in their own.
   const meant =
     place.kind === "cluster"
-      ? own.filter(({ menus }) => !menus?.planning && !menus?.farms && !menus?.storage)
+      ? own.filter(({ menus }) => !pagesWithOwnCommands.some((page) => menus?.[page]))
       : own.filter(({ on }) => on !== inCluster);
   return filled(onlyOf(shape, own), meant);
 }
