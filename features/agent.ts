@@ -1,4 +1,3 @@
-import type { Following } from "@/agent/feature-agent";
 import { applicationAgent } from "@/features/application-templates/agent";
 import { cloudAgent } from "@/features/cloud/agent";
 import { timeAgent } from "@/features/cluster-time/agent";
@@ -18,8 +17,6 @@ import { replicatedDiskAgent } from "@/features/storage/replicated-disks/agent";
 import { sharedDiskAgent } from "@/features/storage/shared-disks/agent";
 import { snapshotAgent } from "@/features/storage/snapshots/agent";
 import { folderAgent } from "@/features/storage/synced-folders/agent";
-import { inKindOrder } from "@/protocol/application-kind";
-import { mergedParts, partsOf } from "@/protocol/feature-list";
 
 /** What features add to the agent (agent/feature-agent.ts). */
 export const agentFeatures = [
@@ -43,6 +40,3 @@ export const agentFeatures = [
   farmAgent,
   cloudAgent,
 ] as const;
-
-export const clusterFollowers = inKindOrder<Following>(mergedParts(agentFeatures, "followers"));
-export const leaveFeatures = partsOf(agentFeatures, "leave");

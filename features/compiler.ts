@@ -1,5 +1,3 @@
-import type { FindClaims } from "@/compiler/applications/claim";
-import type { FeatureEditors } from "@/compiler/editing/feature-decisions";
 import { applicationCompiler } from "@/features/application-templates/compiler";
 import { cloudCompiler } from "@/features/cloud/compiler";
 import { timeCompiler } from "@/features/cluster-time/compiler";
@@ -13,8 +11,6 @@ import { replicatedDiskCompiler } from "@/features/storage/replicated-disks/comp
 import { sharedDiskCompiler } from "@/features/storage/shared-disks/compiler";
 import { snapshotCompiler } from "@/features/storage/snapshots/compiler";
 import { folderCompiler } from "@/features/storage/synced-folders/compiler";
-import { inKindOrder } from "@/protocol/application-kind";
-import { joinedParts, mergedParts, partsOf } from "@/protocol/feature-list";
 
 /** What features add to the compiler (compiler/feature-compiler.ts). */
 export const compilerFeatures = [
@@ -32,9 +28,3 @@ export const compilerFeatures = [
   farmCompiler,
   planningCompiler,
 ] as const;
-
-export const featureEditors: FeatureEditors = mergedParts(compilerFeatures, "editors");
-export const claimFinders = inKindOrder<FindClaims>(mergedParts(compilerFeatures, "claims"));
-export const fencingDecisions = partsOf(compilerFeatures, "fencingDecisions");
-export const conflictFinders = joinedParts(compilerFeatures, "conflictFinders");
-export const groupFields = joinedParts(compilerFeatures, "groupFields");

@@ -1,4 +1,4 @@
-import { z } from "zod";
+import type { z } from "zod";
 import { applicationProtocol } from "@/features/application-templates/protocol";
 import { availabilityProtocol } from "@/features/availability/protocol";
 import { backupProtocol } from "@/features/backups/protocol";
@@ -30,7 +30,7 @@ import { replicatedDiskProtocol } from "@/features/storage/replicated-disks/prot
 import { sharedDiskProtocol } from "@/features/storage/shared-disks/protocol";
 import { snapshotProtocol } from "@/features/storage/snapshots/protocol";
 import { folderProtocol } from "@/features/storage/synced-folders/protocol";
-import { joinedParts, merged, mergedParts, partsOf } from "@/protocol/feature-list";
+import { joinedParts, mergedParts } from "@/protocol/feature-list";
 
 /** What features add to the protocol (protocol/feature-protocol.ts). Attention items keep this order. */
 export const protocolFeatures = [
@@ -64,16 +64,6 @@ export const protocolFeatures = [
 ] as const;
 
 export const featureOperations = joinedParts(protocolFeatures, "operations");
-export const featurePackages = joinedParts(protocolFeatures, "packages");
-export const featureEnvironment = mergedParts(protocolFeatures, "environment");
-export const featureDecisions = mergedParts(protocolFeatures, "decisions");
-export const plannedDecisions = mergedParts(protocolFeatures, "plannedDecisions");
-export const featureEdits = joinedParts(protocolFeatures, "edits");
-export const featureStates = mergedParts(protocolFeatures, "state");
-export const featureAttention = mergedParts(protocolFeatures, "attention");
-export const featureRemedies = joinedParts(protocolFeatures, "remedies");
-export const featureSettings = mergedParts(protocolFeatures, "settings");
-export const temporaryConstraints = partsOf(protocolFeatures, "temporaryConstraints");
 
 /** Operations and incidents are described with this list, so their schemas are passed in. */
 export const featureApi = <
@@ -88,9 +78,3 @@ export const featureApi = <
 /** `installable`: the schema of all packages, which is made from this list. */
 export const featureTasks = <Package extends z.ZodType>(installable: Package) =>
   ({ ...mergedParts(protocolFeatures, "tasks"), ...drillTasks(installable) }) as const;
-
-/** @throws ZodError that names the variables which are wrong */
-export function featureConfiguration(environment: object) {
-  const known = z.object(featureEnvironment).parse(environment);
-  return merged(partsOf(protocolFeatures, "configuration").map((configure) => configure(known)));
-}

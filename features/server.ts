@@ -26,12 +26,8 @@ import { replicatedDiskServer } from "@/features/storage/replicated-disks/server
 import { sharedDiskServer } from "@/features/storage/shared-disks/server";
 import { snapshotServer } from "@/features/storage/snapshots/server";
 import { folderServer } from "@/features/storage/synced-folders/server";
-import { inKindOrder } from "@/protocol/application-kind";
-import { joinedParts, merged, mergedParts, partsOf } from "@/protocol/feature-list";
+import { joinedParts, mergedParts, partsOf } from "@/protocol/feature-list";
 import type { FeatureConclusions } from "@/server/clusters/state-parts";
-import type { FeatureOperationParts, FeatureParts } from "@/server/feature-parts";
-import type { FeatureLifecycle } from "@/server/operations/engine/commander";
-import type { FeatureOperationKinds } from "@/server/operations/engine/operation-kind";
 
 const windows = maintenanceWindowServer.provides;
 const availability = availabilityServer({
@@ -77,10 +73,6 @@ export const serverFeatures = [
   applicationServer,
 ] as const;
 
-export const featureHandlers = (parts: FeatureParts) =>
-  merged(partsOf(serverFeatures, "handlers").map((handlers) => handlers(parts)));
-export const featureOperations = (parts: FeatureOperationParts): FeatureOperationKinds =>
-  merged(partsOf(serverFeatures, "operations").map((operations) => operations(parts)));
 export const featureConclusions: FeatureConclusions = {
   states: mergedParts(serverFeatures, "states"),
   troubles: joinedParts(serverFeatures, "troubles"),
@@ -89,4 +81,3 @@ export const featureNodeSettings = [
   ...partsOf(serverFeatures, "nodeSettings"),
   ...partsOf(serverFeatures, "lastNodeSettings"),
 ];
-export const featureLifecycles = inKindOrder<FeatureLifecycle>(mergedParts(serverFeatures, "lifecycles"));

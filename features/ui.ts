@@ -1,5 +1,4 @@
 import type { FeaturePages } from "@/components/feature-ui";
-import type { Verb } from "@/components/verbs/verb";
 import { applicationUi } from "@/features/application-templates/ui";
 import { availabilityUi } from "@/features/availability/ui";
 import { backupUi } from "@/features/backups/ui";
@@ -27,7 +26,7 @@ import { replicatedDiskUi } from "@/features/storage/replicated-disks/ui";
 import { sharedDiskUi } from "@/features/storage/shared-disks/ui";
 import { snapshotUi } from "@/features/storage/snapshots/ui";
 import { folderUi } from "@/features/storage/synced-folders/ui";
-import { joinedParts, mergedParts } from "@/protocol/feature-list";
+import { mergedParts } from "@/protocol/feature-list";
 
 /** What features add to the screens (components/feature-ui.ts). Menus keep this order. */
 export const uiFeatures = [
@@ -60,17 +59,10 @@ export const uiFeatures = [
   diskWitnessUi,
 ] as const;
 
-export const featureVerbs: readonly Verb[] = joinedParts(uiFeatures, "verbs");
 export const featurePages: FeaturePages = {
   ...mergedParts(uiFeatures, "pages"),
   storage: () => import("@/features/ui-storage").then((m) => m.StorageWithPanels),
 };
-export const pageIcons = mergedParts(uiFeatures, "pageIcons");
-export const dashboardHints = mergedParts(uiFeatures, "dashboardHints");
-export const tokenHints = mergedParts(uiFeatures, "tokenHints");
-export const pageNotices = mergedParts(uiFeatures, "pageNotices");
-export const wizardQuestions = mergedParts(uiFeatures, "wizardQuestions");
-export const witnessKinds = mergedParts(uiFeatures, "witnessKinds");
 
 /** Commands that the last page of the New Cluster wizard offers. */
 export const nextSteps = ["new-cluster-disk", "new-application"] as const;

@@ -1,9 +1,14 @@
 import { z } from "zod";
-import { featureAttention, featureRemedies, featureSettings } from "@/features/protocol";
+import { protocolFeatures } from "@/features/protocol";
 import { attentionLevelSchema } from "@/protocol/attention-level";
+import { joinedParts, mergedParts } from "@/protocol/feature-list";
 import { idSchema, instantSchema } from "@/protocol/names";
 import { phraseSchema } from "@/protocol/problem";
 import { remedySchema } from "@/protocol/why";
+
+export const featureAttention = mergedParts(protocolFeatures, "attention");
+export const featureRemedies = joinedParts(protocolFeatures, "remedies");
+export const featureSettings = mergedParts(protocolFeatures, "settings");
 
 /** Kinds of the platform, worst first: within a level, items are listed in this order. */
 const platformKinds = [

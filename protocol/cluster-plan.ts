@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { plannedDecisions } from "@/features/protocol";
+import { protocolFeatures } from "@/features/protocol";
 import {
   clusterAddressSchema,
   fenceDeviceDefinitionSchema,
@@ -7,9 +7,12 @@ import {
   networkDefinitionSchema,
   nodeDefinitionSchema,
 } from "@/protocol/definition";
+import { mergedParts } from "@/protocol/feature-list";
 import { objectNameSchema, textSchema } from "@/protocol/names";
 import { timingSchema } from "@/protocol/timing";
 import { profileTiming } from "@/protocol/timing-profile";
+
+export const plannedDecisions = mergedParts(protocolFeatures, "plannedDecisions");
 
 /**
  * A cluster that is to be made, in the wizard's words. It becomes a definition (compiler/plan) and is not kept.

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { featureStates } from "@/features/protocol";
+import { protocolFeatures } from "@/features/protocol";
 import { agentPackageSchema } from "@/protocol/agent-package";
 import { greetingSchema } from "@/protocol/agent-protocol";
 import { applicationSchema } from "@/protocol/application";
@@ -9,6 +9,7 @@ import { configurationChangeSchema } from "@/protocol/configuration-change";
 import { emergencyKindSchema } from "@/protocol/danger";
 import { dataGapSchema } from "@/protocol/data-gap";
 import { witnessSchema } from "@/protocol/definition";
+import { mergedParts } from "@/protocol/feature-list";
 import { schedulingSchema } from "@/protocol/fitness";
 import { fenceDeviceEntrySchema, groupEntrySchema, resourceStateEntrySchema } from "@/protocol/group-state";
 import { hostReportSchema } from "@/protocol/host-report";
@@ -18,6 +19,8 @@ import { operationSchema } from "@/protocol/operation";
 import { phraseSchema } from "@/protocol/problem";
 import { since } from "@/protocol/since";
 import { linkModeSchema } from "@/protocol/timing";
+
+export const featureStates = mergedParts(protocolFeatures, "state");
 
 /** Each has an icon, a word and a colour on screen. */
 export const nodeStateSchema = z.enum([

@@ -1,7 +1,8 @@
 import { z } from "zod";
-import { featureDecisions } from "@/features/protocol";
+import { protocolFeatures } from "@/features/protocol";
 import { configurationSchema } from "@/protocol/cib-model/cib";
 import { failoverLimitSchema } from "@/protocol/failover-limit";
+import { mergedParts } from "@/protocol/feature-list";
 import {
   adapterNameSchema,
   cibIdSchema,
@@ -18,6 +19,8 @@ import {
 } from "@/protocol/names";
 import { resourceDefinitionSchema } from "@/protocol/resource-definition";
 import { timingSchema } from "@/protocol/timing";
+
+export const featureDecisions = mergedParts(protocolFeatures, "decisions");
 
 export { type ResourceDefinition, resourceDefinitionSchema } from "@/protocol/resource-definition";
 

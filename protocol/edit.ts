@@ -1,10 +1,10 @@
 import { z } from "zod";
-import { featureEdits, protocolFeatures } from "@/features/protocol";
+import { protocolFeatures } from "@/features/protocol";
 import { elementIdSchema, sectionNameSchema } from "@/protocol/configuration-element";
 import { witnessSchema } from "@/protocol/definition";
 import { detectionSchema } from "@/protocol/detection";
 import { failoverLimitSchema } from "@/protocol/failover-limit";
-import { mergedParts } from "@/protocol/feature-list";
+import { joinedParts, mergedParts } from "@/protocol/feature-list";
 import { fencingEdits } from "@/protocol/fencing";
 import {
   cibIdSchema,
@@ -16,6 +16,8 @@ import {
 import { networkEdits, networkPathEdit } from "@/protocol/network-edits";
 import { deepCheckSchema, healthCheckSchema, policyEdits } from "@/protocol/policy-edits";
 import { timingSchema } from "@/protocol/timing";
+
+export const featureEdits = joinedParts(protocolFeatures, "edits");
 
 const hourSchema = z.number().int().min(0).max(23);
 

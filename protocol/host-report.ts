@@ -1,9 +1,11 @@
 import { z } from "zod";
-import { featurePackages, protocolFeatures } from "@/features/protocol";
+import { protocolFeatures } from "@/features/protocol";
 import { digestSchema } from "@/protocol/agent-package";
-import { mergedParts } from "@/protocol/feature-list";
+import { joinedParts, mergedParts } from "@/protocol/feature-list";
 import { instantSchema, machineIdSchema } from "@/protocol/names";
 import { watchdogSchema } from "@/protocol/watchdog";
+
+export const featurePackages = joinedParts(protocolFeatures, "packages");
 
 export const hostInterfaceSchema = z.strictObject({
   name: z.string(),

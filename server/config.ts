@@ -3,11 +3,14 @@ import { hostname, networkInterfaces } from "node:os";
 import { join, resolve } from "node:path";
 import pg from "pg";
 import { z } from "zod";
-import { featureConfiguration, featureEnvironment } from "@/features/protocol";
+import { protocolFeatures } from "@/features/protocol";
+import { merged, mergedParts, partsOf } from "@/protocol/feature-list";
 import { nameListSchema } from "@/protocol/names";
 import { type ProxySettings, readProxy } from "@/server/outgoing/proxy";
 import { defaultDataDirectory } from "@/server/program-folder";
 import { StartFault } from "@/server/start/start-fault";
+
+export const featureEnvironment = mergedParts(protocolFeatures, "environment");
 
 /** A number's error is what the setting takes: see {@link wrongValues}. */
 const number = (takes: string) => z.string().trim().min(1, takes).pipe(z.coerce.number(takes));
@@ -99,6 +102,12 @@ export interface ProviderSettings {
   clientId: string;
   secretFile: string;
   name: string;
+}
+
+/** @throws ZodError that names the variables which are wrong */
+function featureConfiguration(environment: object) {
+  const known = z.object(featureEnvironment).parse(environment);
+  return merged(partsOf(protocolFeatures, "configuration").map((configure) => configure(known)));
 }
 
 export type FeatureSettings = ReturnType<typeof featureConfiguration>;

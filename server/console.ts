@@ -3,14 +3,9 @@ import type { Server } from "node:http";
 import { Server as TlsServer } from "node:https";
 import { join } from "node:path";
 import { Hono } from "hono";
-import {
-  featureConclusions,
-  featureLifecycles,
-  featureNodeSettings,
-  featureOperations,
-  serverFeatures,
-} from "@/features/server";
-import { partsOf } from "@/protocol/feature-list";
+import { featureConclusions, featureNodeSettings, serverFeatures } from "@/features/server";
+import { inKindOrder } from "@/protocol/application-kind";
+import { merged, mergedParts, partsOf } from "@/protocol/feature-list";
 import { Access } from "@/server/access/access";
 import type { AgentHub } from "@/server/agents/agent-hub";
 import { AgentPackages } from "@/server/agents/agent-packages";
@@ -31,7 +26,7 @@ import { createClusters } from "@/server/clusters/create-clusters";
 import type { Config } from "@/server/config";
 import type { Database } from "@/server/database/database";
 import { watchDiskSpace } from "@/server/disk-space";
-import type { FeatureParts } from "@/server/feature-parts";
+import type { FeatureOperationParts, FeatureParts } from "@/server/feature-parts";
 import { keepRetention } from "@/server/history/retention";
 import { StateRecorder } from "@/server/history/state-recorder";
 import { createHandlers } from "@/server/http/api-handlers";
@@ -70,8 +65,10 @@ import { setHeapGrowth } from "@/server/load/heap-growth";
 import { LoadWatch } from "@/server/load/load-watch";
 import { openPorts } from "@/server/load/open-ports";
 import type { Log } from "@/server/log";
+import type { FeatureLifecycle } from "@/server/operations/engine/commander";
 import { executorParts } from "@/server/operations/engine/executor-parts";
 import { Journals } from "@/server/operations/engine/journals";
+import type { FeatureOperationKinds } from "@/server/operations/engine/operation-kind";
 import { operationKinds } from "@/server/operations/engine/operation-kinds";
 import { createOperations } from "@/server/operations/engine/operations";
 import { dropOrphanedSchedules } from "@/server/operations/orphaned-schedules";
@@ -82,6 +79,9 @@ import { checkSettings, portsOf } from "@/server/start/check-settings";
 import { claimDataDirectory } from "@/server/start/data-directory";
 import { checkDataDirectory } from "@/server/start/data-directory-check";
 import { addressOf, closed, portOf } from "@/server/start/ports";
+
+const featureOperations = (parts: FeatureOperationParts): FeatureOperationKinds =>
+  merged(partsOf(serverFeatures, "operations").map((operations) => operations(parts)));
 
 export interface RunningConsole {
   web: Server | TlsServer;
@@ -215,7 +215,7 @@ export async function startConsole(
   const operationEnds: OperationEnds = new EventEmitter();
   const clusterParts = executorParts(clusters, servers, {
     nodeSettings: featureNodeSettings,
-    lifecycles: featureLifecycles,
+    lifecycles: inKindOrder<FeatureLifecycle>(mergedParts(serverFeatures, "lifecycles")),
     agentPackage: () => agentPackages.describe(),
     agentOf: (serverId) =>
       (hub.refusalOf(serverId) ? hub.greetingOf(serverId) : clusters.report(serverId).host)?.agentDigest ??

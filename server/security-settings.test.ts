@@ -1,7 +1,6 @@
 import { readFileSync } from "node:fs";
 import { afterEach, describe, expect, it } from "vitest";
-import { featureEnvironment } from "@/features/protocol";
-import { readConfig } from "@/server/config";
+import { featureEnvironment, readConfig } from "@/server/config";
 import { ConsoleUnderTest } from "@/server/testing/console-under-test";
 
 /** Settings that protect something → the test with missing or wrong ones: FILE › TITLE. */

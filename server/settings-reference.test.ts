@@ -1,7 +1,6 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { featureEnvironment } from "@/features/protocol";
-import { readConfig } from "@/server/config";
+import { featureEnvironment, readConfig } from "@/server/config";
 
 const forDevelopers = ["UNDERSTUDY_DEV", "UNDERSTUDY_NEXT_DIR"];
 

@@ -1,7 +1,7 @@
 import { constraintsOf } from "@/agent/pacemaker/cib-changes";
 import { childNamed, descendants, type XmlElement } from "@/agent/pacemaker/xml";
 import { secondsOf } from "@/compiler/editing/seconds-of";
-import { temporaryConstraints } from "@/features/protocol";
+import { isTemporaryConstraint } from "@/compiler/temporary-constraints";
 
 /** A node's instance of a promotable clone that Pacemaker rates lower than another node's. */
 export interface UnreadyCopy {
@@ -73,8 +73,7 @@ function raiseScore(cib: XmlElement, name: string, node: string): string[] {
 function removeTemporaryConstraints(cib: XmlElement, clone: XmlElement): string[] {
   const section = childNamed(childNamed(cib, "configuration"), "constraints");
   const temporary = constraintsOf(cib).filter(
-    ({ attributes: { id = "", rsc } }) =>
-      rsc === clone.attributes.id && temporaryConstraints.some((start) => id.startsWith(start)),
+    ({ attributes: { id = "", rsc } }) => rsc === clone.attributes.id && isTemporaryConstraint(id),
   );
   if (section) section.children = section.children.filter((each) => !temporary.includes(each));
   return temporary.map(({ attributes }) => attributes.id ?? "");

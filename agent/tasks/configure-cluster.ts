@@ -12,8 +12,9 @@ import type { Executor } from "@/agent/tasks/task-context";
 import { writeAtomically } from "@/agent/write-atomically";
 import { isEncrypted } from "@/compiler/corosync-conf/encryption";
 import { clusterNameIn } from "@/compiler/corosync-conf/engine-name";
-import { leaveFeatures } from "@/features/agent";
+import { agentFeatures } from "@/features/agent";
 import type { TaskInput } from "@/protocol/agent-task";
+import { partsOf } from "@/protocol/feature-list";
 import { problemError } from "@/protocol/phrase";
 import { ProblemError } from "@/protocol/problem";
 
@@ -83,7 +84,7 @@ export const removeCluster: Executor<"cluster.remove"> = async ({ clusterName, s
     rm(paths.authkey, { force: true }),
     removeWitnessKeys(),
     leaveEndedEngine(),
-    ...leaveFeatures.map((leave) => leave(context.remainingMs())),
+    ...partsOf(agentFeatures, "leave").map((leave) => leave(context.remainingMs())),
     emptyDirectory(paths.cib),
     emptyDirectory(paths.policyEngine),
     emptyDirectory(paths.corosyncState),

@@ -1,7 +1,12 @@
+import type { Following } from "@/agent/feature-agent";
 import type { ClusterFollower } from "@/agent/tasks/cluster-follower";
 import type { Executor } from "@/agent/tasks/task-context";
 import { readCib } from "@/compiler/cib-model/read";
-import { clusterFollowers } from "@/features/agent";
+import { agentFeatures } from "@/features/agent";
+import { inKindOrder } from "@/protocol/application-kind";
+import { mergedParts } from "@/protocol/feature-list";
+
+const clusterFollowers = inKindOrder<Following>(mergedParts(agentFeatures, "followers"));
 
 export const followCluster: Executor<"cluster.follow"> = async (
   { node, nodes, configuration: xml },

@@ -1,13 +1,17 @@
 import { perObject } from "@/common/remember";
-import type { Claim } from "@/compiler/applications/claim";
+import type { Claim, FindClaims } from "@/compiler/applications/claim";
 import { followersOf, promotableParts } from "@/compiler/applications/promotable-parts";
 import { type GroupObject, groupsOf } from "@/compiler/editing/cluster-objects";
 import { relationsOf } from "@/compiler/editing/dependency-relations";
-import { claimFinders } from "@/features/compiler";
+import { compilerFeatures } from "@/features/compiler";
 import type { Application, Endpoint } from "@/protocol/application";
+import { inKindOrder } from "@/protocol/application-kind";
 import type { Definition } from "@/protocol/definition";
+import { mergedParts } from "@/protocol/feature-list";
 import { addressOfResource } from "@/protocol/resource-claims";
 import { proposedPort } from "@/protocol/service-port";
+
+const claimFinders = inKindOrder<FindClaims>(mergedParts(compilerFeatures, "claims"));
 
 /** An application as far as the definition tells. The state adds how its copies stand. */
 export type DefinedApplication = Omit<Application, "dataSets"> & { claims: Claim[] };

@@ -1,14 +1,9 @@
 import { z } from "zod";
 import { problemsOf, type Report, requireNone } from "@/compiler/field-problems";
-import {
-  featureDecisions,
-  type featureEdits,
-  type plannedDecisions,
-  protocolFeatures,
-} from "@/features/protocol";
-import type { ClusterPlan } from "@/protocol/cluster-plan";
-import type { Definition } from "@/protocol/definition";
-import type { Edit } from "@/protocol/edit";
+import { protocolFeatures } from "@/features/protocol";
+import type { ClusterPlan, plannedDecisions } from "@/protocol/cluster-plan";
+import { type Definition, featureDecisions } from "@/protocol/definition";
+import type { Edit, featureEdits } from "@/protocol/edit";
 import { partsOf } from "@/protocol/feature-list";
 
 /** The settings of features in a definition. */

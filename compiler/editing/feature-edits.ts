@@ -1,9 +1,11 @@
-import type { EditCheck, FeatureEdit } from "@/compiler/editing/feature-decisions";
-import { compilerFeatures, featureEditors } from "@/features/compiler";
+import type { EditCheck, FeatureEdit, FeatureEditors } from "@/compiler/editing/feature-decisions";
+import { compilerFeatures } from "@/features/compiler";
 import type { Definition } from "@/protocol/definition";
 import type { Edit } from "@/protocol/edit";
-import { partsOf } from "@/protocol/feature-list";
+import { mergedParts, partsOf } from "@/protocol/feature-list";
 import { englishOf } from "@/protocol/phrase";
+
+const featureEditors: FeatureEditors = mergedParts(compilerFeatures, "editors");
 
 export const isFeatureEdit = (edit: Edit): edit is FeatureEdit => edit.type in featureEditors;
 

@@ -2,9 +2,12 @@ import { pacemakersOwn } from "@/compiler/drift";
 import { groupProperties, resourceProperties } from "@/compiler/editing/apply-edit";
 import { clusterOptionsOf, fenceDevicesOf, groupsOf } from "@/compiler/editing/cluster-objects";
 import { fenceDeviceProperties } from "@/compiler/editing/fence-devices";
-import { groupFields } from "@/features/compiler";
+import { compilerFeatures } from "@/features/compiler";
 import type { PropertyChange } from "@/protocol/configuration-change";
 import type { Definition } from "@/protocol/definition";
+import { joinedParts } from "@/protocol/feature-list";
+
+const groupFields = joinedParts(compilerFeatures, "groupFields");
 
 type Kind = PropertyChange["kind"];
 interface Described {

@@ -1,6 +1,9 @@
-import { conflictFinders } from "@/features/compiler";
+import { compilerFeatures } from "@/features/compiler";
 import type { Definition } from "@/protocol/definition";
+import { joinedParts } from "@/protocol/feature-list";
 import type { Phrase } from "@/protocol/problem";
+
+const conflictFinders = joinedParts(compilerFeatures, "conflictFinders");
 
 /** Rules that contradict each other, each sentence once. */
 export const conflictsOf = (definition: Definition): Phrase[] => [

@@ -9,7 +9,7 @@ import { PAUSE_PREFIX } from "@/compiler/editing/make-constraints";
 import { valuesOf, withValue } from "@/compiler/editing/name-values";
 import { withConfiguration } from "@/compiler/editing/with-configuration";
 import { withoutFenceDevice } from "@/compiler/editing/without-fence-device";
-import { compilerFeatures, fencingDecisions } from "@/features/compiler";
+import { compilerFeatures } from "@/features/compiler";
 import type { Constraint } from "@/protocol/cib-model/constraints";
 import { isNative } from "@/protocol/cib-model/native-part";
 import type { Resource } from "@/protocol/cib-model/resources";
@@ -95,7 +95,7 @@ export function withFencingOf(now: Definition, wanted: Definition): Definition {
   const own = Object.entries(now.secretParameters).filter(([owner]) => ids.has(owner));
   return {
     ...kept,
-    ...merged(fencingDecisions.map((decisionsOf) => decisionsOf(now))),
+    ...merged(partsOf(compilerFeatures, "fencingDecisions").map((decisionsOf) => decisionsOf(now))),
     secretParameters: Object.fromEntries([...others, ...own]),
     configuration: {
       ...configuration,

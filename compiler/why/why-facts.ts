@@ -1,5 +1,5 @@
+import { isTemporaryConstraint } from "@/compiler/temporary-constraints";
 import type { Subject } from "@/compiler/why/subject";
-import { temporaryConstraints } from "@/features/protocol";
 import type { CibConfiguration } from "@/protocol/cib-model/cib";
 import { isInstanceOf } from "@/protocol/clone-instance";
 import type { ClusterState } from "@/protocol/console-state";
@@ -34,6 +34,6 @@ export const removalOf =
   ({ decided, cluster }: WhyFacts) =>
   (id: string): Remedy | null => {
     const isEssential = Object.values(cluster.applications).some(({ essentials }) => essentials.includes(id));
-    if (isEssential || temporaryConstraints.some((prefix) => id.startsWith(prefix))) return null;
+    if (isEssential || isTemporaryConstraint(id)) return null;
     return decided.has(id) ? { do: "remove-rule", id } : { do: "put-back" };
   };

@@ -3,8 +3,7 @@ import type { Place } from "@/components/place/place";
 import type { VerbAction, VerbId } from "@/components/verbs/verb";
 import { confirmed } from "@/components/verbs/verb-actions";
 import { draftOf } from "@/components/why/remedy-draft";
-import { featureRemedies, featureSettings } from "@/features/protocol";
-import type { AttentionRemedy } from "@/protocol/attention";
+import { type AttentionRemedy, featureRemedies, featureSettings } from "@/protocol/attention";
 import type { ClusterState } from "@/protocol/console-state";
 
 /** What a remedy's button does: the same as the command in the menus, where there is one. */

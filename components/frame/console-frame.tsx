@@ -35,7 +35,10 @@ import { TipHost } from "@/components/ui/tip-host";
 import { ContextMenuHost } from "@/components/verb-table/context-menu-host";
 import { verbTable } from "@/components/verb-table/verbs";
 import { VerbTableContext } from "@/components/verbs/verb-table-context";
-import { pageNotices } from "@/features/ui";
+import { uiFeatures } from "@/features/ui";
+import { mergedParts } from "@/protocol/feature-list";
+
+const pageNotices = mergedParts(uiFeatures, "pageNotices");
 
 /**
  * The window: menu bar, toolbar, tree, contents, status bar. Stays while its contents change. On narrow screens tree and

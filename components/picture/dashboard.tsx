@@ -18,15 +18,19 @@ import { Tooltip } from "@/components/ui/tooltip";
 import { openDialog } from "@/components/verbs/dialog-request";
 import { useRoleReason } from "@/components/verbs/use-role-reason";
 import { VerbButton } from "@/components/verbs/verb-button";
-import { dashboardHints } from "@/features/ui";
+import { uiFeatures } from "@/features/ui";
 import { type ConsoleState, serverName } from "@/protocol/console-state";
+import { mergedParts } from "@/protocol/feature-list";
 
 /** Only an empty console shows it. */
 const FirstJoinLine = dynamic(() =>
   import("@/components/servers/first-join-line").then((m) => m.FirstJoinLine),
 );
 
-const hints = Object.entries(dashboardHints).map(([name, load]) => ({ name, Hint: dynamic(load) }));
+const hints = Object.entries(mergedParts(uiFeatures, "dashboardHints")).map(([name, load]) => ({
+  name,
+  Hint: dynamic(load),
+}));
 
 /** Clusters on joined servers that the console does not manage yet. */
 function FoundClusters({ state }: { state: ConsoleState }) {

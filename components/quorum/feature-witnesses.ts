@@ -1,6 +1,9 @@
 import type { WitnessKind } from "@/components/quorum/witness-kind";
-import { witnessKinds } from "@/features/ui";
+import { uiFeatures } from "@/features/ui";
 import type { ClusterProperties } from "@/protocol/edit";
+import { mergedParts } from "@/protocol/feature-list";
+
+const witnessKinds = mergedParts(uiFeatures, "witnessKinds");
 
 type Name = keyof typeof witnessKinds;
 

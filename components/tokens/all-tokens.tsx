@@ -5,9 +5,13 @@ import { newTokenDialog } from "@/components/tokens/new-token-dialog";
 import { TokenList } from "@/components/tokens/token-list";
 import { Button } from "@/components/ui/button";
 import { openDialog } from "@/components/verbs/dialog-request";
-import { tokenHints } from "@/features/ui";
+import { uiFeatures } from "@/features/ui";
+import { mergedParts } from "@/protocol/feature-list";
 
-const hints = Object.entries(tokenHints).map(([name, load]) => ({ name, Hint: dynamic(load) }));
+const hints = Object.entries(mergedParts(uiFeatures, "tokenHints")).map(([name, load]) => ({
+  name,
+  Hint: dynamic(load),
+}));
 
 /** For owners: every token by which a program comes in, and new ones for services. */
 export function AllTokens() {

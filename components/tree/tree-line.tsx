@@ -21,7 +21,8 @@ import type { PlaceState } from "@/components/state/place-state";
 import { StateDot } from "@/components/state/state-dot";
 import type { TreeItem } from "@/components/tree/tree-items";
 import { classNames } from "@/components/ui/class-names";
-import { pageIcons } from "@/features/ui";
+import { uiFeatures } from "@/features/ui";
+import { mergedParts } from "@/protocol/feature-list";
 
 export const LINE_HEIGHT = 24;
 /** For touch screens. */
@@ -36,7 +37,7 @@ const icons: Partial<Record<Place["kind"], LucideIcon>> = {
   "fence-device": PlugZap,
   "resource-types": Cog,
   audit: ScrollText,
-  ...pageIcons,
+  ...mergedParts(uiFeatures, "pageIcons"),
 };
 
 /** One line of the tree, at its height among all lines. A click selects it; the arrow or a double click folds it. */

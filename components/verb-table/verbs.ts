@@ -7,7 +7,10 @@ import { pageVerbs } from "@/components/verb-table/page-verbs";
 import { settingsVerbs } from "@/components/verb-table/settings-verbs";
 import { viewVerbs } from "@/components/verb-table/view-verbs";
 import type { Verb } from "@/components/verbs/verb";
-import { featureVerbs } from "@/features/ui";
+import { uiFeatures } from "@/features/ui";
+import { joinedParts } from "@/protocol/feature-list";
+
+const featureVerbs: readonly Verb[] = joinedParts(uiFeatures, "verbs");
 
 /** Every verb. Submenus and the palette list them in this order. */
 export const verbTable: readonly Verb[] = [

@@ -1,6 +1,8 @@
 import type { WizardQuestion } from "@/components/wizard/wizard-question";
-import { uiFeatures, wizardQuestions } from "@/features/ui";
+import { uiFeatures } from "@/features/ui";
 import { mergedParts } from "@/protocol/feature-list";
+
+const wizardQuestions = mergedParts(uiFeatures, "wizardQuestions");
 
 type Questions = {
   [Name in keyof typeof wizardQuestions]: Awaited<ReturnType<(typeof wizardQuestions)[Name]>>;

@@ -1,4 +1,4 @@
-import { featureAttention } from "@/features/protocol";
+import { featureAttention } from "@/protocol/attention";
 import type { Situation, Trouble } from "@/server/attention/situation";
 
 const consequences: readonly Trouble["kind"][] = ["group-down", "group-partial", "group-no-standby"];

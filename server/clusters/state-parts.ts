@@ -1,6 +1,5 @@
-import type { featureStates } from "@/features/protocol";
 import type { DataSet } from "@/protocol/application";
-import type { ClusterState } from "@/protocol/console-state";
+import type { ClusterState, featureStates } from "@/protocol/console-state";
 import type { DataGap } from "@/protocol/data-gap";
 import type { Definition } from "@/protocol/definition";
 import type { Phrase } from "@/protocol/problem";

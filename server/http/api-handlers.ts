@@ -15,7 +15,8 @@ import { requireDataSafe } from "@/compiler/safety/check-data";
 import { goBack } from "@/compiler/safety/go-back";
 import { withNewSecretsMasked, withSecrets } from "@/compiler/secret-values";
 import { simulatedConfiguration } from "@/compiler/simulated-configuration";
-import { featureHandlers } from "@/features/server";
+import { serverFeatures } from "@/features/server";
+import { merged, partsOf } from "@/protocol/feature-list";
 import { ProblemError } from "@/protocol/problem";
 import { surroundingsOf } from "@/protocol/surroundings";
 import { visibleState } from "@/server/access/visible-state";
@@ -41,6 +42,9 @@ import { readEvents, readRevisions } from "@/server/http/stored-records";
 import { tokenHandlers } from "@/server/http/token-handlers";
 import { refuseUnsafeEdits, warningsOf } from "@/server/operations/checks/refuse-unsafe";
 import { cancelHandler } from "@/server/operations/engine/cancel-handler";
+
+const featureHandlers = (parts: FeatureParts) =>
+  merged(partsOf(serverFeatures, "handlers").map((handlers) => handlers(parts)));
 
 /** What each endpoint of protocol/api.ts does. All but the open ones run only for who may do it (api-routes.ts). */
 export function createHandlers(parts: FeatureParts): Handlers {
