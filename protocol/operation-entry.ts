@@ -26,7 +26,7 @@ export interface OperationEntry<Request extends RequestSchema> {
   /**
    * How to do the same without the console.
    * - `change`: pcs and crm commands, from the difference between the definitions before and after.
-   * - a function: one line of another program, built with `sh`. Its comment says where it runs.
+   * - a function: one line of another program (protocol/shell-line.ts). Its comment says where it runs.
    */
   commands: "change" | NoCommands | ((request: z.output<Request>) => string);
 }

@@ -2,5 +2,5 @@ import type { FeatureUi } from "@/components/feature-ui";
 import { definitionFileVerbs } from "@/features/definition-file/ui/definition-file-verbs";
 
 export const definitionFileUi = {
-verbs: definitionFileVerbs,
+  verbs: definitionFileVerbs,
 } as const satisfies FeatureUi;

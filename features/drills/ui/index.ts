@@ -1,7 +1,9 @@
-import type { FeatureUi } from "@/components/feature-ui";
 import { Siren } from "lucide-react";
+import type { FeatureUi } from "@/components/feature-ui";
 import { drillVerbs } from "@/features/drills/ui/drill-verbs";
 
 export const drillUi = {
-verbs: drillVerbs, pages: { drills: () => import("@/features/drills/ui/drills-page").then((m) => m.DrillsPage) }, pageIcons: { drills: Siren },
+  verbs: drillVerbs,
+  pages: { drills: () => import("@/features/drills/ui/drills-page").then((m) => m.DrillsPage) },
+  pageIcons: { drills: Siren },
 } as const satisfies FeatureUi;

@@ -2,5 +2,6 @@ import type { FeatureUi } from "@/components/feature-ui";
 import { retentionVerbs } from "@/features/retention/ui/retention-verbs";
 
 export const retentionUi = {
-verbs: retentionVerbs, pages: { retention: () => import("@/features/retention/ui/retention-page").then((m) => m.RetentionPage) }
+  verbs: retentionVerbs,
+  pages: { retention: () => import("@/features/retention/ui/retention-page").then((m) => m.RetentionPage) },
 } as const satisfies FeatureUi;

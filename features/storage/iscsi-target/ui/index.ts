@@ -2,5 +2,5 @@ import type { FeatureUi } from "@/components/feature-ui";
 import { targetVerbs } from "@/features/storage/iscsi-target/ui/iscsi-target-verbs";
 
 export const targetUi = {
-verbs: targetVerbs,
+  verbs: targetVerbs,
 } as const satisfies FeatureUi;

@@ -2,5 +2,5 @@ import type { FeatureUi } from "@/components/feature-ui";
 import { remoteSiteVerbs } from "@/features/storage/remote-site/ui/remote-site-verbs";
 
 export const remoteSiteUi = {
-verbs: remoteSiteVerbs,
+  verbs: remoteSiteVerbs,
 } as const satisfies FeatureUi;

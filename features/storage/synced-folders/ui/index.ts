@@ -2,5 +2,5 @@ import type { FeatureUi } from "@/components/feature-ui";
 import { folderVerbs } from "@/features/storage/synced-folders/ui/folder-verbs";
 
 export const folderUi = {
-verbs: folderVerbs,
+  verbs: folderVerbs,
 } as const satisfies FeatureUi;
