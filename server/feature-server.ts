@@ -10,7 +10,7 @@ import type { PublishReport } from "@/server/live/published-report";
 import type { FeatureLifecycle } from "@/server/operations/engine/commander";
 import type { NodeSettings } from "@/server/operations/engine/node-settings";
 import type { FeatureOperationKinds } from "@/server/operations/engine/operation-kind";
-import type { Schedules } from "@/server/operations/orphaned-schedules";
+import type { Schedules } from "@/server/schedule/withdrawn-rights";
 import type { Ending } from "@/server/shut-down";
 
 /** What a feature adds to the console. Declare it `as const satisfies FeatureServer`. */

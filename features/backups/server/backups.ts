@@ -1,6 +1,6 @@
 import type { BackupPlan, WrittenPlan } from "@/features/backups/protocol";
 import type { BackupSecrets } from "@/features/backups/protocol-places";
-import { BackupSchedule } from "@/features/backups/server/backup-schedule";
+import { BackupSchedule } from "@/features/backups/server/backup-runner";
 import { BackupStore } from "@/features/backups/server/backup-store";
 import { nextDue } from "@/features/backups/server/due";
 import { openPlace } from "@/features/backups/server/places/open-place";

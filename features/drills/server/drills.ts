@@ -10,7 +10,7 @@ import { runDrill } from "@/features/drills/server/run-drill";
 import type { ReadFailoverCosts } from "@/features/failover-cost/protocol";
 import type { FeatureOperationParts, FeatureParts } from "@/server/feature-parts";
 import type { ExecutorParts, OperationKinds } from "@/server/operations/engine/operation-kind";
-import type { Schedules } from "@/server/operations/orphaned-schedules";
+import type { Schedules } from "@/server/schedule/withdrawn-rights";
 import type { Ending } from "@/server/shut-down";
 
 /** The operation `drill.run`. */

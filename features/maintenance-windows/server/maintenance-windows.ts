@@ -8,8 +8,8 @@ import { type FeatureParts, oncePerConsole } from "@/server/feature-parts";
 import type { Handlers } from "@/server/http/api-routes";
 import { pageOf } from "@/server/http/list-page";
 import { requireInPerson } from "@/server/identity/caller-guard";
-import type { Schedules } from "@/server/operations/orphaned-schedules";
 import { repeat } from "@/server/repeat";
+import type { Schedules } from "@/server/schedule/withdrawn-rights";
 import type { Ending } from "@/server/shut-down";
 
 const storeOf = oncePerConsole(({ database }) => new WindowStore(database));

@@ -1,5 +1,5 @@
 import type { FeatureParts } from "@/server/feature-parts";
-import type { Schedules } from "@/server/operations/orphaned-schedules";
+import type { Schedules } from "@/server/schedule/withdrawn-rights";
 
 export const plannedUpdates = ({ database: { prisma } }: FeatureParts): Schedules => ({
   kind: "updates",

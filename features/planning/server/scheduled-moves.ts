@@ -9,8 +9,8 @@ import type { DeleteWithCluster } from "@/server/clusters/definition-store";
 import { withClusterLock } from "@/server/clusters/with-cluster-lock";
 import type { FeatureParts } from "@/server/feature-parts";
 import type { Handlers } from "@/server/http/api-routes";
-import type { Schedules } from "@/server/operations/orphaned-schedules";
 import { repeat } from "@/server/repeat";
+import type { Schedules } from "@/server/schedule/withdrawn-rights";
 import type { Ending } from "@/server/shut-down";
 
 const MOST_PLANNED = 100;
