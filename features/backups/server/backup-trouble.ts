@@ -1,8 +1,9 @@
 import type { Backup, BackupPlan } from "@/features/backups/protocol";
-import { lastDue, notAhead } from "@/features/backups/server/due";
+import { notAhead } from "@/features/backups/server/due";
 import type { Attention } from "@/protocol/attention";
 import { phrase } from "@/protocol/phrase";
 import type { Phrase } from "@/protocol/problem";
+import { lastDaily } from "@/server/schedule/calendar";
 
 /** Longer than a large backup takes. */
 const OVERDUE_AFTER = 2 * 3600_000;
@@ -22,7 +23,7 @@ export function backupTrouble(
     return [
       trouble(phrase("attention.backup-failed"), newest.problem ? [newest.problem] : [], oldest.endedAt),
     ];
-  const due = lastDue(plan.time, now);
+  const due = lastDaily(plan.time, now);
   const isOverdue =
     now - due > OVERDUE_AFTER &&
     (due > plan.changedAt || plan.changedAt > now) &&

@@ -2,7 +2,6 @@ import type { BackupPlan, WrittenPlan } from "@/features/backups/protocol";
 import type { BackupSecrets } from "@/features/backups/protocol-places";
 import { BackupSchedule } from "@/features/backups/server/backup-runner";
 import { BackupStore } from "@/features/backups/server/backup-store";
-import { nextDue } from "@/features/backups/server/due";
 import { openPlace } from "@/features/backups/server/places/open-place";
 import { PlanStore } from "@/features/backups/server/plan-store";
 import { type FieldCode, problemError } from "@/protocol/phrase";
@@ -10,6 +9,7 @@ import { ProblemError } from "@/protocol/problem";
 import { Refusal } from "@/server/backup/refusal";
 import type { FeatureParts } from "@/server/feature-parts";
 import type { Handlers } from "@/server/http/api-routes";
+import { nextDaily } from "@/server/schedule/calendar";
 import type { Ending } from "@/server/shut-down";
 
 /** The handlers of features/backups/protocol.ts. */
@@ -26,7 +26,7 @@ export function backupHandlers({
         backups.lastGood(),
         backups.list(query),
       ]);
-      const nextAt = plan?.enabled ? nextDue(plan.time, Date.now()) : null;
+      const nextAt = plan?.enabled ? nextDaily(plan.time, Date.now()) : null;
       return { plan, nextAt, lastGood, backups: list };
     },
     async startBackup({ by }) {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { Backup } from "@/features/backups/protocol";
 import { backupTrouble } from "@/features/backups/server/backup-trouble";
-import { isDue, lastDue, nextDue, notAhead } from "@/features/backups/server/due";
+import { isDue, notAhead } from "@/features/backups/server/due";
 
 const HOUR = 3600_000;
 const at = (day: number, hour: number, minute = 0) => new Date(2026, 5, day, hour, minute).getTime();
@@ -21,12 +21,6 @@ const backup = (requestedAt: number, state: Backup["state"], endedAt: number | n
   }) satisfies Backup;
 
 describe("a daily backup", () => {
-  it("is due at its time by the machine's clock", () => {
-    expect(lastDue("03:00", at(5, 2, 59))).toBe(at(4, 3));
-    expect(lastDue("03:00", at(5, 3))).toBe(at(5, 3));
-    expect(nextDue("03:00", at(5, 3))).toBe(at(6, 3));
-  });
-
   it("is made once a day, and late if the console was off", () => {
     expect(isDue(plan, undefined, at(1, 23))).toBe(false);
     expect(isDue(plan, undefined, at(2, 3))).toBe(true);

@@ -2,6 +2,7 @@ import { randomUUID } from "node:crypto";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { withMember } from "@/compiler/editing/edit-groups";
 import { triedDefinition } from "@/compiler/editing/testing/bad-edits";
+import { DrillStore } from "@/features/drills/server/drill-store";
 import type { AuditEntry } from "@/protocol/audit";
 import { operationRequestSchema } from "@/protocol/operation";
 import { triedDrill } from "@/server/testing/bad-requests";
@@ -72,6 +73,18 @@ describe("a drill that is scheduled", { timeout: 60_000 }, () => {
     const refused = (await drillsInAudit()).find(({ outcome }) => outcome === "refused");
     expect(refused).toMatchObject({ user: "leaver", problem: "access.refused-cluster", clusterId });
     expect(await asked()).toBe(1);
+  });
+
+  it("returns to the 31st after a shorter month", async () => {
+    const { database } = tested.parts;
+    const store = new DrillStore(database);
+    const on = (day: string) => new Date(`2099-${day}T03:00`);
+    const row = { id: randomUUID(), operationId: randomUUID(), clusterId, plan, by: "admin", every: "month" };
+    await database.prisma.drillSchedule.create({ data: { ...row, at: on("01-31") } });
+    for (const now of [on("01-31").getTime(), on("02-28").getTime()])
+      for (const due of await store.due(now)) await store.advance(due, now);
+    expect((await store.schedules(clusterId)).map(({ at }) => new Date(at))).toEqual([on("03-31")]);
+    await store.remove(clusterId, row.id);
   });
 
   it("is refused beyond 100, also among simultaneous requests", async () => {

@@ -11,7 +11,7 @@ const EVERY_MS = 2000;
  * drill that is too late by then is refused when it starts, so it appears in the history. Returns the function that ends this.
  */
 export function keepDrillSchedule(
-  drills: Pick<DrillStore, "due" | "asked">,
+  drills: Pick<DrillStore, "due" | "advance">,
   ask: FeatureParts["requestFor"],
   log: Log,
 ): () => void {
@@ -29,7 +29,7 @@ export function keepDrillSchedule(
           // The user has lost the right, or the plan's objects are gone. The audit has the refusal.
           log.warn({ err: thrown, schedule: due.id }, "a scheduled drill was refused");
         }
-        await drills.asked(due, Date.now());
+        await drills.advance(due, Date.now());
       }
     } catch (error) {
       log.debug({ error }, "the drills that are due could not be read");

@@ -8,7 +8,6 @@ import {
   drillPlanSchema,
   drillScheduleSchema,
 } from "@/features/drills/protocol";
-import { nextTime } from "@/features/drills/server/next-time";
 import type { Operation } from "@/protocol/operation";
 import { problemError } from "@/protocol/phrase";
 import type { DeleteWithCluster } from "@/server/clusters/definition-store";
@@ -17,6 +16,7 @@ import type { Database } from "@/server/database/database";
 import type { Prisma } from "@/server/database/generated/client";
 import { type PageQuery, unknownCursor } from "@/server/http/list-page";
 import { operationOf } from "@/server/operations/engine/operation-rows";
+import { nextRepetition } from "@/server/schedule/calendar";
 
 /** Of a page without a limit. */
 const LISTED = 200;
@@ -26,6 +26,7 @@ export interface DueDrill extends DrillSchedule {
   clusterId: string;
   confirmName: string | null;
   operationId: string;
+  firstAt: Date;
 }
 
 /** Drills and schedules in the database. */
@@ -114,20 +115,20 @@ export class DrillStore {
     return rows.flatMap((row) => {
       const schedule = scheduleOf(row);
       const { clusterId, confirmName, operationId } = row;
-      return schedule ? [{ ...schedule, clusterId, confirmName, operationId }] : [];
+      return schedule
+        ? [{ ...schedule, clusterId, confirmName, operationId, firstAt: row.firstAt ?? row.at }]
+        : [];
     });
   }
 
-  /** Deletes the schedule after its drill was requested, or moves it to its next time. */
-  async asked({ id, at, every }: DrillSchedule, now: number): Promise<void> {
-    const next = nextTime(at, every, now);
+  /** Moves the schedule to its next time, or deletes it if it has none. */
+  async advance({ id, firstAt, every }: DueDrill, now: number): Promise<void> {
     const { drillSchedule } = this.database.prisma;
-    if (next === null) await drillSchedule.deleteMany({ where: { id } });
-    else
-      await drillSchedule.updateMany({
-        where: { id },
-        data: { at: new Date(next), operationId: randomUUID() },
-      });
+    if (every === "once") await drillSchedule.deleteMany({ where: { id } });
+    else {
+      const at = new Date(nextRepetition(firstAt.getTime(), every, now));
+      await drillSchedule.updateMany({ where: { id }, data: { at, firstAt, operationId: randomUUID() } });
+    }
   }
 }
 
