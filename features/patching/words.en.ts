@@ -29,7 +29,7 @@ export const patching = {
     title: "Schedule updates of {cluster}",
     action: "Schedule",
     intro:
-      "The servers are updated automatically in a maintenance window. No notifications about risks are sent during this time. If the window ends while a server is being updated, that server is finished, and no other server is started.",
+      "The servers are updated automatically during this update period. No notifications about risks are sent while they are updated. If the period ends while a server is being updated, that server is finished, and no other server is started.",
     from: "From",
     hours: "Hours",
     past: "Enter a time in the future.",
@@ -73,7 +73,7 @@ export const patchingPhrases = {
   "patching.stays-unhealthy":
     "The cluster is still not healthy {minutes} minutes after {node} came back, so {node} is drained again. Repair what the cluster's page shows, then resume {node}.",
   "patching.window-over":
-    "The maintenance window is over, so no further server is updated. Schedule a longer one, or update the remaining servers by hand.",
+    "The update period is over, so no further server is updated. Schedule a longer one, or update the remaining servers by hand.",
   "patching.result": "finished: {finished}; not finished: {left}",
   "step.patching-result": "Servers",
   "step.list-updates": "Look for updates on {node}",

@@ -36,7 +36,7 @@ const patching: typeof en = {
     title: "安排 {cluster} 的更新",
     action: "安排",
     intro:
-      "服务器将在维护窗口内自动更新，期间不发送风险通知。时段结束时，已开始的服务器会继续完成，不再开始下一台。",
+      "服务器将在此更新时段内自动更新，更新期间不发送风险通知。时段结束时，已开始的服务器会继续完成，不再开始下一台。",
     from: "开始时间",
     hours: "时长（小时）",
     past: "请输入将来的时间。",
@@ -70,7 +70,7 @@ const patchingPhrases: Record<keyof typeof enPhrases, string> = {
     "{minutes} 分钟后 {node} 仍未重新加入群集。它保持排空状态，其组在其他节点上运行。请在该节点上查看 `journalctl -u corosync -u pacemaker`。",
   "patching.stays-unhealthy":
     "{node} 恢复 {minutes} 分钟后群集仍不正常，因此已再次排空 {node}。请先解决群集页面上显示的问题，然后恢复 {node}。",
-  "patching.window-over": "维护窗口已结束，不再更新其他服务器。请安排更长的时段，或手动更新其余服务器。",
+  "patching.window-over": "更新时段已结束，不再更新其他服务器。请安排更长的时段，或手动更新其余服务器。",
   "patching.result": "已完成：{finished}；未完成：{left}",
   "step.patching-result": "服务器",
   "step.list-updates": "检查 {node} 的更新",

@@ -27,7 +27,7 @@ function tonight(): number {
   return at.getTime();
 }
 
-/** Schedules updates for a maintenance window, and shows the scheduled one. */
+/** Schedules updates for an update period, and shows the scheduled one. */
 export function ScheduleUpdates({ clusterId }: { clusterId: string }) {
   const t = useTranslations("patching.schedule");
   const cancel = useTranslations("dialogs")("cancel");
