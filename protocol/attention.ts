@@ -38,6 +38,7 @@ const platformKinds = [
   "agent-not-understood",
   "console-certificate",
   "drift",
+  "schedule-failed",
   "schedules-dropped",
   "failover",
 ] as const;

@@ -11,6 +11,7 @@ export const auditActions = [
   "emergency.start",
   "run.approve-maintenance",
   "schedule.drop",
+  "schedule.fail",
   "audit.throttle",
   "session.sign-in",
   "session.provider-sign-in",

@@ -73,7 +73,7 @@ import { operationKinds } from "@/server/operations/engine/operation-kinds";
 import { createOperations } from "@/server/operations/engine/operations";
 import { audited, requestFor } from "@/server/operations/request-for";
 import { repeat } from "@/server/repeat";
-import { dropOrphanedSchedules } from "@/server/schedule/withdrawn-rights";
+import { startScheduler } from "@/server/schedule/scheduler";
 import type { Ending } from "@/server/shut-down";
 import { checkSettings, portsOf } from "@/server/start/check-settings";
 import { claimDataDirectory } from "@/server/start/data-directory";
@@ -301,8 +301,8 @@ export async function startConsole(
   toEnd(...startCatchUp({ ...parts, executorParts: clusterParts }, operationEnds));
   for (const start of partsOf(serverFeatures, "start"))
     for (const ending of await start(parts)) toEnd(...ending);
-  const schedules = partsOf(serverFeatures, "schedules").map((schedulesOf) => schedulesOf(parts));
-  toEnd(...(await dropOrphanedSchedules(parts, schedules)));
+  const schedules = partsOf(serverFeatures, "schedule").map((scheduleOf) => scheduleOf(parts));
+  toEnd(...(await startScheduler(parts, schedules)));
   const screens = options.screens ? await createScreens(config, options.root) : noScreens;
   toEnd("screens", () => screens.close());
   const routes = createApiRoutes(

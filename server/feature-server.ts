@@ -10,7 +10,7 @@ import type { PublishReport } from "@/server/live/published-report";
 import type { FeatureLifecycle } from "@/server/operations/engine/commander";
 import type { NodeSettings } from "@/server/operations/engine/node-settings";
 import type { FeatureOperationKinds } from "@/server/operations/engine/operation-kind";
-import type { Schedules } from "@/server/schedule/withdrawn-rights";
+import type { Schedule } from "@/server/schedule/schedule";
 import type { Ending } from "@/server/shut-down";
 
 /** What a feature adds to the console. Declare it `as const satisfies FeatureServer`. */
@@ -20,8 +20,8 @@ export interface FeatureServer {
   operations?(parts: FeatureOperationParts): Partial<FeatureOperationKinds>;
   /** Starts what it does by itself, and returns how that ends. */
   start?(parts: FeatureParts): Ending[] | Promise<Ending[]>;
-  /** Planned work, which is dropped when its creator loses the role. */
-  schedules?(parts: FeatureParts): Schedules;
+  /** Its timed work, which the scheduler runs. */
+  schedule?(parts: FeatureParts): Schedule;
   /** Its parts of a cluster's state. */
   states?: Partial<FeatureConclusions["states"]>;
   troubles?: readonly FindTrouble[];

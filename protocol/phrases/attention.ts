@@ -80,6 +80,13 @@ export const attention = {
   "attention.dropped-drills": "Scheduled drills of {by}: {count}",
   "attention.dropped-moves": "Scheduled moves of {by}: {count}",
   "attention.dropped-updates": "Scheduled updates of {by}: {count}",
+  "attention.not-run-windows": "The maintenance window of {by} did not put the cluster in maintenance.",
+  "attention.not-run-drills": "A drill that {by} scheduled was skipped or failed.",
+  "attention.not-run-moves": "A move of {subject} that {by} scheduled was skipped.",
+  "attention.not-run-updates": "The updates that {by} scheduled were skipped or did not finish.",
+  "schedule.busy": "Another change was still running at the latest start time.",
+  "schedule.unreachable": "The console could not reach the cluster at the latest start time.",
+  "schedule.late": "The latest start time passed, for example because the console or its database was down.",
   "attention.drift": "Other tools changed the configuration of this cluster (changes: {count}).",
   "attention.maintenance":
     "{name} is in maintenance: the cluster does not monitor it, and nothing fails over.",

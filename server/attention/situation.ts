@@ -19,8 +19,8 @@ export interface Situation {
 
 /** An item without its id and acknowledgement. */
 export type Trouble = Omit<Attention, "id" | "acknowledged"> & {
-  /** Only for failovers: part of the id, as one node may have several. */
-  incident?: number;
+  /** Replaces the object's name in the id, where one object may have several items of a kind. */
+  incident?: number | string;
 };
 
 /** Finds every trouble of one kind. */

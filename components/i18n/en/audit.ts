@@ -60,6 +60,7 @@ export const audit = {
     "run/read": "Read from the nodes (recorded once an hour)",
     "run/approve-maintenance": "Approve the cloud provider's maintenance of a node",
     "schedule/drop": "Remove schedules of a user without the role",
+    "schedule/fail": "Scheduled work was skipped or failed",
     "audit/throttle": "Too many refusals: no more are recorded for up to a minute",
     "attention/acknowledge": "Acknowledge a problem",
     "attention/withdraw-acknowledgement": "Withdraw an acknowledgement",

@@ -57,6 +57,7 @@ export const audit: typeof en = {
     "run/read": "从节点读取（每小时记录一次）",
     "run/approve-maintenance": "批准云厂商对节点的维护",
     "schedule/drop": "移除已无权限用户的计划任务",
+    "schedule/fail": "计划任务被跳过或失败",
     "audit/throttle": "被拒绝的请求过多：最多一分钟内不再记录",
     "attention/acknowledge": "将问题标为已确认",
     "attention/withdraw-acknowledgement": "撤回确认",

@@ -2,7 +2,6 @@ import type { BackupPlan } from "@/features/backups/protocol";
 import type { BackupPlace, BackupSecrets } from "@/features/backups/protocol-places";
 import type { BackupStore, StoredFile } from "@/features/backups/server/backup-store";
 import { backupTrouble } from "@/features/backups/server/backup-trouble";
-import { isDue, notAhead } from "@/features/backups/server/due";
 import { openPlace } from "@/features/backups/server/places/open-place";
 import type { PlanStore } from "@/features/backups/server/plan-store";
 import { phrase } from "@/protocol/phrase";
@@ -14,13 +13,10 @@ import { writeBackup } from "@/server/backup/write-backup";
 import { PRISMA_LOCK } from "@/server/database/migrations";
 import type { FeatureParts } from "@/server/feature-parts";
 
-const LOOK_EVERY = 2000;
+type Parts = Pick<FeatureParts, "live" | "log" | "version" | "data">;
 
-type Parts = Pick<FeatureParts, "database" | "live" | "log" | "version" | "data">;
-
-/** Makes the backups that are due or requested, one at a time, and reports what is wrong with them. */
-export class BackupSchedule {
-  readonly #timer: NodeJS.Timeout;
+/** Makes the backups that were requested, one at a time, and reports what is wrong with them. */
+export class BackupRunner {
   readonly #ending = new AbortController();
   #look: Promise<void> | null = null;
   #backup: Promise<void> | null = null;
@@ -29,20 +25,17 @@ export class BackupSchedule {
     private readonly parts: Parts,
     private readonly plans: PlanStore,
     private readonly backups: BackupStore,
-  ) {
-    this.#timer = setInterval(() => this.#tick(), LOOK_EVERY);
-  }
+  ) {}
 
   async close(): Promise<void> {
-    clearInterval(this.#timer);
     this.#ending.abort();
     await Promise.all([this.#look, this.#backup]);
   }
 
-  #tick(): void {
-    if (this.parts.database.state === "down") return;
+  /** Returns at once: a store may take minutes to answer. */
+  wake(): void {
     this.#look ??= this.#lookOnce()
-      .catch((error) => this.parts.log.warn({ err: error }, "the backups' schedule could not be read"))
+      .catch((error) => this.parts.log.warn({ err: error }, "the list of backups could not be read"))
       .finally(() => {
         this.#look = null;
       });
@@ -55,9 +48,6 @@ export class BackupSchedule {
     const known = await this.backups.list();
     this.#publish(backupTrouble(plan, known, Date.now()));
     if (this.#backup) return;
-    const now = Date.now();
-    const scheduled = notAhead(known, now).find(({ by }) => by === null);
-    if (isDue(plan, scheduled, now)) await this.backups.request(plan.place, null);
     const [next] = await this.backups.inState("waiting");
     if (!next) return;
     this.#backup = this.#run(next, plan)

@@ -1,15 +1,17 @@
 import type { BackupPlan, WrittenPlan } from "@/features/backups/protocol";
 import type { BackupSecrets } from "@/features/backups/protocol-places";
-import { BackupSchedule } from "@/features/backups/server/backup-runner";
+import { BackupRunner } from "@/features/backups/server/backup-runner";
 import { BackupStore } from "@/features/backups/server/backup-store";
+import { isDue, notAhead } from "@/features/backups/server/due";
 import { openPlace } from "@/features/backups/server/places/open-place";
 import { PlanStore } from "@/features/backups/server/plan-store";
 import { type FieldCode, problemError } from "@/protocol/phrase";
 import { ProblemError } from "@/protocol/problem";
 import { Refusal } from "@/server/backup/refusal";
-import type { FeatureParts } from "@/server/feature-parts";
+import { type FeatureParts, oncePerConsole } from "@/server/feature-parts";
 import type { Handlers } from "@/server/http/api-routes";
 import { nextDaily } from "@/server/schedule/calendar";
+import type { Schedule } from "@/server/schedule/schedule";
 import type { Ending } from "@/server/shut-down";
 
 /** The handlers of features/backups/protocol.ts. */
@@ -44,11 +46,26 @@ export function backupHandlers({
   };
 }
 
-/** Makes backups until it is ended. */
-export function startBackups(parts: FeatureParts): Ending[] {
-  const { database, secretsKey } = parts;
-  const schedule = new BackupSchedule(parts, new PlanStore(database, secretsKey), new BackupStore(database));
-  return [["backups", () => schedule.close()]];
+const runnerOf = oncePerConsole(
+  (parts) =>
+    new BackupRunner(parts, new PlanStore(parts.database, parts.secretsKey), new BackupStore(parts.database)),
+);
+
+export const startBackups = (parts: FeatureParts): Ending[] => [["backups", () => runnerOf(parts).close()]];
+
+export function backupSchedule(parts: FeatureParts): Schedule {
+  const [plans, backups] = [new PlanStore(parts.database, parts.secretsKey), new BackupStore(parts.database)];
+  return {
+    async duties(now) {
+      const plan = await plans.read();
+      if (!plan) return [];
+      const known = await backups.list();
+      const last = notAhead(known, now).find(({ by }) => by === null);
+      if (known.some(({ endedAt }) => endedAt === null) || !isDue(plan, last, now)) return [];
+      return [{ clusterId: null, start: () => backups.request(plan.place, null) }];
+    },
+    follow: () => runnerOf(parts).wake(),
+  };
 }
 
 /** Secrets that are not given stay, but the store's key only for the same store. @throws ProblemError */

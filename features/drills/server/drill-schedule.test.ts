@@ -8,11 +8,13 @@ import { operationRequestSchema } from "@/protocol/operation";
 import { triedDrill } from "@/server/testing/bad-requests";
 import { ConsoleUnderTest, eventually } from "@/server/testing/console-under-test";
 import { joinedCluster } from "@/server/testing/joined-cluster";
+import { standInNodes } from "@/server/testing/stand-in-nodes";
 
 describe("a drill that is scheduled", { timeout: 60_000 }, () => {
   let tested: ConsoleUnderTest;
   let owner: string;
   let clusterId: string;
+  let nodes: Awaited<ReturnType<typeof standInNodes>>;
   beforeAll(async () => {
     tested = await ConsoleUnderTest.start();
     owner = await tested.signIn();
@@ -28,9 +30,14 @@ describe("a drill that is scheduled", { timeout: 60_000 }, () => {
     });
     const placed = withMember(triedDefinition(), "Web", address("Place", "192.0.2.80"));
     const definition = withMember(placed, "Web", address("Local", "127.0.0.1"));
-    ({ clusterId } = await joinedCluster(tested, owner, { definition }));
+    const joined = await joinedCluster(tested, owner, { definition });
+    clusterId = joined.clusterId;
+    nodes = await standInNodes(tested, joined, {}, {});
   }, 60_000);
-  afterAll(() => tested?.stop());
+  afterAll(() => {
+    nodes?.close();
+    return tested?.stop();
+  });
 
   const plan = { ...triedDrill, failure: { kind: "service-killed", resource: "Server" } };
   const schedule = async (cookie: string, inMs = 1500) => {

@@ -1,42 +1,32 @@
-import type { DrillStore } from "@/features/drills/server/drill-store";
-import { toProblem } from "@/protocol/problem";
+import { DrillStore } from "@/features/drills/server/drill-store";
+import { MISSED_AFTER_MS } from "@/features/drills/server/run-drill";
 import type { FeatureParts } from "@/server/feature-parts";
-import type { Log } from "@/server/log";
-import { isTemporary } from "@/server/operations/request-for";
+import type { DueWork, Schedule } from "@/server/schedule/schedule";
 
-const EVERY_MS = 2000;
-
-/**
- * Requests each drill when it is due, with the rights of the user who scheduled it. Retries while another change runs. A
- * drill that is too late by then is refused when it starts, so it appears in the history. Returns the function that ends this.
- */
-export function keepDrillSchedule(
-  drills: Pick<DrillStore, "due" | "advance">,
-  ask: FeatureParts["requestFor"],
-  log: Log,
-): () => void {
-  let busy = false;
-  const look = async () => {
-    if (busy) return;
-    busy = true;
-    try {
-      for (const due of await drills.due(Date.now())) {
-        const { operationId: id, clusterId, plan, confirmName, at, by } = due;
-        try {
-          await ask({ id, type: "drill.run", clusterId, plan, confirmName, scheduledAt: at }, by);
-        } catch (thrown) {
-          if (isTemporary(toProblem(thrown).code)) continue;
-          // The user has lost the right, or the plan's objects are gone. The audit has the refusal.
-          log.warn({ err: thrown, schedule: due.id }, "a scheduled drill was refused");
-        }
-        await drills.advance(due, Date.now());
-      }
-    } catch (error) {
-      log.debug({ error }, "the drills that are due could not be read");
-    } finally {
-      busy = false;
-    }
+export function drillSchedule({ database }: FeatureParts): Schedule {
+  const table = database.prisma.drillSchedule;
+  const drills = new DrillStore(database);
+  return {
+    plans: {
+      kind: "drills",
+      needs: "drill.run",
+      creators: () =>
+        table.findMany({ select: { clusterId: true, by: true }, distinct: ["clusterId", "by"] }),
+      drop: async (where) => (await table.deleteMany({ where })).count,
+      due: async (now) =>
+        (await drills.due(now)).map((due): DueWork => {
+          const { operationId: id, clusterId, plan, confirmName, at, by } = due;
+          return {
+            clusterId,
+            by,
+            at,
+            latestStart: at + MISSED_AFTER_MS,
+            operationId: id,
+            start: (request) =>
+              request({ id, type: "drill.run", clusterId, plan, confirmName, scheduledAt: at }),
+            close: () => drills.advance(due, Date.now()),
+          };
+        }),
+    },
   };
-  const timer = setInterval(() => void look(), EVERY_MS);
-  return () => clearInterval(timer);
 }

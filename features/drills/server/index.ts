@@ -1,8 +1,9 @@
 import { plannedFailures } from "@/features/drills/server/drill-failures";
 import { drillHandlers } from "@/features/drills/server/drill-handlers";
 import { readDrillOutages } from "@/features/drills/server/drill-outages";
+import { drillSchedule } from "@/features/drills/server/drill-schedule";
 import { deleteDrillSchedules } from "@/features/drills/server/drill-store";
-import { drillOperations, plannedDrills, startDrills } from "@/features/drills/server/drills";
+import { drillOperations } from "@/features/drills/server/drills";
 import type { ReadFailoverCosts } from "@/features/failover-cost/protocol";
 import type { FeatureParts } from "@/server/feature-parts";
 import type { FeatureServer } from "@/server/feature-server";
@@ -15,8 +16,7 @@ export const drillServer = (needs: Needs) =>
   ({
     handlers: (parts) => drillHandlers(parts, needs.failoverCosts(parts)),
     operations: (parts) => drillOperations(parts, needs.failoverCosts(parts)),
-    start: startDrills,
-    schedules: plannedDrills,
+    schedule: drillSchedule,
     readOutages: readDrillOutages,
     deleteWithCluster: deleteDrillSchedules,
     provides: { plannedFailures: ({ database }: FeatureParts) => plannedFailures(database) },

@@ -19,7 +19,7 @@ import type { OperationRun } from "@/server/operations/engine/operation-run";
 import { installOnServer } from "@/server/operations/steps/install-on-server";
 
 /** How late a scheduled drill may begin. */
-const MISSED_AFTER_MS = 600_000;
+export const MISSED_AFTER_MS = 600_000;
 const REACHED_WITHIN_MS = 8000;
 
 /**

@@ -2,16 +2,16 @@ import {
   deleteMaintenanceWindows,
   maintenanceWindowHandlers,
   maintenanceWindows,
-  plannedWindows,
   recentWindows,
   startMaintenanceWindows,
+  windowSchedule,
 } from "@/features/maintenance-windows/server/maintenance-windows";
 import type { FeatureServer } from "@/server/feature-server";
 
 export const maintenanceWindowServer = {
   handlers: maintenanceWindowHandlers,
   start: startMaintenanceWindows,
-  schedules: plannedWindows,
+  schedule: windowSchedule,
   deleteWithCluster: deleteMaintenanceWindows,
   provides: { maintenanceWindows, recentWindows },
 } as const satisfies FeatureServer;

@@ -46,6 +46,14 @@ it("an open window is shown to everybody, and stays on record when it is ended e
   expect(await call("GET")).toEqual([ended]);
 });
 
+it("a window that is ended before its maintenance could begin has nothing left to do", async () => {
+  const { id } = await call("POST", { minutes: 30, unmanaged: true });
+  const stored = () => tested.parts.database.prisma.maintenanceWindow.findUniqueOrThrow({ where: { id } });
+  expect((await stored()).pending).toBe("begin");
+  await call("DELETE", undefined, `/${id}`);
+  expect((await stored()).pending).toBeNull();
+});
+
 it("planned work is removed visibly when its creator loses the role or its token, and other work stays", async () => {
   const rights = { console: "administrator", clusters: {} } as const;
   const leaver = await tested.addPerson(owner, "leaver", rights);

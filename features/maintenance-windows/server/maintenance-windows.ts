@@ -1,5 +1,5 @@
 import { isOpen, type maintenanceWindowApi, type WindowsOf } from "@/features/maintenance-windows/protocol";
-import { MaintenanceMode } from "@/features/maintenance-windows/server/maintenance-mode";
+import { maintenanceSchedule } from "@/features/maintenance-windows/server/maintenance-mode";
 import { WindowStore } from "@/features/maintenance-windows/server/window-store";
 import { phrase } from "@/protocol/phrase";
 import type { FindTrouble } from "@/server/attention/situation";
@@ -8,8 +8,7 @@ import { type FeatureParts, oncePerConsole } from "@/server/feature-parts";
 import type { Handlers } from "@/server/http/api-routes";
 import { pageOf } from "@/server/http/list-page";
 import { requireInPerson } from "@/server/identity/caller-guard";
-import { repeat } from "@/server/repeat";
-import type { Schedules } from "@/server/schedule/withdrawn-rights";
+import type { Schedule } from "@/server/schedule/schedule";
 import type { Ending } from "@/server/shut-down";
 
 const storeOf = oncePerConsole(({ database }) => new WindowStore(database));
@@ -25,12 +24,7 @@ export const recentWindows =
   (clusterId) =>
     storeOf(parts).recent(clusterId);
 
-export const plannedWindows = (parts: FeatureParts): Schedules => ({
-  kind: "windows",
-  needs: "cluster.maintenance",
-  creators: async () => parts.clusters.all().flatMap(({ id }) => storeOf(parts).planned(id)),
-  drop: ({ clusterId, by }) => storeOf(parts).dropPlanned(clusterId, by),
-});
+export const windowSchedule = (parts: FeatureParts): Schedule => maintenanceSchedule(parts, storeOf(parts));
 
 export const maintenanceWindowHandlers = (
   parts: FeatureParts,
@@ -54,9 +48,8 @@ export const maintenanceWindowHandlers = (
 export async function startMaintenanceWindows(parts: FeatureParts): Promise<Ending[]> {
   const store = storeOf(parts);
   for (const { id } of parts.clusters.all()) await store.load(id);
-  const mode = new MaintenanceMode(parts, store);
   parts.clusters.addTroubles(openWindow(store));
-  return [repeat("maintenance windows", 1000, parts, () => mode.switchWhereDue())];
+  return [];
 }
 
 /** Shows everybody that a cluster is silenced, and for how long. */

@@ -41,7 +41,7 @@ export class WindowStore {
     return this.#clusters.get(clusterId)?.all ?? [];
   }
 
-  /** Without those that ended days ago: for what runs every second, or with every report of an agent. */
+  /** Without those that ended days ago: for the scheduler, and for every report of an agent. */
   recent(clusterId: string): readonly StoredWindow[] {
     return this.#clusters.get(clusterId)?.recent ?? [];
   }
@@ -82,8 +82,11 @@ export class WindowStore {
       if (!window) throw problemError({ code: "maintenance-window.unknown" });
       const now = Date.now();
       if (window.from > now) await maintenanceWindow.delete({ where: { id } });
-      else if (window.to > now)
-        await maintenanceWindow.update({ where: { id }, data: { to: new Date(now) } });
+      else if (window.to > now) {
+        // A maintenance that has not begun is no longer wanted, so it is not reported as skipped.
+        const pending = window.pending === "begin" ? null : window.pending;
+        await maintenanceWindow.update({ where: { id }, data: { to: new Date(now), pending } });
+      }
     });
   }
 

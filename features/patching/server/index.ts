@@ -1,10 +1,9 @@
 import { patchingOperations } from "@/features/patching/server/patching-operations";
-import { plannedUpdates } from "@/features/patching/server/planned-updates";
+import { updateSchedule } from "@/features/patching/server/planned-updates";
 import { patchingHandlers } from "@/features/patching/server/update-check";
 import {
   deleteUpdateWindow,
   scheduledUpdateTimes,
-  startPatching,
   updateWindowHandlers,
 } from "@/features/patching/server/update-window";
 import type { FeatureParts } from "@/server/feature-parts";
@@ -13,8 +12,7 @@ import type { FeatureServer } from "@/server/feature-server";
 export const patchingServer = {
   handlers: (parts) => ({ ...patchingHandlers(parts), ...updateWindowHandlers(parts) }),
   operations: patchingOperations,
-  start: startPatching,
-  schedules: plannedUpdates,
+  schedule: updateSchedule,
   deleteWithCluster: deleteUpdateWindow,
   provides: {
     scheduledUpdates:

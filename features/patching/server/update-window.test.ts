@@ -1,17 +1,25 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { ConsoleUnderTest, eventually } from "@/server/testing/console-under-test";
 import { joinedCluster } from "@/server/testing/joined-cluster";
+import { standInNodes } from "@/server/testing/stand-in-nodes";
 
 let tested: ConsoleUnderTest;
 let owner: string;
 let path: string;
+let clusterId: string;
+let nodes: Awaited<ReturnType<typeof standInNodes>>;
 beforeAll(async () => {
   tested = await ConsoleUnderTest.start();
   owner = await tested.signIn();
-  const { clusterId } = await joinedCluster(tested, owner);
+  const joined = await joinedCluster(tested, owner);
+  clusterId = joined.clusterId;
+  nodes = await standInNodes(tested, joined, {}, {});
   path = `/api/v1/clusters/${clusterId}/update-window`;
 }, 60_000);
-afterAll(() => tested?.stop());
+afterAll(() => {
+  nodes?.close();
+  return tested?.stop();
+});
 
 it("updates are not scheduled for a time that is over", async () => {
   const over = { updates: "all", from: Date.now() - 2000, to: Date.now() - 1000 };
@@ -34,4 +42,13 @@ it("scheduled updates can be removed, and are requested once in the name of the 
     where: { type: "cluster.update-servers" },
   });
   expect(requested.map(({ requestedBy }) => requestedBy)).toEqual(["keeper"]);
+}, 30_000);
+
+it("scheduled updates that fail need attention, with the reason", async () => {
+  const { phrase, causes } = await eventually("the notice", () =>
+    tested.parts.clusters.state(clusterId)?.attention.find(({ kind }) => kind === "schedule-failed"),
+  );
+  expect(phrase.fallback).toBe("The updates that keeper scheduled were skipped or did not finish.");
+  const [operation] = await tested.parts.featureParts.operations.list({ clusterId, limit: 1 });
+  expect(operation).toMatchObject({ problem: { message: causes[0]?.fallback } });
 }, 30_000);

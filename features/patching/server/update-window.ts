@@ -1,15 +1,10 @@
 import { randomUUID } from "node:crypto";
 import { z } from "zod";
-import { windowWaits } from "@/features/patching/model/window-waits";
 import { updateScopeSchema, updateWindowSchema } from "@/features/patching/protocol";
-import { ProblemError, toProblem } from "@/protocol/problem";
+import { ProblemError } from "@/protocol/problem";
 import type { DeleteWithCluster } from "@/server/clusters/definition-store";
 import type { FeatureParts } from "@/server/feature-parts";
 import type { Handlers } from "@/server/http/api-routes";
-import { repeat } from "@/server/repeat";
-import type { Ending } from "@/server/shut-down";
-
-const LOOK_EVERY_MS = 2000;
 
 export const updateWindowHandlers = ({
   clusters,
@@ -48,38 +43,6 @@ export const updateWindowHandlers = ({
     return {};
   },
 });
-
-/**
- * Requests updates when their time begins, with the rights of the person who scheduled them. Retries while another change runs.
- * If their time is over by then, the operation is refused and so appears in the history.
- */
-export function startPatching({
-  database,
-  live,
-  requestFor,
-  log,
-}: Pick<FeatureParts, "database" | "live" | "requestFor" | "log">): Ending[] {
-  const { prisma } = database;
-  const startedAt = Date.now();
-  const begin = async () => {
-    for (const due of await prisma.updateWindow.findMany({ where: { from: { lte: new Date() } } })) {
-      const { clusterId, operationId: id, by } = due;
-      const window = { from: due.from.getTime(), to: due.to.getTime() };
-      const cluster = live.current.clusters[clusterId];
-      if (windowWaits(window.from, cluster, { startedAt, now: Date.now() })) continue;
-      const updates = updateScopeSchema.parse(due.updates);
-      try {
-        await requestFor({ id, type: "cluster.update-servers", clusterId, updates, window }, by);
-      } catch (thrown) {
-        const { code } = toProblem(thrown);
-        if (code === "operation.busy" || code === "database.down") continue;
-        log.warn({ err: thrown, clusterId }, "scheduled updates were refused");
-      }
-      await prisma.updateWindow.deleteMany({ where: { operationId: id } });
-    }
-  };
-  return [repeat("schedule of updates", LOOK_EVERY_MS, { database, log }, begin)];
-}
 
 const scheduledSchema = z.object({ window: updateWindowSchema.pick({ from: true, to: true }) });
 

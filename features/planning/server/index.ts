@@ -4,9 +4,8 @@ import { standbyHandlers, startMutualStandby } from "@/features/planning/server/
 import { capacitySettings, noCapacity, priorityHandlers } from "@/features/planning/server/priorities";
 import {
   deleteScheduledMoves,
-  plannedMoves,
+  moveSchedule,
   scheduledMoveHandlers,
-  startScheduledMoves,
 } from "@/features/planning/server/scheduled-moves";
 import type { FeatureServer } from "@/server/feature-server";
 
@@ -18,8 +17,8 @@ export const planningServer = {
     ...groupRuleHandlers(parts),
     ...scheduledMoveHandlers(parts),
   }),
-  start: (parts) => [...startMutualStandby(parts), ...startScheduledMoves(parts)],
-  schedules: plannedMoves,
+  start: startMutualStandby,
+  schedule: moveSchedule,
   troubles: [noCapacity],
   nodeSettings: capacitySettings,
   deleteWithCluster: deleteScheduledMoves,

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import { withFailback } from "@/compiler/editing/failback";
 import { shopDefinition } from "@/compiler/editing/testing/shop-definition";
 import { moveObstacle } from "@/features/planning/compiler/move-obstacle";
-import { advanceMove, readMoves } from "@/features/planning/server/run-moves";
+import { dueMoves, followMove, readMoves } from "@/features/planning/server/run-moves";
 import { ConsoleUnderTest } from "@/server/testing/console-under-test";
 import { joinedCluster } from "@/server/testing/joined-cluster";
 
@@ -35,11 +35,12 @@ it("a move is scheduled once, and is skipped and reported when its time is long 
   await expect
     .poll(
       () =>
-        tested.parts.clusters.state(clusterId)?.attention.find(({ kind }) => kind === "scheduled-move")
+        tested.parts.clusters.state(clusterId)?.attention.find(({ kind }) => kind === "schedule-failed")
           ?.causes[0]?.code,
       { timeout: 20_000 },
     )
-    .toBe("scheduled-move.late");
+    .toBe("schedule.late");
+  expect(await call("GET")).toMatchObject([{ state: "skipped", problem: { code: "schedule.late" } }]);
   expect(await prisma.operation.count({ where: { id } })).toBe(0);
 }, 30_000);
 
@@ -52,10 +53,13 @@ it("an operation that somebody else gave the move's id does not pass for the mov
   const at = new Date(Date.now() - 1000);
   await prisma.scheduledMove.update({ where: { id }, data: { at } });
   const parts = tested.parts.featureParts;
-  for (const move of await readMoves(parts, clusterId)) await advanceMove(parts, move);
+  for (const move of await readMoves(parts)) await followMove(parts, move);
   const move = await prisma.scheduledMove.findFirstOrThrow({ where: { at } });
   expect(move.state).toBe("planned");
   expect(move.id).not.toBe(id);
+  expect(await dueMoves(parts, Date.now())).toMatchObject([
+    { latestStart: at.getTime() + 15 * 60_000, waitsFor: { code: "scheduled-move.late" } },
+  ]);
 });
 
 it("a group that would fail back at once cannot be scheduled to leave", () => {

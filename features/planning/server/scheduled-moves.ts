@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { moveObstacle } from "@/features/planning/compiler/move-obstacle";
 import type { scheduledMoveApi } from "@/features/planning/protocol-moves";
-import { advanceMove, readMoves, type StoredMove } from "@/features/planning/server/run-moves";
+import { dueMoves, followMove, readMoves, type StoredMove } from "@/features/planning/server/run-moves";
 import { phrase, problemError } from "@/protocol/phrase";
 import { ProblemError } from "@/protocol/problem";
 import type { Trouble } from "@/server/attention/situation";
@@ -9,9 +9,7 @@ import type { DeleteWithCluster } from "@/server/clusters/definition-store";
 import { withClusterLock } from "@/server/clusters/with-cluster-lock";
 import type { FeatureParts } from "@/server/feature-parts";
 import type { Handlers } from "@/server/http/api-routes";
-import { repeat } from "@/server/repeat";
-import type { Schedules } from "@/server/schedule/withdrawn-rights";
-import type { Ending } from "@/server/shut-down";
+import type { Schedule } from "@/server/schedule/schedule";
 
 const MOST_PLANNED = 100;
 
@@ -21,7 +19,7 @@ export const scheduledMoveHandlers = (
   async listScheduledMoves({ params }) {
     const { id } = parts.clusters.require(params.id);
     parts.database.require();
-    return (await readMoves(parts, id)).map(({ clusterId: _, ...move }) => move);
+    return (await readMoves(parts, { clusterId: id })).map(({ clusterId: _, ...move }) => move);
   },
   async scheduleMove({ params, body, by }) {
     const { id: clusterId, definition } = parts.clusters.require(params.id);
@@ -58,19 +56,33 @@ export const scheduledMoveHandlers = (
   },
 });
 
-export function startScheduledMoves(parts: FeatureParts): Ending[] {
+export function moveSchedule(parts: FeatureParts): Schedule {
+  const table = parts.database.prisma.scheduledMove;
   let moves: StoredMove[] = [];
   parts.clusters.addTroubles(({ cluster }) => {
     const troubled = moves.filter(({ clusterId, problem }) => clusterId === cluster.id && problem);
     // One item for each group, about its last move.
     return [...new Map(troubled.map((move) => [move.group, move])).values()].map(troubleOf);
   });
-  return [
-    repeat("scheduled moves", 2000, parts, async () => {
-      moves = await readMoves(parts);
-      for (const move of moves) await advanceMove(parts, move);
-    }),
-  ];
+  return {
+    plans: {
+      kind: "moves",
+      needs: "group.move",
+      creators: () =>
+        table.findMany({
+          where: { state: "planned" },
+          select: { clusterId: true, by: true },
+          distinct: ["clusterId", "by"],
+        }),
+      drop: async (creator) => (await table.deleteMany({ where: { ...creator, state: "planned" } })).count,
+      due: (now) => dueMoves(parts, now),
+    },
+    async follow() {
+      // The scheduler reports skipped moves.
+      moves = await readMoves(parts, { state: { in: ["planned", "started", "failed"] } });
+      for (const move of moves) await followMove(parts, move);
+    },
+  };
 }
 
 const troubleOf = ({ group, node, state, at, problem }: StoredMove): Trouble => ({
@@ -81,19 +93,6 @@ const troubleOf = ({ group, node, state, at, problem }: StoredMove): Trouble => 
   phrase: phrase(state === "planned" ? "attention.move-blocked" : "attention.move-missed", { group, node }),
   causes: problem ? [problem] : [],
   remedies: [{ do: "scheduled-moves" }],
-});
-
-export const plannedMoves = ({ database: { prisma } }: FeatureParts): Schedules => ({
-  kind: "moves",
-  needs: "group.move",
-  creators: () =>
-    prisma.scheduledMove.findMany({
-      where: { state: "planned" },
-      select: { clusterId: true, by: true },
-      distinct: ["clusterId", "by"],
-    }),
-  drop: async (creator) =>
-    (await prisma.scheduledMove.deleteMany({ where: { ...creator, state: "planned" } })).count,
 });
 
 export const deleteScheduledMoves: DeleteWithCluster = (tx, clusterId) =>
