@@ -1,9 +1,10 @@
 import { z } from "zod";
+import { DAY_MS } from "@/common/time-units";
 import { idSchema, instantSchema } from "@/protocol/names";
 import { problemSchema } from "@/protocol/problem";
 
 /** After a longer interruption, people may have repaired things by hand, so nothing continues unasked. */
-export const RESUMED_WITHIN_MS = 24 * 3600_000;
+export const RESUMED_WITHIN_MS = DAY_MS;
 
 /** Bytes. A total of null is unknown. */
 export const jobProgressSchema = z.strictObject({

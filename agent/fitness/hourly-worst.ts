@@ -1,7 +1,8 @@
+import { HOUR_MS } from "@/common/time-units";
 import type { Worst } from "@/protocol/fitness";
 
 const BIN_MS = 300_000;
-const KEPT_MS = 3_600_000;
+const KEPT_MS = HOUR_MS;
 
 /** The longest of the last hour, to five minutes. */
 export class HourlyWorst {

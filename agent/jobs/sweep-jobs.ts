@@ -1,9 +1,10 @@
 import { JobFiles } from "@/agent/jobs/job-files";
 import { hasUnit } from "@/agent/jobs/job-unit";
 import { allowServiceStarts } from "@/agent/tasks/install-packages";
+import { DAY_MS } from "@/common/time-units";
 import { RESUMED_WITHIN_MS } from "@/protocol/job";
 
-const OUTCOME_KEPT_MS = 30 * 24 * 3600_000;
+const OUTCOME_KEPT_MS = 30 * DAY_MS;
 
 /** Removes old outcomes, jobs that nobody has resumed, and what an interrupted installation has left. */
 export async function sweepJobs(): Promise<void> {

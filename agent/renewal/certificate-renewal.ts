@@ -5,8 +5,9 @@ import type { Identity } from "@/agent/join/identity";
 import { log } from "@/agent/log";
 import { isDue, renewCertificate } from "@/agent/renewal/renew-certificate";
 import { DebouncedJob } from "@/agent/watch/debounced-job";
+import { HOUR_MS } from "@/common/time-units";
 
-const CHECK_EVERY_MS = 3600_000;
+const CHECK_EVERY_MS = HOUR_MS;
 
 /** Renews this server's certificate when it is due. Checks every hour and when triggered. */
 export class CertificateRenewal {

@@ -1,6 +1,7 @@
 "use client";
 import { type KeyboardEvent, useRef, useState } from "react";
 import { useTranslations } from "use-intl";
+import { HOUR_MS } from "@/common/time-units";
 import { marksOf } from "@/components/history/marks";
 import { shareOf, type TimeWindow } from "@/components/history/time-window";
 import { useEntryText } from "@/components/history/use-entry-text";
@@ -21,7 +22,7 @@ export function EventMarks({
 }) {
   const t = useTranslations("history");
   const entryText = useEntryText();
-  const moment = useMomentText(Math.min(window.to - window.from, 3600_000));
+  const moment = useMomentText(Math.min(window.to - window.from, HOUR_MS));
   const list = useRef<HTMLUListElement>(null);
   const [active, setActive] = useState<number | null>(null);
   const marks = marksOf(entries, window);

@@ -1,5 +1,6 @@
 "use client";
 import { useTranslations } from "use-intl";
+import { HOUR_MS } from "@/common/time-units";
 import { useDuration } from "@/components/console/use-age";
 import type { ShownLane, ShownPart } from "@/components/history/lane-parts";
 import { lookOf, useStateWord } from "@/components/history/state-look";
@@ -20,7 +21,7 @@ export function LaneReadout({ read, span }: { read: Read; span: number }) {
 function Words({ read, span }: { read: Read; span: number }) {
   const t = useTranslations("history");
   const word = useStateWord();
-  const moment = useMomentText(Math.min(span, 3600_000));
+  const moment = useMomentText(Math.min(span, HOUR_MS));
   const seconds = useDuration();
   if (!read) return <span className="text-ink-soft">{t("readout")}</span>;
   if ("text" in read) return <span>{read.text}</span>;

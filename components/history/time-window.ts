@@ -1,9 +1,11 @@
+import { DAY_MS } from "@/common/time-units";
+
 export interface TimeWindow {
   from: number;
   to: number;
 }
 const SHORTEST_MS = 2000;
-const LONGEST_MS = 100 * 24 * 3600_000;
+const LONGEST_MS = 100 * DAY_MS;
 
 /** Never beyond now, never shorter or longer than can be drawn. */
 export function within(window: TimeWindow, now: number): TimeWindow {

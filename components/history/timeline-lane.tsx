@@ -1,6 +1,7 @@
 "use client";
 import { type KeyboardEvent, useRef, useState } from "react";
 import { useTranslations } from "use-intl";
+import { HOUR_MS } from "@/common/time-units";
 import { useDuration } from "@/components/console/use-age";
 import type { ShownLane, ShownPart } from "@/components/history/lane-parts";
 import { lookOf, useStateWord } from "@/components/history/state-look";
@@ -29,7 +30,7 @@ export function TimelineLane({
 }) {
   const t = useTranslations("history");
   const word = useStateWord();
-  const moment = useMomentText(Math.min(window.to - window.from, 3600_000));
+  const moment = useMomentText(Math.min(window.to - window.from, HOUR_MS));
   const seconds = useDuration();
   const list = useRef<HTMLUListElement>(null);
   const [active, setActive] = useState<number | null>(null);

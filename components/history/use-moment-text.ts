@@ -1,7 +1,7 @@
 "use client";
 import { useCallback } from "react";
 import { useLocale } from "use-intl";
-import { DAY_MS } from "@/common/time-units";
+import { DAY_MS, HOUR_MS } from "@/common/time-units";
 
 /**
  * Instants as short as the time shown allows: with tenths of a second when it is short, with the day when it is long.
@@ -12,9 +12,9 @@ export function useMomentText(spanMs: number): (instant: number) => string {
   return useCallback(
     (instant) =>
       new Intl.DateTimeFormat(locale, {
-        ...(spanMs > 12 * 3600_000 ? { month: "short", day: "numeric" } : {}),
+        ...(spanMs > 12 * HOUR_MS ? { month: "short", day: "numeric" } : {}),
         ...(spanMs > 8 * DAY_MS ? {} : { hour: "2-digit", minute: "2-digit" }),
-        ...(spanMs <= 3600_000 ? { second: "2-digit" } : {}),
+        ...(spanMs <= HOUR_MS ? { second: "2-digit" } : {}),
         ...(spanMs <= 60_000 ? { fractionalSecondDigits: 1 as const } : {}),
         hourCycle: "h23",
       }).format(instant),

@@ -1,11 +1,12 @@
 import { z } from "zod";
+import { DAY_MS } from "@/common/time-units";
 import type { FeatureProtocol } from "@/protocol/feature-protocol";
 import { idSchema, instantSchema, nodeNameSchema } from "@/protocol/names";
 
 export const SAMPLE_EVERY_MS = 60_000;
 /** Samples further apart have a gap between them. */
 export const GAP_FROM_MS = 100_000;
-export const KEPT_MS = 24 * 3_600_000;
+export const KEPT_MS = DAY_MS;
 
 const bytes = z.number().nonnegative();
 const rate = bytes.nullable().describe("bytes per second; null: unknown");

@@ -1,3 +1,4 @@
+import { DAY_MS } from "@/common/time-units";
 import type { Attention } from "@/protocol/attention";
 import { type AttentionLevel, attentionLevelSchema } from "@/protocol/attention-level";
 import { problemError } from "@/protocol/phrase";
@@ -17,7 +18,7 @@ interface Kept {
 /** An item that returns within this time is still acknowledged. */
 const GONE_MS = 60_000;
 /** Longer than a failover stays on the list. */
-const READ_KEPT_MS = 30 * 24 * 3_600_000;
+const READ_KEPT_MS = 30 * DAY_MS;
 const isFailover = (item: string) => item.startsWith("failover:");
 
 /** These values change all the time. A change of them alone does not end an acknowledgement. */

@@ -1,12 +1,13 @@
 import { createHash } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
+import { HOUR_MS } from "@/common/time-units";
 import { fenceDevicesOf } from "@/compiler/editing/cluster-objects";
 import { fenceDeviceProperties } from "@/compiler/editing/fence-devices";
 import type { Definition, FenceDeviceDefinition, Secrets } from "@/protocol/definition";
 import type { FenceTest } from "@/protocol/fencing";
 
 /** Older tests are dropped when the next one is kept. */
-const KEPT_MS = 3_600_000;
+const KEPT_MS = HOUR_MS;
 
 interface Draft {
   device: Pick<FenceDeviceDefinition, "type" | "parameters" | "plugs">;

@@ -1,3 +1,4 @@
+import { DAY_MS } from "@/common/time-units";
 import { groupsOf } from "@/compiler/editing/cluster-objects";
 import { networkWatchOf } from "@/compiler/editing/network-watch";
 import type { Definition } from "@/protocol/definition";
@@ -48,7 +49,7 @@ export async function readIncidents(
   time: { from?: number; to?: number },
   now: number,
 ): Promise<Incident[]> {
-  const from = time.from ?? now - DAYS * 24 * 3600_000;
+  const from = time.from ?? now - DAYS * DAY_MS;
   const { incidents } = await readPast(sources, cluster, { from, to: time.to }, MOST_EVENTS);
   return incidents.filter(({ begin }) => begin < (time.to ?? Number.POSITIVE_INFINITY));
 }

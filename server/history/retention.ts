@@ -1,8 +1,8 @@
-import { DAY_MS } from "@/common/time-units";
+import { DAY_MS, HOUR_MS } from "@/common/time-units";
 import type { Database } from "@/server/database/database";
 import type { Log } from "@/server/log";
 
-const EVERY_MS = 3600_000;
+const EVERY_MS = HOUR_MS;
 
 export interface Keeping {
   /** Days after which a kept state is given up. */

@@ -1,4 +1,5 @@
 import { Mutex } from "@/common/mutex";
+import { DAY_MS } from "@/common/time-units";
 import { Allowance } from "@/protocol/allowance";
 import type { ClusterState } from "@/protocol/console-state";
 import { patchBetween, type StatePatch } from "@/protocol/state-patch";
@@ -14,7 +15,7 @@ const ASLEEP_MS = 3 * TICK_MS;
 /** A new whole state after so many changes, bytes of changes, or so long: what must be read for one moment, and given up at once. */
 const CHANGES_PER_SPAN = 200;
 const SPAN_BYTES = 5_000_000;
-const SPAN_MS = 24 * 3600_000;
+const SPAN_MS = DAY_MS;
 /** Bytes of one cluster. Old states are deleted only once an hour, and one cluster must not fill the disk before that. */
 const WRITE_RATE = { perSecond: 20_000, burst: 20_000_000 };
 const WARN_EVERY_MS = 60_000;

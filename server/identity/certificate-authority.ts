@@ -1,3 +1,4 @@
+import { DAY_MS } from "@/common/time-units";
 import {
   derOf,
   expiryOf,
@@ -12,7 +13,7 @@ import {
 import { SealedCertificates } from "@/server/identity/sealed-certificates";
 import type { Log } from "@/server/log";
 
-const RENEW_BEFORE_MS = 60 * 24 * 3600 * 1000;
+const RENEW_BEFORE_MS = 60 * DAY_MS;
 
 /** Whom agents trust, and who says which agent is which. Its keys are in the data directory (0600), sealed. */
 export interface CertificateAuthority {

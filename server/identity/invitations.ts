@@ -1,4 +1,5 @@
 import { createHash, randomBytes, randomUUID } from "node:crypto";
+import { HOUR_MS } from "@/common/time-units";
 import { type Invitation, rightsSchema } from "@/protocol/people";
 import { problemError } from "@/protocol/phrase";
 import type { Rights } from "@/protocol/role-order";
@@ -58,7 +59,7 @@ export function createInvitations(
         secretHash: hashOf(secret),
         clusterRoles: { ...clusters },
         createdAt,
-        expiresAt: new Date(createdAt.getTime() + hours * 3600_000),
+        expiresAt: new Date(createdAt.getTime() + hours * HOUR_MS),
       },
     });
     return { ...shown(row), path: `/invitation#${secret}` };

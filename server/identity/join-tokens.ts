@@ -1,5 +1,6 @@
 import { createHash, randomBytes, randomUUID } from "node:crypto";
 import { isIPv6 } from "node:net";
+import { DAY_MS } from "@/common/time-units";
 import type { JoinToken, JoinTokenRequest } from "@/protocol/join-tokens";
 import { problemError } from "@/protocol/phrase";
 import type { ProblemError } from "@/protocol/problem";
@@ -8,7 +9,7 @@ import type { JoinToken as JoinTokenRow } from "@/server/database/generated/clie
 import type { CertificateAuthority } from "@/server/identity/certificate-authority";
 
 /** Used and expired ones stay visible for a day. */
-const LISTED_MS = 24 * 3600_000;
+const LISTED_MS = DAY_MS;
 
 export interface JoinTokens {
   /** A new token and the line that uses it; the secret is in the line and nowhere else. */

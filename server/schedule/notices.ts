@@ -1,11 +1,12 @@
 import { z } from "zod";
+import { DAY_MS } from "@/common/time-units";
 import { phrase } from "@/protocol/phrase";
 import { phraseSchema } from "@/protocol/problem";
 import type { Trouble } from "@/server/attention/situation";
 import type { FeatureParts } from "@/server/feature-parts";
 import { planKindSchema } from "@/server/schedule/schedule";
 
-const SHOWN_MS = 7 * 24 * 3_600_000;
+const SHOWN_MS = 7 * DAY_MS;
 const CAUSES_MAX = 10;
 
 const droppedSchema = z.object({ kind: planKindSchema, by: z.string(), count: z.number() });

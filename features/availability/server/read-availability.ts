@@ -1,3 +1,4 @@
+import { DAY_MS } from "@/common/time-units";
 import { Calendar, partsOf } from "@/features/availability/model/periods";
 import type { Availability, Interval, ServiceAvailability } from "@/features/availability/protocol";
 import { Ledger, unionWithin } from "@/features/availability/server/ledger";
@@ -17,7 +18,7 @@ export interface Sources extends Pick<FeatureParts, "clusters" | "database"> {
 /** Nodes and console notice a failure at slightly different times. */
 const NEAR_MS = 2000;
 /** An outage at the start of a period may belong to an earlier incident. */
-const EARLIER_MS = 7 * 86_400_000;
+const EARLIER_MS = 7 * DAY_MS;
 
 export async function readAvailability(
   { clusters, database, watch, maintenanceOf, keptFrom }: Sources & { keptFrom: ReadKeptFrom },

@@ -1,3 +1,4 @@
+import { HOUR_MS } from "@/common/time-units";
 import type { Backup, BackupPlan } from "@/features/backups/protocol";
 import { notAhead } from "@/features/backups/server/due";
 import type { Attention } from "@/protocol/attention";
@@ -6,7 +7,7 @@ import type { Phrase } from "@/protocol/problem";
 import { lastDaily } from "@/server/schedule/calendar";
 
 /** Longer than a large backup takes. */
-const OVERDUE_AFTER = 2 * 3600_000;
+const OVERDUE_AFTER = 2 * HOUR_MS;
 
 /** What is wrong with the scheduled backups. `backups`: newest first. */
 export function backupTrouble(

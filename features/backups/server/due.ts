@@ -1,8 +1,8 @@
+import { HOUR_MS } from "@/common/time-units";
 import type { Backup, BackupPlan } from "@/features/backups/protocol";
 import { lastDaily } from "@/server/schedule/calendar";
 
-const HOUR = 3600_000;
-const RETRY_AFTER = HOUR;
+const RETRY_AFTER = HOUR_MS;
 
 /** Backups since a clock that was ahead is right again: earlier ones would count as the newest until their time comes. */
 export const notAhead = <T extends Pick<Backup, "requestedAt">>(backups: readonly T[], now: number): T[] =>

@@ -1,3 +1,4 @@
+import { perObject } from "@/common/remember";
 import { fenceDevicesOf, groupsOf } from "@/compiler/editing/cluster-objects";
 import {
   CLOUD_ADDRESS_TYPE,
@@ -13,8 +14,6 @@ import { phrase } from "@/protocol/phrase";
 import { addressKindOf } from "@/protocol/resource-claims";
 import type { FindTrouble } from "@/server/attention/situation";
 import type { StatePart } from "@/server/clusters/state-parts";
-
-const known = new WeakMap<Definition, ClusterState["cloud"]>();
 
 /** Read from the cluster's agents, so an adopted cluster needs no setting. */
 export function cloudOf(definition: Definition): ClusterState["cloud"] {
@@ -32,10 +31,12 @@ export function cloudOf(definition: Definition): ClusterState["cloud"] {
   return null;
 }
 
-export const cloudPart: StatePart<ClusterState["cloud"]> = (definition) => {
-  if (!known.has(definition)) known.set(definition, cloudOf(definition));
-  return { state: known.get(definition) ?? null, degraded: null };
-};
+const cachedCloudOf = perObject(cloudOf);
+
+export const cloudPart: StatePart<ClusterState["cloud"]> = (definition) => ({
+  state: cachedCloudOf(definition),
+  degraded: null,
+});
 
 /** An IPaddr2 can still come from an XML edit, an import or another tool. */
 export const unroutedAddresses: FindTrouble = ({ cluster }) =>

@@ -1,6 +1,7 @@
 "use client";
 import { useState } from "react";
 import { useTranslations } from "use-intl";
+import { HOUR_MS } from "@/common/time-units";
 import { callApi } from "@/components/console/api-client";
 import { useCluster } from "@/components/console/use-console";
 import { localText } from "@/components/forms/local-text";
@@ -17,8 +18,6 @@ import { DrillFields } from "@/features/drills/ui/drill-fields";
 import { schedulesKey } from "@/features/drills/ui/drill-queries";
 import { useDrillDraft } from "@/features/drills/ui/use-drill-draft";
 import type { ClusterState } from "@/protocol/console-state";
-
-const HOUR_MS = 3600_000;
 
 /** A drill that is to run by itself, once or again and again. Whether it may is asked when it is due. */
 export function ScheduleDrill({ clusterId, about }: { clusterId: string; about: Place | null }) {

@@ -1,5 +1,6 @@
 import { open, realpath } from "node:fs/promises";
 import { basename } from "node:path";
+import { DAY_MS } from "@/common/time-units";
 import { originOf, type ReadLine } from "@/features/logs/agent/journal";
 import { levelled } from "@/features/logs/agent/line-level";
 import type { LogSource } from "@/features/logs/protocol";
@@ -115,6 +116,6 @@ export function timedLine(line: string, writtenAt: number): TimedLine | null {
     ).getTime();
   const year = new Date(writtenAt).getFullYear();
   // Such lines have no year: one that would be later than the file is of the year before.
-  const at = inYear(year) > writtenAt + 86_400_000 ? inYear(year - 1) : inYear(year);
+  const at = inYear(year) > writtenAt + DAY_MS ? inYear(year - 1) : inYear(year);
   return { at, text: line.slice(all.length).trimStart(), ...(program ? { program } : {}) };
 }

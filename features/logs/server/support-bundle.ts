@@ -1,5 +1,6 @@
 import { setImmediate as others } from "node:timers/promises";
 import { strToU8, Zip, ZipDeflate } from "fflate";
+import { DAY_MS } from "@/common/time-units";
 import { compile } from "@/compiler/compile";
 import { LOG_LINES_MAX, logFilterSchema } from "@/features/logs/protocol";
 import { logsAsText } from "@/features/logs/server/logs-as-text";
@@ -10,7 +11,7 @@ import type { FeatureParts } from "@/server/feature-parts";
 import { readHistory } from "@/server/history/history-entries";
 import { readRevisions } from "@/server/http/stored-records";
 
-const HISTORY_MS = 7 * 86_400_000;
+const HISTORY_MS = 7 * DAY_MS;
 const HISTORY_PAGE = 1000;
 const HISTORY_MAX = 10_000;
 

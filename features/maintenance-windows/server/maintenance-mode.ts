@@ -1,4 +1,5 @@
 import { randomUUID } from "node:crypto";
+import { HOUR_MS } from "@/common/time-units";
 import { clusterOptionsOf } from "@/compiler/editing/cluster-objects";
 import type { StoredWindow, WindowStore } from "@/features/maintenance-windows/server/window-store";
 import { toProblem } from "@/protocol/problem";
@@ -9,7 +10,7 @@ import type { DueWork, Schedule } from "@/server/schedule/schedule";
 /** Who requests the end of a maintenance. No user can have this name. */
 const REQUESTER = "(maintenance window)";
 const FIRST_RETRY_MS = 60_000;
-const LONGEST_RETRY_MS = 3_600_000;
+const LONGEST_RETRY_MS = HOUR_MS;
 
 /** Begins and ends Pacemaker's maintenance mode for windows. A window ends only the maintenance that it began. */
 export function maintenanceSchedule(

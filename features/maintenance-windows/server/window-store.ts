@@ -1,5 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { z } from "zod";
+import { Mutex } from "@/common/mutex";
+import { DAY_MS } from "@/common/time-units";
 import type { MaintenanceWindow, WindowRequest } from "@/features/maintenance-windows/protocol";
 import { problemError } from "@/protocol/phrase";
 import type { Database } from "@/server/database/database";
@@ -12,12 +14,12 @@ export type StoredWindow = MaintenanceWindow & { clusterId: string; pending: z.i
 const JUST_NOW_MS = 60_000;
 const MOST_PLANNED = 100;
 /** Notifications look at the failures of the last day, and ask whether they began in a window. */
-const RECENT_MS = 2 * 24 * 3_600_000;
+const RECENT_MS = 2 * DAY_MS;
 
 /** All windows, cached by cluster. */
 export class WindowStore {
   readonly #clusters = new Map<string, Record<"all" | "recent", StoredWindow[]>>();
-  #changing: Promise<unknown> = Promise.resolve();
+  readonly #changing = new Mutex();
 
   constructor(private readonly database: Database) {}
 
@@ -106,13 +108,11 @@ export class WindowStore {
 
   /** One change at a time, so that each is checked against the result of the previous one. */
   #change<Result>(clusterId: string, write: () => Promise<Result>): Promise<Result> {
-    const changed = this.#changing.then(async () => {
+    return this.#changing.run(async () => {
       this.database.require();
       const result = await write();
       await this.load(clusterId);
       return result;
     });
-    this.#changing = changed.catch(() => undefined);
-    return changed;
   }
 }

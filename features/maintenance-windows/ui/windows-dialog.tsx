@@ -1,6 +1,7 @@
 "use client";
 import { useId, useState } from "react";
 import { useTranslations } from "use-intl";
+import { HOUR_MS } from "@/common/time-units";
 import { callApi } from "@/components/console/api-client";
 import { useCluster } from "@/components/console/use-console";
 import { localText } from "@/components/forms/local-text";
@@ -24,7 +25,7 @@ export function WindowsDialog({ clusterId }: { clusterId: string }) {
   const form = useId();
   const cluster = useCluster(clusterId);
   const [isNow, setNow] = useState(true);
-  const [begin, setBegin] = useState(() => localText(Date.now() + 3_600_000));
+  const [begin, setBegin] = useState(() => localText(Date.now() + HOUR_MS));
   const [minutes, setMinutes] = useState(60);
   const [reason, setReason] = useState("");
   const [unmanaged, setUnmanaged] = useState(false);

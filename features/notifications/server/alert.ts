@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { DAY_MS } from "@/common/time-units";
 import { notificationKindSchema } from "@/features/notifications/protocol";
 import { attentionLevelSchema } from "@/protocol/attention-level";
 import { idSchema, instantSchema } from "@/protocol/names";
@@ -56,7 +57,7 @@ export const alertSchema = z.object({
 export type Alert = z.infer<typeof alertSchema>;
 
 /** Incidents and drills of the last day are compared with the alerts, so that none is reported twice. */
-const REMEMBERED_MS = 2 * 24 * 3600_000;
+const REMEMBERED_MS = 2 * DAY_MS;
 
 /** Whether later conclusions can depend on this alert. */
 export const isStillNeeded = ({ endedAt, risks }: Pick<Alert, "endedAt" | "risks">, now: number): boolean =>

@@ -1,5 +1,6 @@
 import { createHmac } from "node:crypto";
 import { rootCertificates } from "node:tls";
+import { HOUR_MS } from "@/common/time-units";
 import { channelOf } from "@/features/notifications/channels/all";
 import type {
   HttpAnswer,
@@ -20,7 +21,7 @@ const MOST_BYTES = 64 * 1024;
 const MOST_SAID = 200;
 /** For status 429 without a time. */
 const USUAL_PAUSE_MS = 60_000;
-const LONGEST_PAUSE_MS = 3600_000;
+const LONGEST_PAUSE_MS = HOUR_MS;
 
 export interface Outcome {
   sent: boolean;

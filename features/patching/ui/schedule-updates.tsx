@@ -2,6 +2,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { useTranslations } from "use-intl";
+import { HOUR_MS } from "@/common/time-units";
 import { callApi } from "@/components/console/api-client";
 import { useCluster } from "@/components/console/use-console";
 import { localText } from "@/components/forms/local-text";
@@ -17,7 +18,6 @@ import type { UpdateScope, UpdateWindow } from "@/features/patching/protocol";
 import { ScopeField } from "@/features/patching/ui/scope-field";
 import { toProblem } from "@/protocol/problem";
 
-const HOUR_MS = 3_600_000;
 const HOURS_MAX = 24;
 
 /** Two o'clock in the night that comes next. */

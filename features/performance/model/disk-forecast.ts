@@ -1,12 +1,13 @@
+import { DAY_MS, HOUR_MS } from "@/common/time-units";
 import type { LoadSample } from "@/features/performance/protocol";
 import { groupBy } from "@/protocol/group-by";
 
 type Sample = Pick<LoadSample, "at" | "fileSystems">;
 
 const GIB = 1024 ** 3;
-export const TREND_MS = 3_600_000;
+export const TREND_MS = HOUR_MS;
 const SHORTEST_TREND_MS = 15 * 60_000;
-const WARN_BEFORE_MS = 24 * 3_600_000;
+const WARN_BEFORE_MS = DAY_MS;
 
 /** Small file systems such as /boot are often nearly full, and a tenth of a large one is plenty. */
 export const isLow = ({ size, free }: Sample["fileSystems"][number]): boolean =>

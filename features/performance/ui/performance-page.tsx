@@ -2,6 +2,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { useTranslations } from "use-intl";
+import { HOUR_MS } from "@/common/time-units";
 import { Age } from "@/components/console/age";
 import { callApi } from "@/components/console/api-client";
 import { Queries } from "@/components/console/queries";
@@ -79,7 +80,7 @@ function NodeLoad({ clusterId, node, hours }: { clusterId: string; node: string;
       <p className={isStale ? "text-warn" : "text-ink-soft"}>
         {isStale ? t("stale", { node }) : t("fresh")} <Age at={last.at} />
       </p>
-      <LoadCharts samples={data.samples} last={last} from={data.at - hours * 3_600_000} to={data.at} />
+      <LoadCharts samples={data.samples} last={last} from={data.at - hours * HOUR_MS} to={data.at} />
     </>
   );
 }

@@ -1,3 +1,4 @@
+import { DAY_MS } from "@/common/time-units";
 import { homesOf, type Pair } from "@/features/planning/compiler/pairs";
 import { type Measurements, type Round, standbyOutlook } from "@/features/planning/model/standby-outlook";
 import {
@@ -11,7 +12,7 @@ import type { AgentHub } from "@/server/agents/agent-hub";
 
 const EVERY_MS = 60_000;
 const WATCHED_EVERY_MS = 10_000;
-const KEPT_MS = 24 * 3_600_000;
+const KEPT_MS = DAY_MS;
 
 /** The use of one cluster's nodes and groups in the last day. */
 export class UseRecorder implements Measurements {

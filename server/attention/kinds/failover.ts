@@ -1,9 +1,10 @@
+import { DAY_MS } from "@/common/time-units";
 import type { Incident } from "@/protocol/history";
 import { phrase } from "@/protocol/phrase";
 import type { Phrase } from "@/protocol/problem";
 import type { FindTrouble } from "@/server/attention/situation";
 
-const SHOWN_FOR_MS = 3 * 24 * 3_600_000;
+const SHOWN_FOR_MS = 3 * DAY_MS;
 /** Older failovers are in the history. */
 const MOST = 10;
 

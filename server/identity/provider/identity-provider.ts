@@ -1,4 +1,5 @@
 import * as openid from "openid-client";
+import { HOUR_MS } from "@/common/time-units";
 import { problemError } from "@/protocol/phrase";
 import type { ProviderSettings } from "@/server/config";
 import { clientAuthentication } from "@/server/identity/provider/client-authentication";
@@ -7,7 +8,7 @@ import { outgoingFetch } from "@/server/outgoing/outgoing-fetch";
 import type { ProxySettings } from "@/server/outgoing/proxy";
 
 /** A provider that changed its addresses is believed again within an hour. */
-const KNOWN_MS = 3600_000;
+const KNOWN_MS = HOUR_MS;
 const TIMEOUT_S = 10;
 /** What may pass at the provider between its password being right and its word on it, beyond what we measured. */
 const FRESH_SLACK_S = 10;

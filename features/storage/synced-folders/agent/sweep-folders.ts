@@ -2,6 +2,7 @@ import { existsSync } from "node:fs";
 import { readFile, rm, stat } from "node:fs/promises";
 import { log } from "@/agent/log";
 import { ifMissing } from "@/common/if-missing";
+import { HOUR_MS } from "@/common/time-units";
 import { barSelf } from "@/features/storage/synced-folders/agent/bar-self";
 import { barStandbys } from "@/features/storage/synced-folders/agent/bar-standbys";
 import { changePlacement, readStoredFolders } from "@/features/storage/synced-folders/agent/cib-folders";
@@ -12,9 +13,9 @@ import type { Folder } from "@/features/storage/synced-folders/compiler/folders"
 
 const SWEEP_EVERY_MS = 10_000;
 /** A set-up makes the keys before the resource, and never takes this long. */
-const SET_UP_MAX_MS = 3600_000;
+const SET_UP_MAX_MS = HOUR_MS;
 
-const TIDY_EVERY_MS = 3600_000;
+const TIDY_EVERY_MS = HOUR_MS;
 
 /** Work that a silent disk can hold up for many sweeps. */
 const running = new Set<string>();
