@@ -31,7 +31,7 @@ export function parseConsoleAddress(text: string): ConsoleAddress {
 /**
  * Gets this server's certificate. The console must first show the CA whose hash the token carries, and then a
  * certificate of that CA for the address used; only then the secret is sent.
- * @throws ProblemError `join.token-malformed` | `join.impostor` | `join.unreachable` | the console's own refusal
+ * @throws ProblemError `join.token-malformed` | `join.impostor` | `join.clock` | `join.unreachable` | the console's own refusal
  */
 export async function requestJoin(
   console: ConsoleAddress,
@@ -85,6 +85,15 @@ function isCertificateWithHash(pem: string, hash: string): boolean {
 const impostor = ({ host, port }: ConsoleAddress) =>
   problemError({ code: "join.impostor", params: { console: `${host}:${port}` } });
 
+/** Node reports only one fault of a certificate, so a wrong date does not prove that its issuer is right. */
+function refusedCertificate(console: ConsoleAddress, code = ""): ProblemError | null {
+  if (code === "CERT_NOT_YET_VALID" || code === "CERT_HAS_EXPIRED") {
+    const params = { console: `${console.host}:${console.port}`, now: new Date().toUTCString() };
+    return problemError({ code: "join.clock", params });
+  }
+  return /CERT|ISSUER|SIGNATURE|ALTNAME/.test(code) ? impostor(console) : null;
+}
+
 function parseJson(text: string): unknown {
   try {
     return JSON.parse(text);
@@ -100,9 +109,8 @@ function exchange(
 ): Promise<{ status: number; body: string }> {
   return new Promise((resolve, reject) => {
     const fail = (error: Error & { code?: string }) => {
-      const untrusted =
-        options.rejectUnauthorized === true && /CERT|ISSUER|SIGNATURE|ALTNAME/.test(error.code ?? "");
-      if (untrusted) return reject(impostor(console));
+      const refusal = options.rejectUnauthorized === true && refusedCertificate(console, error.code);
+      if (refusal) return reject(refusal);
       reject(
         new ProblemError({
           code: "join.unreachable",

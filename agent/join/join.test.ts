@@ -35,6 +35,17 @@ describe("joining", () => {
     expect(await readdir(directory)).toEqual([]);
   });
 
+  it.each([
+    ["not yet valid", 2, 3],
+    ["expired", -3, -2],
+  ])("names the clock and sends no secret if the console's certificate is %s", async (_, from, to) => {
+    const inDays = (days: number) => new Date(Date.now() + days * 86_400_000);
+    await console.close();
+    console = await openStandInConsole("127.0.0.1", { notBefore: inDays(from), notAfter: inDays(to) });
+    await expect(joinWith(console.token())).rejects.toMatchObject(problem("join.clock"));
+    expect(console.state.requests).toEqual(["GET /join/ca"]);
+  });
+
   it.each(["join.token-used", "join.token-expired", "join.token-unknown"])(
     "passes on %s and leaves nothing",
     async (code) => {

@@ -12,14 +12,17 @@ import { AGENT_CERTIFICATE_DAYS } from "@/protocol/renewal";
 const crypto = webcrypto as unknown as Crypto;
 const algorithm = { name: "ECDSA", namedCurve: "P-256", hash: "SHA-256" } as const;
 
+type Validity = { notBefore?: Date; notAfter?: Date };
+
 const pemOf = (key: ArrayBuffer) =>
   `-----BEGIN PRIVATE KEY-----\n${Buffer.from(key).toString("base64").replace(/.{64}/g, "$&\n")}\n-----END PRIVATE KEY-----\n`;
 
 /**
  * The agent port of a console for tests of the wire: its own CA, join by any secret unless `refusal` is set, and
  * agents' sockets. What it says is what the protocol says; it decides nothing.
+ * @param validity of its own certificate
  */
-export async function openStandInConsole(address = "127.0.0.1") {
+export async function openStandInConsole(address = "127.0.0.1", validity: Validity = {}) {
   const caKeys = await crypto.subtle.generateKey(algorithm, true, ["sign", "verify"]);
   const notAfter = new Date(Date.now() + 3_600_000);
   const ca = await x509.X509CertificateGenerator.createSelfSigned(
@@ -36,7 +39,7 @@ export async function openStandInConsole(address = "127.0.0.1") {
     subject: string,
     publicKey: x509.PublicKeyType,
     names: x509.JsonGeneralNames = [],
-    until = notAfter,
+    dates: Validity = {},
   ) =>
     x509.X509CertificateGenerator.create(
       {
@@ -44,14 +47,15 @@ export async function openStandInConsole(address = "127.0.0.1") {
         issuer: ca.subject,
         publicKey,
         signingKey: caKeys.privateKey,
-        notAfter: until,
+        notAfter,
+        ...dates,
         signingAlgorithm: algorithm,
         extensions: names.length > 0 ? [new x509.SubjectAlternativeNameExtension(names)] : [],
       },
       crypto,
     );
   const keys = await crypto.subtle.generateKey(algorithm, true, ["sign", "verify"]);
-  const certificate = await issue("CN=console", keys.publicKey, [{ type: "ip", value: address }]);
+  const certificate = await issue("CN=console", keys.publicKey, [{ type: "ip", value: address }], validity);
   const state = {
     refusal: null as { code: string; message: string } | null,
     secrets: [] as string[],
@@ -105,7 +109,9 @@ export async function openStandInConsole(address = "127.0.0.1") {
       const { certificateRequest } = agentToConsole.renew.parse(asked);
       const request = new x509.Pkcs10CertificateRequest(certificateRequest);
       const until = new Date(Date.now() + AGENT_CERTIFICATE_DAYS * 24 * 3_600_000);
-      const issued = await issue(`CN=${subject.CN}`, await request.publicKey.export(crypto), [], until);
+      const issued = await issue(`CN=${subject.CN}`, await request.publicKey.export(crypto), [], {
+        notAfter: until,
+      });
       state.renewed.push(String(subject.CN));
       ack({ certificate: issued.toString("pem") });
     });

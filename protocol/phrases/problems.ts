@@ -137,6 +137,8 @@ export const problems = {
   "join.refused": "The console refused this server without a reason. See the console's log.",
   "join.impostor":
     "The server at {console} is not the console that created this token. The token's secret was not sent, and nothing was changed. Check the address, and check that nobody intercepts the connection.",
+  "join.clock":
+    "The certificate of {console} is not valid at this server's time, {now}. Correct this server's clock, or the console's if this time is right, and run the line again. The token's secret was not sent.",
   "join.unreachable":
     "There is no answer from a console at {console}. Nothing was changed. Check that the console is running and that this server can reach it, then run the line again.",
   "server.joined-for-other":

@@ -103,6 +103,8 @@ export const problems: Record<keyof typeof english, string> = {
   "join.refused": "控制台拒绝了此服务器，但未说明原因。请查看控制台的日志。",
   "join.impostor":
     "{console} 处的服务器不是创建此令牌的控制台。令牌的机密未发送，也未做任何更改。请检查地址，并确认连接没有被人拦截。",
+  "join.clock":
+    "按此服务器的时间（{now}），{console} 的证书不在有效期内。请校准此服务器的时钟；如果该时间正确，请校准控制台的时钟。然后重新运行加入命令。令牌的机密未发送。",
   "join.unreachable":
     "{console} 处没有控制台应答。未做任何更改。请检查控制台是否正在运行，以及此服务器能否连通它，然后重新运行加入命令。",
   "server.joined-for-other":
