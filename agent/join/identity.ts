@@ -30,7 +30,7 @@ export async function readIdentity(directory: string = paths.configuration): Pro
     throw new ProblemError(
       {
         code: "agent.identity-damaged",
-        message: `${directory}/identity.json cannot be read, so the agent does not know its console. Join again with a new line from the console.`,
+        message: `${directory}/identity.json cannot be read, so the agent does not know its console. Run a new join line with UNDERSTUDY_AGAIN=1 before sh.`,
       },
       { cause },
     );

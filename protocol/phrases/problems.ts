@@ -142,7 +142,7 @@ export const problems = {
   "join.unreachable":
     "There is no answer from a console at {console}. Nothing was changed. Check that the console is running and that this server can reach it, then run the line again.",
   "server.joined-for-other":
-    "{server} joined with a line that is only for the cluster {cluster}. To use the server elsewhere, run a new join line for any cluster on it, with `UNDERSTUDY_AGAIN=1` before `sh`.",
+    "{server} joined with a line that is only for the cluster {cluster}. To use the server elsewhere, stop its agent and run a new join line for any cluster on it, with `UNDERSTUDY_AGAIN=1` before `sh`.",
   "server.unknown": "The console does not know this server. It may have been removed in the meantime.",
   "server.in-cluster":
     "This server is a node of the cluster {cluster}. Before you forget the server, evict the node or destroy the cluster.",
@@ -156,7 +156,7 @@ export const problems = {
   "agent.lost":
     "The connection to the server's agent was lost during this action, so its result is unknown. Check the state of the cluster before you try again.",
   "agent.cannot-update":
-    "The agent on {server} is too old to be updated from the console. Nothing was changed. Install the new agent by hand once: run the line of Join Server with `UNDERSTUDY_AGAIN=1` before `sh`.",
+    "The agent on {server} is too old to be updated from the console. Nothing was changed. Install the new agent by hand once: stop the agent, then run the line of Join Server with `UNDERSTUDY_AGAIN=1` before `sh`.",
   "agent.updating":
     "Another update of this agent is still running. Nothing was started. Try again in two minutes.",
   "agent.package-unreachable":
@@ -172,7 +172,7 @@ export const problems = {
   "agent.update-not-begun": "The update of the agent on {server} was not started. Try again.",
   "agent.busy": "The agent has too many tasks. Nothing was started. Try again later.",
   "agent.identity-damaged":
-    "The agent's identity file is damaged, so the agent cannot connect to its console. Join the server again with a new line from the console.",
+    "The agent's identity file is damaged, so the agent cannot connect to its console. Run a new join line on the server, with `UNDERSTUDY_AGAIN=1` before `sh`.",
   "task.timeout":
     "The server's agent did not finish {task} within {seconds} seconds and may still be working on it. Check the state of the cluster before you try again.",
   "task.malformed-result":

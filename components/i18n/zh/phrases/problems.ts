@@ -108,7 +108,7 @@ export const problems: Record<keyof typeof english, string> = {
   "join.unreachable":
     "{console} 处没有控制台应答。未做任何更改。请检查控制台是否正在运行，以及此服务器能否连通它，然后重新运行加入命令。",
   "server.joined-for-other":
-    "{server} 加入时使用的命令仅用于群集 {cluster}。若要用于其他群集，请在该服务器上运行可用于任意群集的新加入命令，并在 `sh` 前加上 `UNDERSTUDY_AGAIN=1`。",
+    "{server} 加入时使用的命令仅用于群集 {cluster}。若要用于其他群集，请先停止其代理，再在该服务器上运行可用于任意群集的新加入命令，并在 `sh` 前加上 `UNDERSTUDY_AGAIN=1`。",
   "server.unknown": "控制台中没有此服务器。它可能已被移除。",
   "server.in-cluster": "此服务器是群集 {cluster} 的节点。移除它之前，请先将其逐出，或销毁该群集。",
   "server.renamed": "选为 {node} 的服务器现在的名称是 {hostname}。未做任何更改。请用它现在的名称重新开始。",
@@ -119,7 +119,7 @@ export const problems: Record<keyof typeof english, string> = {
   "agent.not-built": "此控制台没有代理软件包。请在安装控制台的位置运行 `npm run build`。",
   "agent.lost": "执行期间与该服务器代理的连接中断，因此结果未知。重试之前，请先检查群集的状态。",
   "agent.cannot-update":
-    "{server} 上的代理版本过旧，无法从控制台更新。未做任何更改。请手动安装一次新代理：运行“加入服务器”中的命令，并在 `sh` 之前加上 `UNDERSTUDY_AGAIN=1`。",
+    "{server} 上的代理版本过旧，无法从控制台更新。未做任何更改。请手动安装一次新代理：先停止代理，再运行“加入服务器”中的命令，并在 `sh` 之前加上 `UNDERSTUDY_AGAIN=1`。",
   "agent.updating": "此代理的另一次更新仍在进行。未启动任何操作。请两分钟后重试。",
   "agent.package-unreachable": "无法从控制台获取代理的软件包：{said}。未做任何更改。",
   "agent.package-differs": "下载的代理软件包与预期不符。未做任何更改。控制台的软件包可能刚被替换：请重试。",
@@ -132,7 +132,7 @@ export const problems: Record<keyof typeof english, string> = {
   "agent.update-not-begun": "{server} 上的代理更新未启动。请重试。",
   "agent.busy": "代理的任务过多。未启动任何操作。请稍后重试。",
   "agent.identity-damaged":
-    "代理的身份文件已损坏，因此代理无法连接到控制台。请用控制台的新命令重新加入此服务器。",
+    "代理的身份文件已损坏，因此代理无法连接到控制台。请在该服务器上运行新的加入命令，并在 `sh` 前加上 `UNDERSTUDY_AGAIN=1`。",
   "task.timeout":
     "该服务器的代理在 {seconds} 秒内没有完成 {task}，可能仍在执行。重试之前，请先检查群集的状态。",
   "task.result-over-limit":
