@@ -17,6 +17,9 @@ main() {
       fail "this server has no $tool. The agent needs Debian (or a derivative) with systemd, and curl. Nothing was changed."
   done
   [ -n "${UNDERSTUDY_TOKEN:-}" ] || fail "no token was given. Copy the whole line from the console's screen."
+  # Before the installation, which would replace and restart a working agent.
+  [ -n "${UNDERSTUDY_AGAIN:-}" ] || [ ! -e /etc/understudy/identity.json ] ||
+    fail "this server has already joined a console. Nothing was changed. To join it again, stop its agent and run the line with UNDERSTUDY_AGAIN=1 before sh."
 
   directory=$(mktemp -d) || fail "no temporary directory could be made."
   trap 'rm -rf "$directory"' EXIT
