@@ -127,7 +127,7 @@ export const problems = {
   "join.too-many":
     "This console already has {limit} servers, which is its limit. Forget servers that are no longer used, or join this server to another console.",
   "join.name-taken":
-    "The server {hostname} has already joined, and its agent is connected. To join it again, stop that agent first. If this server is a copy of the first one, give it its own machine id: remove /etc/machine-id and run systemd-machine-id-setup.",
+    "The server {hostname} has already joined, and its agent is connected. To join it again, stop that agent first. If this server is a copy of the first one, give it its own machine id: remove /etc/machine-id and /var/lib/dbus/machine-id, then run systemd-machine-id-setup.",
   "join.request-invalid":
     "The certificate request could not be signed, and the join line can no longer be used. Copy a new line from the console.",
   "join.already-joined":

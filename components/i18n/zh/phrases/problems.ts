@@ -95,7 +95,7 @@ export const problems: Record<keyof typeof english, string> = {
   "join.too-many":
     "此控制台已有 {limit} 台服务器，达到上限。请移除不再使用的服务器，或将此服务器加入另一个控制台。",
   "join.name-taken":
-    "服务器 {hostname} 已经加入，且其代理已连接。如需重新加入，请先停止该代理。如果此服务器是第一台的副本，请为它生成自己的机器标识：删除 `/etc/machine-id`，再运行 `systemd-machine-id-setup`。",
+    "服务器 {hostname} 已经加入，且其代理已连接。如需重新加入，请先停止该代理。如果此服务器是第一台的副本，请为它生成自己的机器标识：删除 `/etc/machine-id` 和 `/var/lib/dbus/machine-id`，再运行 `systemd-machine-id-setup`。",
   "join.request-invalid": "无法签署证书请求，且此加入命令已不能再用。请从控制台复制新的命令。",
   "join.already-joined":
     "此服务器已加入控制台 {console}。未做任何更改。若要重新加入，请在加入命令的 `sh` 之前加上 UNDERSTUDY_AGAIN=1 再运行。",
