@@ -241,7 +241,7 @@ const farmPhrases: typeof en.farmPhrases = {
   "farm.last-server-leaves":
     "没有 {nodes}，{farm} 将没有可接收客户端的服务器。未做任何更改。请先添加或恢复另一台服务器，或删除 {farm}。",
   "farm.route-server-leaves":
-    "没有 {nodes}，{farm} 的某条路由将没有服务器。未做任何更改。请先为该路由指定其他服务器。",
+    "没有 {nodes}，{farm} 的某条转发规则将没有服务器。未做任何更改。请先为该规则指定其他服务器。",
   "farm.network-leaves":
     "{farm} 将没有任何服务器位于其地址 {address} 的子网中。未做任何更改。请先删除 {farm}，再使用新子网的地址重新创建。",
   "farm.last-server": "{name} 将没有可用的服务器。请先恢复或修复其他服务器。",

@@ -8,20 +8,20 @@ const remoteSite: typeof en.remoteSite = {
   },
   title: "{disk} 的异地容灾",
   role: {
-    active: "本站点为主站点",
-    standby: "本站点为备站点",
+    active: "本站点为活动站点",
+    standby: "本站点为备用站点",
   },
   peer: "对端站点：{site}。每 {minutes} 分钟传输一次。",
   unknownSite: "未知",
   unknownTime: "最后一次传输",
-  recoveryPoint: "恢复点：{at}。主站点损毁时，此后的写入将丢失。",
-  noRecoveryPoint: "备站点上尚无已知的完整副本。",
+  recoveryPoint: "恢复点：{at}。活动站点损毁时，此后的写入将丢失。",
+  noRecoveryPoint: "备用站点上尚无已知的完整副本。",
   link: {
     title: "新建异地容灾",
     action: "建立容灾关系",
     text: "将磁盘的快照定期传输到另一个群集，本站点损毁时可由其接管。请先在该群集上创建容量大于数据量两倍的磁盘，并配置相同的应用程序。所有节点都需要运行 SSH 服务。",
     active: "本站点的磁盘",
-    standby: "备站点的磁盘",
+    standby: "备用站点的磁盘",
     choose: "请选择磁盘",
     none: {
       active: "此群集没有尚未配置容灾的磁盘。",
@@ -51,20 +51,20 @@ const remoteSite: typeof en.remoteSite = {
   },
   rehearse: {
     action: "容灾演练",
-    text: "传输一份新副本并逐个文件校验，然后在 {site} 基于该副本启动服务，再将其停止。主站点照常运行，两边会短暂同时在线，因此不能使用相同的地址，也要避免重复发送邮件。",
+    text: "传输一份新副本并逐个文件校验，然后在 {site} 基于该副本启动服务，再将其停止。活动站点照常运行，两边会短暂同时在线，因此不能使用相同的地址，也要避免重复发送邮件。",
   },
   unlink: {
     action: "解除容灾关系",
     kept: "以下保留的文件仍会留在磁盘上，但不再显示：{kept}。如需释放空间，请先将其丢弃。",
-    text: "不再传输副本。两块磁盘上的文件都会保留，备站点的服务保持脱机。",
+    text: "不再传输副本。两块磁盘上的文件都会保留，备用站点的服务保持脱机。",
   },
 };
 
 const remoteSitePhrases: typeof en.remoteSitePhrases = {
-  "revised.site-active": "将 {resource} 设为主站点",
-  "revised.site-standby": "将 {resource} 设为备站点",
+  "revised.site-active": "将 {resource} 设为活动站点",
+  "revised.site-standby": "将 {resource} 设为备用站点",
   "revised.site-removed": "解除了 {resource} 的异地容灾",
-  "attention.site-behind": "备站点上没有 {disk} 的最新副本。",
+  "attention.site-behind": "备用站点上没有 {disk} 的最新副本。",
   "attention.both-active": "{disk} 的两个站点都处于活动状态，数据正在分叉。请选择要保留哪个站点的数据。",
   "attention.both-standby": "{disk} 没有活动站点。请选择要保留哪个站点的数据。",
   "revised.site-nodes": "更新了另一站点 {site} 的节点",
@@ -105,14 +105,14 @@ const remoteSitePhrases: typeof en.remoteSitePhrases = {
   "site.no-copy": "此站点尚无完整副本，其文件未被更改。",
   "site.not-linked": "{disk} 未配置异地容灾。未做任何更改。",
   "site.linked": "{disk} 已配置异地容灾。未做任何更改。",
-  "site.same-cluster": "备站点必须是另一个群集。未做任何更改。",
+  "site.same-cluster": "备用站点必须是另一个群集。未做任何更改。",
   "cancelled.site-transfer": "{user} 取消了传输。{subject} 仍是活动站点。",
   "site.switch-interrupted":
     "切换被中断，且另一站点没有响应。两个站点的服务可能都已脱机。请在其恢复后重新切换；如果该站点已丢失，请使用“选择活动站点”。",
   "site.peer-unreachable": "对端站点无响应，或已解除此容灾关系。未做任何更改。",
   "site.peer-works":
     "{site} 的磁盘仍然联机，正常切换不会丢失数据。未做任何更改。如仍要强制接管，请先使其组脱机。",
-  "site.not-standby": "{site} 不是某个主站点的备站点。未做任何更改。",
+  "site.not-standby": "{site} 不是某个活动站点的备用站点。未做任何更改。",
   "site.no-emergency":
     "此操作也会更改 {site}，但该群集未将其列为紧急操作。未做任何更改。请所有者在两个群集上同时列入或同时移除。",
   "site.needs-approval": "{site} 要求第二人批准。未做任何更改。请先为两个群集都启用第二人批准。",
