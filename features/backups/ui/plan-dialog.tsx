@@ -38,6 +38,13 @@ export function PlanDialog({ plan, close }: { plan: BackupPlan | null; close: ()
     await callApi("changeBackupPlan", { body: { ...draft, secrets } });
     close();
   });
+  const setPlace = (place: BackupPlace) => {
+    if (place.kind !== draft.place.kind) {
+      setSecretKey("");
+      if (save.problem && !save.again.asked) save.reset();
+    }
+    set({ place });
+  };
   const isComplete = !Number.isNaN(draft.keep) && (!isEncrypted || hasPassphrase || passphrase !== "");
   return (
     <Dialog
@@ -84,7 +91,7 @@ export function PlanDialog({ plan, close }: { plan: BackupPlan | null; close: ()
             place={draft.place}
             secretKey={secretKey}
             isKept={isSameStore(draft.place, plan)}
-            onPlace={(place) => set({ place })}
+            onPlace={setPlace}
             onSecretKey={setSecretKey}
           />
           <Checkbox
