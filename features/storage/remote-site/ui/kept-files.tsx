@@ -37,7 +37,7 @@ export function KeptFileList({
     return (
       <div key={folder} className="flex flex-wrap items-center gap-2">
         <p className="min-w-0 break-words">{t(isMoved ? "moved" : "inPlace", values)}</p>
-        <DialogButton kind="remote-site" element={form}>
+        <DialogButton kind="kept-files" element={form}>
           {t("action")}
         </DialogButton>
       </div>

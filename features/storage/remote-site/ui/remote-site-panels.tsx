@@ -66,7 +66,7 @@ function LinkPanel(here: End) {
         />
       );
     return (
-      <DialogButton kind="remote-site" element={element}>
+      <DialogButton kind={`remote-site.${name}`} element={element}>
         {form.action}
       </DialogButton>
     );
@@ -91,7 +91,7 @@ function LinkPanel(here: End) {
       <div className="flex flex-wrap gap-2">
         {needsChoice ? (
           <DialogButton
-            kind="remote-site"
+            kind="choose-site"
             element={<ChooseSite clusterId={here.cluster.id} resource={disk} />}
           >
             {t("choose.action")}

@@ -13,6 +13,7 @@ import { RollBack } from "@/features/storage/snapshots/ui/roll-back";
 
 type Action = "mount" | "unmount" | "enlarge" | "rollBack" | "delete";
 const columns = ["at", "node", "purpose", "used", "state"] as const;
+const helpTopics: Partial<Record<Action, string>> = { enlarge: "enlarge-snapshot", rollBack: "roll-back" };
 
 function actionsOf(store: StoreFacts, snapshot: Snapshot): Action[] {
   const { name, state, purpose, mountPoint } = snapshot;
@@ -75,7 +76,11 @@ export function SnapshotTable({
             </td>
             <td className="flex justify-end gap-2 py-0.5">
               {actionsOf(row.store, row).map((action) => (
-                <DialogButton key={action} kind="snapshot" element={dialog(action, row)}>
+                <DialogButton
+                  key={action}
+                  kind={helpTopics[action] ?? "snapshot"}
+                  element={dialog(action, row)}
+                >
                   {t(`${action}.action`)}
                 </DialogButton>
               ))}

@@ -93,7 +93,7 @@ function FolderPanel({ clusterId, folder }: { clusterId: string; folder: SyncedF
         </div>
       ))}
       <CompareNow clusterId={clusterId} path={path}>
-        <DialogButton kind="review-folder" element={<OldVersions clusterId={clusterId} folder={folder} />}>
+        <DialogButton kind="old-versions" element={<OldVersions clusterId={clusterId} folder={folder} />}>
           {t("versions.open")}
         </DialogButton>
         <DialogButton
