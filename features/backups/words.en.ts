@@ -22,8 +22,10 @@ export const backups = {
     plain: "Off. Anyone with a backup controls the console and its servers.",
     unreadable: "The stored passphrase and keys cannot be read. Open the settings and enter them again.",
   },
-  restore: "To restore a backup, run this in the console's folder on the new machine:",
-  restoreStored: "To restore a backup, download it and run this in the console's folder on the new machine:",
+  restore:
+    "To restore a backup, stop the console and run this on its machine. For the steps, see Restore the console in the manual.",
+  restoreStored:
+    "To restore a backup, download it, stop the console and run this on its machine. For the steps, see Restore the console in the manual.",
   column: { at: "Time", by: "Requested by", result: "Result", size: "Size", file: "File" },
   schedule: "Schedule",
   state: { waiting: "Waiting", running: "Running", succeeded: "Complete", failed: "Failed" },

@@ -152,7 +152,8 @@ export const problems = {
     "The agent on {server} is connected, but uses a protocol version that this console does not support. Until this is solved, you can only update the agent. The server's page shows which of the two is older.",
   "agent.not-connected":
     "The agent on {server} is not connected, so you cannot manage this server now. Check that the server is running and can reach the console.",
-  "agent.not-built": "This console has no agent package. Run `npm run build` where the console is installed.",
+  "agent.not-built":
+    "This console has no agent package. If `UNDERSTUDY_AGENT_FOLDER` is set, check that folder. Otherwise reinstall the console.",
   "agent.lost":
     "The connection to the server's agent was lost during this action, so its result is unknown. Check the state of the cluster before you try again.",
   "agent.cannot-update":

@@ -30,7 +30,7 @@ export async function findPostgres(): Promise<PostgresPrograms> {
   const found = (await fromDebian()) ?? (await fromCondaForge()) ?? (await findNpmPostgres());
   if (found) return found;
   throw new StartFault(
-    `There is no Postgres ${POSTGRES_MAJOR} on this machine. Install Debian's package postgresql-${POSTGRES_MAJOR} or micromamba and run npm run build, or set DATABASE_URL to a database of your own.`,
+    `There is no Postgres ${POSTGRES_MAJOR} on this machine. Install Debian's package postgresql-${POSTGRES_MAJOR}, or set DATABASE_URL to a database of your own.`,
   );
 }
 

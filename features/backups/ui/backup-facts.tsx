@@ -45,7 +45,7 @@ export function BackupFacts({ plan, lastGood, nextAt }: Props) {
         <div className="flex max-w-3xl flex-col gap-1">
           <p className="text-ink-soft">{t(isStored ? "restoreStored" : "restore")}</p>
           <CopyText
-            text={`npx understudy restore ${isStored ? lastGood.file.split("/").at(-1) : lastGood.file}`}
+            text={`understudy restore --replace ${isStored ? lastGood.file.split("/").at(-1) : lastGood.file}`}
           />
         </div>
       ) : null}

@@ -9,7 +9,7 @@ import {
   wordSchema,
 } from "@/features/notifications/channels/channel";
 
-/** For programs of one's own. The README beside this folder describes body and signature. */
+/** For the user's own programs. docs/manual/en/15-monitoring.md describes body and signature. */
 export const webhook = defineChannel({
   settings: noSettings,
   secrets: z.strictObject({ url: receiverSchema, signingSecret: wordSchema.min(16) }),

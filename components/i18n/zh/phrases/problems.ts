@@ -116,7 +116,8 @@ export const problems: Record<keyof typeof english, string> = {
     "{server} 上的代理已连接，但其协议版本与此控制台不兼容。在解决之前，只能更新代理。该服务器的页面说明两者中哪个较旧。",
   "agent.not-connected":
     "{server} 上的代理未连接，因此现在无法管理此服务器。请检查该服务器是否正在运行，以及能否连通控制台。",
-  "agent.not-built": "此控制台没有代理软件包。请在安装控制台的位置运行 `npm run build`。",
+  "agent.not-built":
+    "此控制台没有代理软件包。如果设置了 `UNDERSTUDY_AGENT_FOLDER`，请检查该文件夹；否则请重新安装控制台。",
   "agent.lost": "执行期间与该服务器代理的连接中断，因此结果未知。重试之前，请先检查群集的状态。",
   "agent.cannot-update":
     "{server} 上的代理版本过旧，无法从控制台更新。未做任何更改。请手动安装一次新代理：先停止代理，再运行“加入服务器”中的命令，并在 `sh` 之前加上 `UNDERSTUDY_AGAIN=1`。",
