@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { run } from "@/cli/run";
 import { triedDefinition } from "@/compiler/editing/testing/bad-edits";
 import { version } from "@/package.json";
@@ -89,6 +89,18 @@ describe("the command line", { timeout: 60_000 }, () => {
     const { id, request } = await database.prisma.operation.findFirstOrThrow({ where: { state: "waiting" } });
     expect(err).toContain(id);
     expect(request).toMatchObject({ type: "node.fence", action: "reboot", node: "beta", reason: "Hangs" });
+  });
+
+  it("says how to reach a console that uses TLS with its own certificate", async () => {
+    const secured = await ConsoleUnderTest.start({ UNDERSTUDY_TLS: "own" });
+    onTestFinished(() => secured.stop());
+    const address = `127.0.0.1:${new URL(secured.url).port}`;
+    const plain = await understudy("status", { ...env, UNDERSTUDY_URL: `http://${address}` });
+    expect(plain.exit).toBe(3);
+    expect(plain.err).toContain(`export UNDERSTUDY_URL=https://${address}`);
+    const untrusted = await understudy("status", { ...env, UNDERSTUDY_URL: `https://${address}` });
+    expect(untrusted.exit).toBe(3);
+    expect(untrusted.err).toContain("Set NODE_EXTRA_CA_CERTS");
   });
 
   it("says what is missing without a console, an address or a token", async () => {

@@ -58,9 +58,8 @@ export function openConsole(env: Record<string, string | undefined>): Console {
 async function answered<A>(asked: Promise<{ data?: A; error?: unknown }>, url: string): Promise<A> {
   const { data, error } = await asked.catch((thrown: unknown) => {
     const why = thrown instanceof Error ? (thrown.cause ?? thrown) : thrown;
-    throw new NoAnswer(
-      `The console at ${url} could not be reached (${why instanceof Error ? why.message : String(why)}). Is it running, and is UNDERSTUDY_URL right?`,
-    );
+    const { message, code }: NodeJS.ErrnoException = why instanceof Error ? why : new Error(String(why));
+    throw new NoAnswer(`The console at ${url} could not be reached (${message}). ${advice(url, code)}`);
   });
   if (data !== undefined) return data;
   const said = (error ?? {}) as { message?: string; detail?: { fields?: Record<string, string> } };
@@ -69,4 +68,20 @@ async function answered<A>(asked: Promise<{ data?: A; error?: unknown }>, url: s
     exits.refused,
     (said.message ?? `What answers at ${url} is not a console.`) + fields.join(""),
   );
+}
+
+const trustOwnAuthority = `If the console uses its own certificate, run this on its machine:
+  curl --insecure --output ~/understudy-ca.pem https://127.0.0.1:3443/join/ca
+  export NODE_EXTRA_CA_CERTS=~/understudy-ca.pem`;
+
+/** What to do about an error of fetch with this code. */
+function advice(url: string, code = ""): string {
+  // A port with TLS closes a plain connection without an answer.
+  if (url.startsWith("http:") && ["UND_ERR_SOCKET", "ECONNRESET"].includes(code))
+    return `If it uses TLS, as the Debian package does, set its address:
+  export UNDERSTUDY_URL=${url.replace("http:", "https:")}
+${trustOwnAuthority}`;
+  if (/SELF_SIGNED|ISSUER|LEAF_SIGNATURE/.test(code))
+    return `Set NODE_EXTRA_CA_CERTS to a file with the certificate of its authority. ${trustOwnAuthority}`;
+  return "Is it running, and is UNDERSTUDY_URL right?";
 }
