@@ -47,8 +47,8 @@ export class ChainReader {
   read(entry: ChainedEntry): void {
     if (this.#breach) return;
     const expected = this.#last.id + 1;
-    if (entry.id !== expected) this.#breach = { id: expected, why: "missing" };
-    else if (!sameText(entry.mac, macOf(this.key, this.#last.mac, entry)))
+    if (entry.id > expected) this.#breach = { id: expected, why: "missing" };
+    else if (entry.id < expected || !sameText(entry.mac, macOf(this.key, this.#last.mac, entry)))
       this.#breach = { id: entry.id, why: "altered" };
     else if (this.head?.id === entry.id && !sameText(this.head.mac, entry.mac))
       this.#breach = { id: entry.id, why: "altered" };

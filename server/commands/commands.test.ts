@@ -52,6 +52,18 @@ describe("the commands on the console's data", { timeout: 60_000 }, () => {
     expect(await runVerifyAudit(env)).toMatchObject({ entries: newest[2]?.id, breach: null });
   });
 
+  it("find an entry that was inserted before the first", async () => {
+    await runResetPassword("admin", {}, env);
+    const first = await prisma().auditEntry.findFirstOrThrow();
+    await prisma().auditEntry.create({ data: { ...first, id: 0 } });
+    onTestFinished(async () => {
+      await prisma().$executeRaw`ALTER TABLE "AuditEntry" DISABLE TRIGGER USER`;
+      await prisma().auditEntry.delete({ where: { id: 0 } });
+      await prisma().$executeRaw`ALTER TABLE "AuditEntry" ENABLE TRIGGER USER`;
+    });
+    expect((await runVerifyAudit(env)).breach).toEqual({ id: 0, why: "altered" });
+  });
+
   it("refuse a data directory whose audit is not that of the database", async () => {
     const file = join(tested.dataDir, "audit-head");
     const head = await readFile(file);
