@@ -3,7 +3,7 @@ import { z } from "zod";
 /** SHA-256, hex. */
 export const digestSchema = z.string().regex(/^[0-9a-f]{64}$/);
 
-/** Longer than any package of the agent; what is told to be longer is not fetched. */
+/** An agent does not download a package that is announced as larger than this. */
 export const PACKAGE_BYTES_MAX = 32 * 1024 * 1024;
 
 /**

@@ -2,15 +2,14 @@ import { z } from "zod";
 import { digestSchema } from "@/protocol/agent-package";
 
 /**
- * The version of the messages between agent and console. To be raised with every change of their form: `report` and `events`
- * and what is in them, the steps of tasks, and what tasks take and answer. A field that is only added is one too, as the
- * schemas are strict (agent-protocol.test.ts fails until it is raised). An agent speaks one version, its own; whether that will
- * do is for the console to say.
+ * The version of the messages between agent and console. Raise it with every change of `report`, `events`, or the steps,
+ * inputs and results of tasks. An added field counts too, because the schemas are strict (agent-protocol.test.ts fails until it
+ * is raised). An agent speaks only its own version, and the console decides whether it is compatible.
  */
 export const PROTOCOL_VERSION = 16;
 /**
- * The oldest version of agents that this console still understands, and that understand the tasks it gives. To be raised when a
- * message of such an agent would not be taken any more. Agents from before versions were told say none: they speak 1.
+ * The oldest version of agents that is compatible with this console, in both directions. Raise it when the console would
+ * refuse a message of such an agent. An agent that sends no version speaks 1.
  */
 export const OLDEST_AGENT_PROTOCOL = 1;
 
@@ -47,7 +46,7 @@ export type Understood = z.infer<typeof welcomeSchema>;
 
 export const understood: Understood = { oldest: OLDEST_AGENT_PROTOCOL, newest: PROTOCOL_VERSION };
 
-/** Whether who understands these versions understands an agent of that one. Both sides conclude it alike. */
+/** Compares an agent's version with the range that a console supports. Console and agent both use it. */
 export function standingOf(
   { oldest, newest }: Understood,
   protocol: number,

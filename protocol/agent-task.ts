@@ -91,7 +91,7 @@ export const agentTasks = {
     }),
     result: z.strictObject({ answered: z.number() }),
   },
-  /** Ends those who answer probes with this secret; their tasks end when the ports are free again. */
+  /** Stops the probe listeners with this secret. Their tasks end when the ports are free. */
   "probe.stop": { input: z.strictObject({ secret: z.string().regex(/^[0-9a-f]{32}$/) }), result: nothing },
   /** Sends UDP probes from one address to another and waits for the echo. */
   "probe.ask": {
@@ -197,7 +197,7 @@ export const agentTasks = {
     input: z.strictObject({ seconds: z.number().int().max(LONGEST_WAIT_S) }),
     result: engineState,
   },
-  /** Stops both and starts them again, also where nobody is there any more to ask for the second. */
+  /** Restarts Corosync and Pacemaker. One task, so they also start if the console is lost after the stop. */
   "cluster.restart": { input: z.strictObject({ seconds: z.number().int().max(300) }), result: engineState },
   /** Waits until Pacemaker shows all these nodes online and has quorum. Result: milliseconds it took. */
   "cluster.wait-online": {
@@ -406,7 +406,7 @@ export const agentTasks = {
     input: z.strictObject({ node: nodeNameSchema, seconds: z.number().int().min(5).max(600) }),
     result: nothing,
   },
-  /** A group's failovers count anew, and it may start again where they had stopped it. */
+  /** Resets a group's count of failovers. A group that its limit had stopped may start again. */
   "failovers.forget": {
     input: z.strictObject({ group: cibIdSchema }),
     result: z.strictObject({ forgotten: z.number() }),

@@ -371,7 +371,7 @@ export const api = {
     body: none,
     answer: z.strictObject({ revision: z.number(), properties: resourcePropertiesSchema }),
   },
-  /** What a resource depends on and what depends on it, whoever said so. */
+  /** A resource's dependencies and dependants, wherever they are defined. */
   getDependencies: {
     audit: null,
     method: "get",

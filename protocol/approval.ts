@@ -33,7 +33,7 @@ export const approvalApi = {
     path: "/api/v1/operations/{id}/refusal",
     body: z.strictObject({ reason: textSchema.max(500).default("") }),
   },
-  /** By who asked for it. Problems `approval.not-yours`, `approval.not-waiting`. */
+  /** Only its requester may withdraw it. Problems `approval.not-yours`, `approval.not-waiting`. */
   withdrawOperation: {
     ...ofOperation,
     audit: "approval.withdraw",

@@ -16,7 +16,7 @@ export const auditOutcomeSchema = z.enum([
 ]);
 export type AuditOutcome = z.infer<typeof auditOutcomeSchema>;
 
-/** Who asked for what, and what became of it. Never changed, never taken away. */
+/** A request with its user and outcome. Entries are never changed or deleted. */
 export const auditEntrySchema = z.strictObject({
   /** Counts from 1 without a gap. */
   id: z.number().int(),

@@ -37,6 +37,6 @@ export const consoleToBrowser = {
 
 export const browserToConsole = {
   resync: z.strictObject({}),
-  /** Somebody is at the screen: keeps the session from ending for want of use. */
+  /** The user is active: resets the session's idle timeout. */
   present: z.strictObject({}),
 } as const;

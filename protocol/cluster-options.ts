@@ -25,7 +25,7 @@ const forms: Record<AgentParameter["type"], RegExp> = {
   time: /^(-?\d+ *(ms|msec|us|usec|s|sec|m|min|h|hr)?|P[\dTYMWDHS.]+)$/i,
 };
 
-/** What is wrong with an option's value, by the type its metadata gives; null: nothing that can be told from it. */
+/** Checks an option's value against the type in its metadata. null: the type shows no fault. */
 export function optionFault(
   { type, options }: Pick<AgentParameter, "type" | "options">,
   value: string,

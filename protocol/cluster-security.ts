@@ -20,7 +20,7 @@ export const clusterSecuritySchema = z.strictObject({
       certificateExpiresAt: instantSchema.nullable(),
     }),
   ),
-  /** Who may sign in to the console; null: only owners are told. */
+  /** The console's users who can sign in. null unless the caller is an owner. */
   people: z.array(z.strictObject({ name: z.string(), lastSignInAt: instantSchema.nullable() })).nullable(),
 });
 export type ClusterSecurity = z.infer<typeof clusterSecuritySchema>;

@@ -113,7 +113,7 @@ export type QuorumDevice = z.infer<typeof quorumDeviceSchema>;
 
 /** How long this host let processes wait, and how long knet's pings took, at worst in the last hour. */
 export const viewFitnessSchema = z.strictObject({
-  /** null: nobody watches. */
+  /** null: scheduling pauses are not measured. */
   scheduling: schedulingSchema.nullable(),
   /** By the links that data went over lately; null: it has fewer than two, or too little went yet. */
   linkMode: linkModeSchema.nullable(),

@@ -6,7 +6,7 @@ export const configurationChangeSchema = z.strictObject({
   object: z.string(),
   /** The CIB's element: primitive, nvpair, op, rsc_location, … */
   element: z.string(),
-  /** moved: the order of what is in it. */
+  /** moved: the order of the element's children changed. */
   what: z.enum(["added", "removed", "changed", "moved"]),
   /** The parameter, option or attribute; null where it is the element itself. */
   field: z.string().nullable(),

@@ -193,7 +193,7 @@ export const consoleStateSchema = z.strictObject({
   /** Running and waiting operations, unacknowledged emergencies, and the newest ended ones ({@link OPERATIONS_AT_HAND}). */
   operations: z.record(idSchema, operationSchema),
   newestEventId: z.number(),
-  /** Problems of the console itself, for those who may see everything. */
+  /** Problems of the console itself, for users who may see all clusters. */
   attention: z.array(attentionSchema).default([]),
 });
 export type ConsoleState = z.infer<typeof consoleStateSchema>;

@@ -80,7 +80,7 @@ export const editSchema = z.discriminatedUnion("type", [
   ...networkEdits,
   networkPathEdit,
   ...fencingEdits,
-  /** Who has votes besides the nodes; null: nobody. */
+  /** The witness that votes besides the nodes; null: none. */
   z.strictObject({ type: z.literal("set-witness"), witness: witnessSchema.nullable() }),
   ...featureEdits,
   /** How soon a lost node is declared lost; a profile is a set of such values. */
@@ -132,7 +132,7 @@ export const clusterPropertiesSchema = z.strictObject({
   /** The name in corosync.conf, which an adopted cluster keeps; null: it follows the cluster's name. */
   engineName: z.string().nullable(),
   description: z.string(),
-  /** What is said for the whole cluster; what is not said is Pacemaker's default. */
+  /** Cluster options. A missing option has Pacemaker's default. */
   options: z.record(z.string(), z.string()),
   /** All networks, the one that carries the heartbeat first in front. */
   networkOrder: z.array(z.string()),

@@ -1,5 +1,5 @@
 import { z } from "zod";
 
-/** What is done to a server's power; "reboot" is off and on again. */
+/** An action on a server's power. "reboot" is off, then on. */
 export const fenceActionSchema = z.enum(["reboot", "off", "on"]);
 export type FenceAction = z.infer<typeof fenceActionSchema>;

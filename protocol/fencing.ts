@@ -28,7 +28,7 @@ export type FenceDelay = z.infer<typeof fenceDelaySchema>;
 /** Cluster's name typed where the edit leaves the cluster without fencing; null: it does not. */
 const confirmNoFencing = typedNameSchema.nullable().default(null);
 
-/** What is decided about fencing. */
+/** Edits of fencing. */
 export const fencingEdits = [
   z.strictObject({
     type: z.literal("set-fence-device"),

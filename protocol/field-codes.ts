@@ -3,7 +3,7 @@ import type { z } from "zod";
 type Issue = z.core.$ZodIssue;
 type Report = (path: string, code: string) => void;
 
-/** A schema's own message is a code where it says what is wrong better than its kind does: `name.invalid`. */
+/** A schema's message can be a code, such as `name.invalid`. It then replaces the code of the issue's kind. */
 const ownCode = /^[a-z][a-z-]*(\.[a-z][a-z-]*)+$/;
 
 /** What a schema refuses, as field path → code that forms translate; of several codes of one field the first. */
@@ -48,7 +48,7 @@ function tellUnion(
 }
 
 function wrongType(issue: Extract<Issue, { code: "invalid_type" }>, path: string, report: Report): void {
-  // Only zod's sentence still tells what is missing from what is of another type.
+  // Only zod's message distinguishes a missing value from one of the wrong type.
   if (issue.message.endsWith("received undefined")) report(path, "value.missing");
   else if (issue.expected === "int") report(path, "value.not-whole");
   else report(path, "value.wrong-type");

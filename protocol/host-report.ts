@@ -33,7 +33,7 @@ export const serviceStateSchema = z.strictObject({
   enabled: z.boolean(),
 });
 
-/** What is installed of what a cluster needs: package → version, null when missing. */
+/** The packages that a cluster needs. A report has each one's version, or null if it is missing. */
 export const clusterPackageNames = [
   "corosync",
   "pacemaker",

@@ -1,6 +1,6 @@
 /**
- * Whether this leads to a page of the console itself, whoever wrote it: browsers take `//x` and `/\x` for another site, and
- * leave out tabs and line ends before they look.
+ * Whether an untrusted address leads to a page of this console. Browsers take `//x` and `/\x` for another site, and
+ * remove tabs and line ends before they parse it.
  */
 export const isLocalAddress = (address: string): boolean =>
   /^\/(?![/\\])[\x21-\x5b\x5d-\x7e]*$/.test(address) &&

@@ -6,7 +6,7 @@ export const idSchema = z.uuid();
 /** Identifies a machine independently of its host name. The agent derives it from /etc/machine-id for this program only. */
 export const machineIdSchema = z.string().regex(/^[0-9a-f]{32}$/);
 
-/** Instants on every wire: milliseconds since 1970, UTC, of the clock of whoever reports. */
+/** An instant in every message: milliseconds since 1970 UTC, by the sender's clock. */
 export const instantSchema = z.number().int().nonnegative();
 
 const objectNamePattern = /^[A-Za-z][A-Za-z0-9_-]{0,62}$/;

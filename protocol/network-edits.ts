@@ -3,7 +3,7 @@ import { interfaceDefinitionSchema, networkDefinitionSchema, networkRoleSchema }
 import { objectNameSchema, subnetSchema, textSchema } from "@/protocol/names";
 import { networkPathSchema } from "@/protocol/network-path";
 
-/** What is decided about a network besides its place among the others. */
+/** A network's settings, except its position in the list. */
 const networkValues = {
   name: objectNameSchema,
   description: textSchema,
@@ -15,7 +15,7 @@ const networkValues = {
 
 export const networkEdits = [
   z.strictObject({ type: z.literal("add-network"), ...networkValues }),
-  /** Another name, description, use, role or other addresses; everything is said anew. */
+  /** Replaces all of a network's settings: name, description, use, role and addresses. */
   z.strictObject({ type: z.literal("set-network"), network: objectNameSchema, ...networkValues }),
   z.strictObject({ type: z.literal("remove-network"), network: objectNameSchema }),
   /** All networks, the one that carries the heartbeat first in front. */

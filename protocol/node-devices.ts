@@ -1,6 +1,6 @@
 import type { HostDisk } from "@/protocol/host-report";
 
-/** A disk of one node with what it is made of, and what is made of it. */
+/** A block device of one node, with the devices below and above it. */
 export interface Device {
   disk: HostDisk;
   parents: Device[];

@@ -36,7 +36,7 @@ const abandonData = z
   .boolean()
   .optional()
   .describe("gives up the copies of data on a node that does not answer, even the only current one");
-/** Why it is done. What is dangerous is refused without (server/access). */
+/** The reason of a request. A dangerous operation is refused without one (server/access). */
 const why = { reason: textSchema.max(500).default("") };
 
 export const operationRequestSchema = z.discriminatedUnion("type", [
@@ -90,7 +90,7 @@ export const operationRequestSchema = z.discriminatedUnion("type", [
     type: z.literal("configuration.change"),
     expectedRevision: revisionSchema,
     edits: z.array(editSchema).min(1).max(100),
-    /** Of the fence devices that the edits name; what is not given here is kept. */
+    /** Secrets of the fence devices that the edits name. Omitted secrets are kept. */
     secrets: secretsSchema.default({}),
     ...why,
   }),
@@ -107,7 +107,7 @@ export const operationRequestSchema = z.discriminatedUnion("type", [
   z.strictObject({ ...onCluster, type: z.literal("cluster.put-back"), ...why }),
   /** The console lets go of a cluster, which goes on by itself: the opposite of cluster.adopt. */
   z.strictObject({ ...onCluster, type: z.literal("cluster.release") }),
-  /** Whether what is dangerous on the cluster waits for a second person's approval. */
+  /** Whether the cluster's dangerous operations wait for a second person's approval. */
   z.strictObject({ ...onCluster, type: z.literal("cluster.approval"), on: z.boolean(), ...why }),
   z.strictObject({ ...onCluster, type: z.literal("cluster.destroy"), confirmName: typedNameSchema, ...why }),
   z.strictObject({
@@ -256,17 +256,17 @@ const common = {
   requestedBy: z.string(),
   requestedAt: instantSchema,
   steps: z.array(stepSchema),
-  /** Who approved it; missing: it needed no approval, or has none yet. */
+  /** The approver; missing: it needed no approval, or has none yet. */
   approvedBy: z.string().optional(),
   /** It started without approval, because an owner had named all its dangers as emergencies. */
   emergency: emergencySchema.optional(),
-  /** The second person who has seen this emergency since. */
+  /** The second person, who acknowledged this emergency afterwards. */
   acknowledgedBy: z.string().optional(),
 };
 
 /** An operation as it stands. Each state has only its own fields. */
 export const operationSchema = z.discriminatedUnion("state", [
-  /** Not begun: somebody else has to approve it, by then. `request`: what would be done, as it was asked. */
+  /** Not started: a second person must approve it before it expires. `request` is the original request. */
   z.strictObject({
     ...common,
     state: z.literal("waiting"),

@@ -4,11 +4,11 @@ import { clusterRoles, roles } from "@/protocol/role-order";
 
 export const roleSchema = z.enum(roles);
 export const rightsSchema = z.strictObject({
-  /** For the whole console; null: only what is said for single clusters. */
+  /** The role for the whole console; null: only the roles on single clusters apply. */
   console: roleSchema.nullable(),
   clusters: z.record(idSchema, z.enum(clusterRoles)),
 });
-/** Who is signed in, and what that one may. */
+/** The signed-in user and their rights. */
 export const youSchema = z.strictObject({
   user: z.strictObject({ id: idSchema, name: z.string() }),
   rights: rightsSchema,
@@ -17,9 +17,9 @@ export const youSchema = z.strictObject({
 });
 export type You = z.infer<typeof youSchema>;
 
-/** A name to sign in with. Small letters only: who signs in need not remember which were capitals. */
+/** A user name. Lowercase only, so that users need not remember its case. */
 export const personNameSchema = z.string().regex(/^[a-z][a-z0-9_.]{2,29}$/, { error: "person-name.invalid" });
-/** What is typed as a password. Whether it is good enough to become one says server/identity/password-policy.ts. */
+/** A password as typed. server/identity/password-policy.ts checks the strength of new ones. */
 export const passwordSchema = z.string().min(1).max(128);
 const sessionIdSchema = z.string().regex(/^[A-Za-z0-9_-]{8,64}$/);
 export const invitationSecretSchema = z
@@ -81,7 +81,7 @@ export const invitationSchema = z.strictObject({
 });
 export type Invitation = z.infer<typeof invitationSchema>;
 
-/** The secret is in the path's fragment, which browsers send to nobody, and it is told this once. */
+/** The secret is in the path's fragment, which browsers do not send. It is returned only once. */
 const withLink = invitationSchema.extend({ path: z.string().describe("/invitation#…") });
 
 const none = z.strictObject({});
@@ -98,7 +98,7 @@ export const peopleApi = {
     body: none,
     answer: z.array(personSchema),
   },
-  /** Problem `person.last-owner`: somebody must be left who may do this. */
+  /** Problem `person.last-owner`: one owner must remain. */
   changeRights: {
     audit: "person.change-rights",
     method: "put",
@@ -148,7 +148,7 @@ export const peopleApi = {
     body: none,
     answer: none,
   },
-  /** For who lost it: the password alone is enough again, and every session ends. */
+  /** For a user who lost it. The password alone signs in again, and all their sessions end. */
   removeSecondFactor: {
     audit: "person.remove-second-factor",
     method: "delete",
@@ -218,7 +218,7 @@ export const peopleApi = {
     body: z.strictObject({ secret: invitationSecretSchema, password: passwordSchema }),
     answer: z.strictObject({ name: z.string() }),
   },
-  /** The password again, for what is dangerous; good for a few minutes, in this session alone. */
+  /** Re-authenticates for dangerous actions. Valid for a few minutes, in this session only. */
   confirmPassword: {
     inPerson: true,
     audit: "session.confirm-password",

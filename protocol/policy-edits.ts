@@ -17,7 +17,7 @@ export type DeepCheck = z.infer<typeof deepCheckSchema>;
 export const LOOKS_ALIVE_SECONDS = 5;
 export const IS_ALIVE_SECONDS = 60;
 
-/** What is decided about how groups and resources behave when something fails. */
+/** Edits of how groups and resources react to failures. */
 export const policyEdits = [
   z.strictObject({
     type: z.literal("set-failover-limit"),

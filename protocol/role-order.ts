@@ -1,7 +1,7 @@
 /** From what may least to what may most: each role may all that those before it may. (Without zod: the first page reads it.) */
 export const roles = ["viewer", "operator", "administrator", "owner"] as const;
 export type Role = (typeof roles)[number];
-/** On one cluster nobody is owner: people and settings belong to the whole console. */
+/** A cluster has no owner: people and settings belong to the whole console. */
 export const clusterRoles = ["viewer", "operator", "administrator"] as const;
 export type ClusterRole = (typeof clusterRoles)[number];
 
@@ -11,7 +11,7 @@ export interface Rights {
   clusters: Record<string, ClusterRole>;
 }
 
-/** What is needed to ask for something: a role, for the whole console or on the cluster it is about. */
+/** The role that a request needs, for the whole console or on the request's cluster. */
 export interface Need {
   role: Role;
   on: "console" | "cluster";
@@ -34,7 +34,7 @@ export const includesRights = (has: Rights, needed: Rights): boolean =>
 const lower = (a: Role | null, b: Role | null): Role | null => (b === null || includesRole(a, b) ? b : a);
 const isClusterRole = (role: Role | null): role is ClusterRole => clusterRoles.some((each) => each === role);
 
-/** What is in both: the rights of somebody who lends out only a part of them. */
+/** The intersection of two sets of rights, such as a user's and those of their token. */
 export function rightsWithin(rights: Rights, limit: Rights): Rights {
   const clusters: Rights["clusters"] = {};
   for (const id of [...Object.keys(rights.clusters), ...Object.keys(limit.clusters)]) {

@@ -8,7 +8,7 @@ const pauseLimitMs = ({ tokenMs }: Pick<RunningTiming, "tokenMs">): number => Ma
 /** A round trip longer than this has Corosync send the token again and again (its retransmit timeout). */
 const roundTripLimitMs = ({ tokenMs }: Pick<RunningTiming, "tokenMs">): number => Math.trunc(tokenMs / 4.2);
 
-/** Something measured that a timing does not allow; or that nobody measures. */
+/** A measurement above a timing's limit, or a node without measurements. */
 export type Unfit =
   | { what: "pause"; node: string; ms: number; at: number; limitMs: number }
   | { what: "round-trip"; network: string; from: string; to: string; ms: number; at: number; limitMs: number }

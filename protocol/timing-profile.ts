@@ -32,7 +32,7 @@ export function profileTiming(profile: ProfileName, nodes: number): Timing {
   }
 }
 
-/** The profile whose values these are; null: somebody's own. Over one network its mode makes no difference. */
+/** The profile with these values; null: custom values. With one network, the link mode is ignored. */
 export function profileOf(running: RunningTiming, nodes: number, links: number): ProfileName | null {
   const same = (own: RunningTiming) =>
     own.tokenMs === running.tokenMs &&

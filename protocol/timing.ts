@@ -4,14 +4,14 @@ import type { FieldCode } from "@/protocol/phrase";
 /** Milliseconds that Corosync takes for one of its timeouts. It refuses a token under 126 with its four retransmits. */
 export const TOKEN_MIN_MS = 126;
 export const TOKEN_MAX_MS = 300_000;
-/** How often a node that looks for others says so (`join`); a consensus under two of these counts who is late as lost. */
+/** The interval of Corosync's join messages. With a consensus below two intervals, a late node counts as lost. */
 const JOIN_MS = 50;
 export const CONSENSUS_MIN_MS = 2 * JOIN_MS;
 /** knet looks at its links this often: a shorter interval has no effect, a shorter timeout is refused. */
 export const PING_MIN_MS = 200;
 /** What every node beyond the second adds to the token where nothing is said (corosync.conf(5): token_coefficient). */
 export const DEFAULT_COEFFICIENT_MS = 650;
-/** From the agreement on who is left until Pacemaker knows of it. Measured; Corosync promises nothing here. */
+/** From the new membership until Pacemaker knows of it. Measured; Corosync promises nothing here. */
 const REFORM_MS = 50;
 /** Under this token knet's own timeout (half of it) is too near to its pace, and at last refused, so both are written. */
 const SMALL_TOKEN_MS = 800;

@@ -24,7 +24,7 @@ const aclRoleSchema = z.strictObject({
 });
 export type AclRole = z.infer<typeof aclRoleSchema>;
 
-/** Who has roles; `name` where the id is not the account's own name. */
+/** A user or group with roles. `name` is set if the id is not the account's name. */
 const holderFields = { id: textSchema, name: optionalTextSchema, roles: listOf(z.string()) };
 const aclTargetSchema = z.strictObject({ element: z.literal("acl_target"), ...holderFields });
 const aclGroupSchema = z.strictObject({ element: z.literal("acl_group"), ...holderFields });

@@ -31,8 +31,8 @@ export const configurationSchema = z.strictObject({
 export type CibConfiguration = z.infer<typeof configurationSchema>;
 
 /**
- * A whole CIB without loss: what is understood as fields, the rest as {@link NativePart}s. The status, which is
- * what the cluster found and no one decided, is carried as it is. Explained: "CIB Properties".
+ * A whole CIB without loss: known elements as fields, the rest as {@link NativePart}s. The status section is
+ * carried unchanged. Explained: "CIB Properties".
  */
 export const cibModelSchema = z.strictObject({
   /** Comments and instructions before the document's outermost element, and after it. */

@@ -31,7 +31,7 @@ const cloneSchema = z.strictObject({
   description: optionalTextSchema,
   metaAttributes: nameValueSetsSchema,
   instanceAttributes: nameValueSetsSchema,
-  /** What is cloned. */
+  /** The cloned resource or group. */
   member: z.discriminatedUnion("element", [primitiveSchema, groupSchema, nativePartSchema]).optional(),
   other: nativePartsSchema,
 });

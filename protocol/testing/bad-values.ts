@@ -108,7 +108,7 @@ export interface Tried {
   by: "cluster" | undefined;
 }
 
-/** Every bad value of a table in its place in what is otherwise good. */
+/** One copy of a valid input for each bad value in the table. */
 export function tries(good: Record<string, unknown>, bad: Bad): Tried[] {
   return Object.entries(bad).flatMap(([field, values]) =>
     values.map((given): Tried => {
@@ -120,7 +120,7 @@ export function tries(good: Record<string, unknown>, bad: Bad): Tried[] {
   );
 }
 
-/** Puts a value into what is there; `*` is the first of a list or record. Answers the true path. */
+/** Sets a value by its path; `*` is the first entry of a list or record. Returns the resolved path. */
 function put(into: unknown, [name = "", ...rest]: string[], value: unknown): string {
   const holder = into as Record<string, unknown>;
   if (name === KEY) {

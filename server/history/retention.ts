@@ -5,13 +5,13 @@ import type { Log } from "@/server/log";
 const EVERY_MS = HOUR_MS;
 
 export interface Keeping {
-  /** Days after which a kept state is given up. */
+  /** States are deleted after this many days. */
   days: number;
-  /** MB (as JSON, all clusters together) above which the clusters that have most lose their oldest before that. */
+  /** Limit for all clusters together, in MB of JSON. Above it, the largest histories lose their oldest states. */
   megabytes: number;
 }
 
-/** Deletes whole spans until both limits are kept. Answers how many. */
+/** Deletes whole spans until both limits are met. Returns their number. */
 export async function giveUpOldStates(database: Database, keeping: Keeping, now: number): Promise<number> {
   const { prisma } = database;
   const oldest = new Date(now - keeping.days * DAY_MS);

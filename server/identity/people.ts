@@ -7,7 +7,7 @@ import { rightsOf, type StandingSessions } from "@/server/identity/standing-sess
 
 export interface People {
   list(): Promise<Person[]>;
-  /** What somebody may now; nothing where nobody has that name or may sign in with it. */
+  /** A user's current rights. None for an unknown or disabled user. */
   rightsOf(name: string): Promise<Rights>;
   /** @throws ProblemError `person.unknown` | `person.last-owner` | `cluster.unknown` */
   setRights(id: string, rights: Rights): Promise<void>;
@@ -15,7 +15,7 @@ export interface People {
   setDisabled(id: string, disabled: boolean): Promise<void>;
   /** @throws ProblemError `person.unknown` */
   removeSecondFactor(id: string): Promise<void>;
-  /** The sessions that stand, the newest first. @throws ProblemError `person.unknown` */
+  /** Active sessions, the newest first. @throws ProblemError `person.unknown` */
   sessions(id: string, asking: string): Promise<PersonSession[]>;
   /** @throws ProblemError `session.unknown` */
   endSession(id: string, sessionId: string): Promise<void>;
@@ -23,11 +23,11 @@ export interface People {
 
 type Transaction = Prisma.TransactionClient;
 
-/** Who may sign in. `ended` is called after sessions or rights may have ended. */
+/** The console's users. `ended` is called after sessions or rights may have ended. */
 export function createPeople(database: Database, standing: StandingSessions, ended: () => void): People {
   const { prisma } = database;
 
-  /** Changes one person while no other change of owners can come between. */
+  /** Changes one person while the owners are locked. */
   async function change(id: string, work: (transaction: Transaction) => Promise<unknown>): Promise<void> {
     database.require();
     await prisma.$transaction(async (transaction) => {
@@ -145,7 +145,7 @@ async function withdrawInvitationsOf(transaction: Transaction, userId: string): 
   await transaction.invitation.deleteMany({ where: { usedAt: null, createdBy: username ?? name } });
 }
 
-/** Until the transaction ends: of two owners who demote each other at once, one must find the other gone. */
+/** Locked until the transaction ends, so that two owners cannot demote each other at once. */
 const lockOwners = (transaction: Transaction) =>
   transaction.$queryRaw`SELECT "id" FROM "User" WHERE "role" = 'owner' ORDER BY "id" FOR UPDATE`;
 

@@ -7,8 +7,8 @@ const REPORTED_WITHIN_S = 30;
 const LOOK_EVERY_MS = 50;
 
 /**
- * Nothing is shown as done before a report says so: waits until the nodes are Up as the console itself has it. What the
- * engine does is told a reading later than what a task that asks it directly learns.
+ * Waits until the console's own state shows the nodes as Up. A task sees a change one reading earlier than the agents'
+ * reports, so the operation would otherwise end before the screen shows its result.
  * @throws ProblemError `cluster.not-reported`
  */
 export async function waitReportedUp(
