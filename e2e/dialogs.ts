@@ -1,22 +1,8 @@
 import { expect, type Locator, type Page } from "@playwright/test";
 import { chooseFenceAgent } from "@/e2e/choose-fence-agent";
+import { type TriedDialog, typed } from "@/e2e/tried-dialog";
+import { featureDialogs, featureDialogsElsewhere } from "@/features/testing";
 import type { ConsoleState } from "@/protocol/console-state";
-
-/** One way to open a dialog, and what is to be known of it to try it. */
-export interface TriedDialog {
-  /** The dialog's `kind` in components/verb-table/. */
-  kind: string;
-  /** Where it is opened, beneath the cluster's own address (or from the console's, beginning with "/"). */
-  at: string;
-  /** The verb's words, as they are typed into the palette. */
-  verb: string;
-  /** What the button that commits says; null: nothing is committed here. */
-  commit: string | null;
-  /** Makes a draft of it that would do, so that one bad field is what holds it back. */
-  fill?: (dialog: Locator, page: Page) => Promise<void>;
-  /** How many fields a person types into at least, on all its tabs; releases of the engine differ in some. */
-  fields: number;
-}
 
 const description = async (dialog: Locator) => {
   await dialog.getByLabel("Description").fill("Tried");
@@ -27,8 +13,6 @@ const reasoned = (name: string) => async (dialog: Locator) => {
   await dialog.getByLabel("Why (kept with the operation)").fill("Tried");
   await typed(name)(dialog);
 };
-const typed = (name: string) => async (dialog: Locator) =>
-  dialog.getByLabel(new RegExp(`^Type ${name}`)).fill(name);
 
 /** An unused address on the public network of the cluster that the page shows. */
 async function freeAddress(page: Page): Promise<string> {
@@ -149,31 +133,6 @@ export const triedDialogs: Record<string, TriedDialog> = {
     commit: "Apply",
     fields: 0,
   },
-  "cluster time": {
-    kind: "cluster-time",
-    at: "",
-    verb: "Cluster Time",
-    commit: "Apply",
-    fields: 1,
-    async fill(dialog) {
-      await dialog.getByRole("radio", { name: /Common NTP servers/ }).check();
-      await dialog.getByRole("textbox", { name: "NTP servers" }).fill("ntp.example.net");
-    },
-  },
-  "update servers": {
-    kind: "update-servers",
-    at: "",
-    verb: "Update Servers",
-    commit: "Update Servers",
-    fields: 0,
-  },
-  "rescan disks": {
-    kind: "rescan-disks",
-    at: "",
-    verb: "Rescan Disks",
-    commit: "Rescan",
-    fields: 0,
-  },
   "detection timing": {
     kind: "detection-timing",
     at: "",
@@ -269,14 +228,6 @@ export const triedDialogs: Record<string, TriedDialog> = {
     commit: "Apply",
     fields: 0,
   },
-  "start drill": {
-    kind: "start-drill",
-    at: "nodes/alpha",
-    verb: "Start Drill",
-    commit: "Start Drill",
-    fields: 3,
-    fill: typed("alpha"),
-  },
   "stop cluster": {
     kind: "stop-cluster",
     at: "",
@@ -300,71 +251,23 @@ export const triedDialogs: Record<string, TriedDialog> = {
     commit: "New Join Line",
     fields: 1,
   },
+  ...featureDialogs,
 };
 
 /** Dialogs whose fields stand on pages or need a scene of their own: where each is tried, as `file › words`. */
 export const triedElsewhere: Record<string, string> = {
   "new-cluster": "e2e/create-cluster.e2e.ts › bad answers are refused where they are given",
-  "new-application": "e2e/application.e2e.ts › bad answers are refused at their fields, page by page",
   "add-node": "e2e/add-node.e2e.ts › becomes a node, and is evicted again",
   "adopt-cluster": "e2e/adopt-cluster.e2e.ts › it is found, understood and taken over",
-  "export-definition": "features/definition-file/definition-file.e2e.ts › an exported definition",
-  "import-definition": "features/definition-file/definition-file.e2e.ts › wrong, unsafe and unchanged files",
   "delete-application": "e2e/data-guard.e2e.ts › deleting a part leads to the application",
   "confirm-off": "e2e/fencing.e2e.ts › a person confirms that it is off",
   "replace-server": "e2e/add-node.e2e.ts › it joins as another server and takes its place back",
   "tell-events": "e2e/adopt-cluster.e2e.ts › a cluster made by hand is adopted",
   approvals: "e2e/approval.e2e.ts › what waits is empty, then is approved by a second person",
   emergencies: "e2e/approval.e2e.ts › what waits is empty, then is approved by a second person",
-  "connect-iscsi": "features/storage/shared-disks/shared-disks.uml.test.ts › a LUN of an array",
-  "new-shared-disk": "features/storage/shared-disks/shared-disks.uml.test.ts › a LUN of an array",
-  "disconnect-iscsi": "features/storage/shared-disks/shared-disks.uml.test.ts › a target that is not in use",
-  "new-farm": "features/load-balancing/testing/shares-cases.ts › the wizard names a switch port",
-  "new-database":
-    "features/database-replication/databases.hosts.test.ts › an existing database is replicated",
-  "switch-database": "features/database-replication/databases.hosts.test.ts › asynchronously, a switch-over",
-  "database-mode": "features/database-replication/databases.hosts.test.ts › asynchronously, a switch-over",
-  "promote-database": "features/database-replication/databases.hosts.test.ts › a stale standby",
-  "repair-database": "features/database-replication/first-copy.hosts.test.ts › a setting that changes later",
-  "release-database-log": "features/database-replication/databases.hosts.test.ts › a stale standby",
-  "add-standby": "features/database-replication/second-month.hosts.test.ts › a third node",
-  "copy-database": "features/database-replication/databases.hosts.test.ts › a standby is rebuilt",
-  "delete-database": "features/database-replication/databases.hosts.test.ts › removing the replication",
-  "new-replicated-disk":
-    "features/storage/replicated-disks/failover.lab.test.ts › two empty disks become one that follows its group",
-  "delete-replicated-disk":
-    "features/storage/replicated-disks/new-disk.uml.test.ts › a deleted disk keeps its data on both nodes",
-  "replication-settings":
-    "features/storage/replicated-disks/upkeep.uml.test.ts › a scheduled comparison keeps",
-  "compare-copies": "features/storage/replicated-disks/upkeep.uml.test.ts › differences are repaired",
-  "repair-copies": "features/storage/replicated-disks/upkeep.uml.test.ts › differences are repaired",
-  "grow-disk": "features/storage/replicated-disks/upkeep.uml.test.ts › a disk grows",
-  "replace-disk": "features/storage/replicated-disks/upkeep.uml.test.ts › a failed disk is replaced",
-  "choose-data":
-    "features/storage/replicated-disks/replicated-disks.uml.test.ts › the data to keep is chosen on the screen",
-  "maintenance-windows":
-    "features/notifications/maintenance-window.e2e.ts › a maintenance window silences a failover",
-  "move-console": "features/console-pair/console-pair.e2e.ts › the console moves with its data",
   configuration: "e2e/bad-values.e2e.ts › configuration as XML",
   several: "e2e/choose-several.e2e.ts › several resources are taken offline and brought online",
-  "schedule-drill": "features/drills/scheduled-drills.e2e.ts › a drill that is scheduled runs by itself",
-  "schedule-updates": "features/patching/patching.e2e.ts › updates that are scheduled run by themselves",
   validate: "e2e/validate.e2e.ts › a running cluster is validated",
   "forget-server": "e2e/create-cluster.e2e.ts › it is destroyed again with its name typed",
-  "new-cluster-disk": "features/storage/replicated-disks/failover.lab.test.ts › two empty disks become one",
-  "fence-by-reservations":
-    "features/storage/shared-disks/shared-disks.uml.test.ts › by persistent reservations",
-  "synchronise-folder": "features/storage/synced-folders/synced-folders.e2e.ts › 10,000 files are copied",
-  "choose-folder-copy": "features/storage/synced-folders/follow-nodes.lab.test.ts › starts on the stale copy",
-  "choose-site": "features/storage/remote-site/remote-site.uml.test.ts › a lost site is taken over",
-  "review-folder": "features/storage/synced-folders/synced-folders.e2e.ts › a large deletion waits",
-  "watch-files": "features/storage/synced-folders/synced-folders.e2e.ts › a watched file that differs",
-  "new-iscsi-target":
-    "features/storage/iscsi-target/iscsi-target.uml.test.ts › a target lets in its initiator",
-  "finish-rollback": "features/storage/snapshots/rollback.uml.test.ts › a rollback gives way",
-  "enlarge-snapshot": "features/storage/snapshots/rollback.uml.test.ts › a snapshot that is too small",
-  "new-remote-site": "features/storage/remote-site/remote-site.uml.test.ts › sites are linked",
-  "pair-applications": "features/planning/planning.e2e.ts › two applications stand by for each other",
-  "set-priorities": "features/planning/planning.e2e.ts › the last node keeps the important group",
-  "schedule-move": "features/planning/planning.e2e.ts › a scheduled move",
+  ...featureDialogsElsewhere,
 };

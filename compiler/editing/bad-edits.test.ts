@@ -4,6 +4,7 @@ import { applyEdits } from "@/compiler/editing/apply-edit";
 import { badEdits, triedDefinition } from "@/compiler/editing/testing/bad-edits";
 import { requireValid } from "@/compiler/validate-definition";
 import { phrases as zh } from "@/components/i18n/zh/phrases/all";
+import { featureBadEdits } from "@/features/testing";
 import { type Edit, editSchema } from "@/protocol/edit";
 import { phrases as en } from "@/protocol/phrases/all";
 import { type Problem, toProblem } from "@/protocol/problem";
@@ -12,6 +13,7 @@ import { schemaFields } from "@/protocol/testing/schema-fields";
 
 const definition = triedDefinition();
 const before = JSON.stringify(definition);
+const allBadEdits: typeof badEdits = { ...badEdits, ...featureBadEdits };
 const schemas = editSchema.options.map((schema) => [schema.shape.type.value, schema] as const);
 
 /** What the schema or the compiler says against an edit; null: it is taken. */
@@ -27,11 +29,11 @@ function refusal(edit: unknown): Problem | null {
 }
 
 test("there is a table for every edit, and none for what is no edit", () => {
-  expect(Object.keys(badEdits).sort()).toEqual(schemas.map(([type]) => type).sort());
+  expect(Object.keys(allBadEdits).sort()).toEqual(schemas.map(([type]) => type).sort());
 });
 
 describe.each(schemas)("%s", (type, schema) => {
-  const { good = {}, bad = {} } = badEdits[type] ?? {};
+  const { good = {}, bad = {} } = allBadEdits[type] ?? {};
 
   test("has bad values for every field of its schema", () => {
     expect(Object.keys(bad).sort()).toEqual(withoutLists(schemaFields(schema), bad));

@@ -95,6 +95,28 @@ export const notWholeNumbers = (min: number, max: number) => [
 ];
 /** In a query everything is text. */
 export const notWholeNumberTexts = ["x", "-1", "1.5", "1e300", "NaN", "Infinity", "99999999999999999999"];
+/** Names in a path or query. */
+export const hostileTexts = [
+  "../x",
+  "a;b",
+  "a b",
+  "<script>",
+  "$(x)",
+  "'q'",
+  "a\nb",
+  "a\u0000b",
+  "😀",
+  "-x",
+  "x".repeat(300),
+];
+export const notUuidTexts = [
+  "x",
+  "../x",
+  "a\u0000b",
+  "00000000-0000-0000-0000",
+  "'; drop table",
+  "x".repeat(300),
+];
 
 export type Bad = Record<string, readonly unknown[]>;
 

@@ -1,8 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { phrases as zh } from "@/components/i18n/zh/phrases/all";
+import { triedDrill } from "@/features/drills/testing/cases";
 import { api, type EndpointName } from "@/protocol/api";
 import { JOIN_USES_MAX } from "@/protocol/join-tokens";
 import { phrases as en } from "@/protocol/phrases/all";
+import { nobody } from "@/protocol/testing/bad-fields";
 import {
   type Bad,
   MISSING,
@@ -25,8 +27,7 @@ import {
 } from "@/protocol/testing/bad-values";
 import { schemaFields } from "@/protocol/testing/schema-fields";
 import { consoleWithoutAgents, shown } from "@/server/http/testing/console-without-agents";
-import { badInAddress, goodInAddress, nobody } from "@/server/testing/bad-addresses";
-import { triedDrill } from "@/server/testing/bad-requests";
+import { badInAddress, goodInAddress } from "@/server/testing/bad-addresses";
 
 describe("bad values sent to the API", { timeout: 120_000 }, () => {
   const scene = consoleWithoutAgents([en, zh]);

@@ -2,6 +2,7 @@ import { randomUUID } from "node:crypto";
 import { describe, expect, it, vi } from "vitest";
 import { badEdits } from "@/compiler/editing/testing/bad-edits";
 import { phrases as zh } from "@/components/i18n/zh/phrases/all";
+import { featureBadEdits } from "@/features/testing";
 import { editSchema } from "@/protocol/edit";
 import { operationRequestSchema } from "@/protocol/operation";
 import { phrases as en } from "@/protocol/phrases/all";
@@ -13,6 +14,7 @@ import { eventually } from "@/server/testing/console-under-test";
 
 const none = { clusterId: "", members: [], free: [] };
 const operationTypes = operationRequestSchema.options.map((schema) => schema.shape.type.value);
+const allBadEdits: typeof badEdits = { ...badEdits, ...featureBadEdits };
 const editTypes = editSchema.options.map((schema) => schema.shape.type.value);
 
 describe("bad values sent to the API", { timeout: 120_000 }, () => {
@@ -39,7 +41,7 @@ describe("bad values sent to the API", { timeout: 120_000 }, () => {
   });
 
   it.each(editTypes)("refuses every bad value of the edit %s, asked for and previewed", async (type) => {
-    const { good = {}, bad = {} } = badEdits[type] ?? {};
+    const { good = {}, bad = {} } = allBadEdits[type] ?? {};
     const all = tries({ type, ...good }, bad).filter(({ by }) => by === undefined);
     const { clusterId } = scene.known;
     const change = { type: "configuration.change", clusterId, expectedRevision: 1 };

@@ -1,7 +1,22 @@
-import { applyEdit } from "@/compiler/editing/apply-edit";
-import { badTiming, triedDefinition } from "@/compiler/editing/testing/bad-edits";
-import { withoutSecrets } from "@/compiler/secret-values";
+import { badTiming } from "@/compiler/editing/testing/bad-edits";
+import { featureBadRequests } from "@/features/testing";
 import { operationRequestSchema } from "@/protocol/operation";
+import {
+  badCluster,
+  badNode,
+  badReason,
+  badRequiredReason,
+  nobody,
+  notRevisions,
+  orNull,
+  resourceFields,
+  secretFields,
+  type TriedRequest,
+  takenNames,
+  triedResource,
+  under,
+  unknownName,
+} from "@/protocol/testing/bad-fields";
 import {
   type Bad,
   badFailoverLimit,
@@ -19,14 +34,11 @@ import {
   notRecords,
   notSubnets,
   notTexts,
-  notTypes,
   notUuids,
   notWholeNumbers,
   Refusal,
   refusedAt,
 } from "@/protocol/testing/bad-values";
-import { badDiskRequests } from "@/server/testing/bad-disk-requests";
-import { badFarmRequests } from "@/server/testing/bad-farm-requests";
 
 /** What requests are about: a cluster of the tried definition, and servers that are in none. */
 export interface Known {
@@ -34,75 +46,17 @@ export interface Known {
   members: string[];
   free: string[];
 }
-export interface TriedRequest {
-  good: Record<string, unknown>;
-  bad: Bad;
-}
 
-const fileText = JSON.stringify({
-  kind: "understudy-cluster-definition",
-  format: 1,
-  version: "0.1.0",
-  exportedAt: "2026-01-01T00:00:00.000Z",
-  revision: 1,
-  definition: withoutSecrets(
-    applyEdit(triedDefinition(), {
-      type: "set-parameters",
-      resource: "Alone",
-      parameters: { password: "x" },
-    }),
-  ).definition,
-});
-const unknown = "Nowhere";
-const nobody = "00000000-0000-4000-8000-000000000009";
 const texts = notTexts;
 const flags = notBooleans;
 const type = [...notChoices, MISSING];
-const seconds = notWholeNumbers(1, 86_400);
-/** JSON says null for what is no number, which means something here. */
-const orNull = (values: readonly unknown[]) =>
-  values.filter((each) => typeof each !== "number" || Number.isFinite(each));
-const under = (place: string, bad: Bad): Bad =>
-  Object.fromEntries(
-    Object.entries(bad).map(([field, values]) => [
-      `${place}.${field}`,
-      values.map((value) => (value instanceof Refusal ? value.under(place.replace(".*", ".0")) : value)),
-    ]),
-  );
-
-const resource = (name: string, dependsOn: string[] = []) => ({
-  name,
-  description: "",
-  type: "ocf:pacemaker:Dummy",
-  parameters: { state: "/run/x" },
-  dependsOn,
-  online: true,
-  monitorSeconds: 10,
-  pendingTimeoutSeconds: 60,
-});
-const resourceFields: Bad = {
-  name: [...notNames, MISSING, "understudy-alert"],
-  description: texts,
-  type: [...notTypes, MISSING],
-  parameters: notRecords,
-  "parameters.{key}": notParameterNames,
-  "parameters.*": [...texts, "网站 <b>"],
-  dependsOn: notLists,
-  "dependsOn.*": [...notNames, unknown],
-  online: flags,
-  monitorSeconds: seconds,
-  pendingTimeoutSeconds: orNull(seconds),
-  startTimeoutSeconds: seconds,
-  liveMigration: flags,
-};
-const newResources: Bad = { resources: [...notLists, MISSING, []], ...under("resources.*", resourceFields) };
 const group = (name: string, owner: string) => ({
   name,
   description: "",
   preferredOwners: [owner],
   online: true,
   failoverLimit: { threshold: 10, periodHours: 6 },
-  resources: [resource(`${name}-One`, [`${name}-Two`]), resource(`${name}-Two`)],
+  resources: [triedResource(`${name}-One`, [`${name}-Two`]), triedResource(`${name}-Two`)],
 });
 const groupFields: Bad = {
   name: [...notNames, MISSING, "understudy-alert"],
@@ -111,10 +65,9 @@ const groupFields: Bad = {
   "preferredOwners.*": notNodes,
   online: flags,
   ...badFailoverLimit,
-  resources: [...notLists, [resource("Round", ["Trip"]), resource("Trip", ["Round"])]],
+  resources: [...notLists, [triedResource("Round", ["Trip"]), triedResource("Trip", ["Round"])]],
   ...under("resources.*", resourceFields),
 };
-const taken = ["Web", "Server", "near", "Power", "Later", "Cluster-Address"];
 
 const device = (...nodes: string[]) => ({
   name: "Fence",
@@ -134,13 +87,6 @@ const deviceFields: Bad = {
   plugs: [...notRecords, MISSING],
   "plugs.{key}": notNodes.filter((each) => typeof each === "string" && each !== "nowhere"),
   "plugs.*": [...texts, ""],
-};
-const secretFields: Bad = {
-  secrets: [...notRecords, MISSING],
-  "secrets.{key}": notIds.filter((each) => typeof each === "string" && each !== "__proto__"),
-  "secrets.*": notRecords,
-  "secrets.*.{key}": notParameterNames,
-  "secrets.*.*": texts,
 };
 const secrets = { Fence: { password: "s3cret" } };
 const fenceEdit = {
@@ -229,7 +175,7 @@ const planFields: Bad = {
   ],
   "fencing.devices.*.plugs.{key}": notNodes.filter((each) => typeof each === "string"),
   "fencing.devices.*.plugs.*": [...texts, "", " a", "a\tb", "a\\b"],
-  "address.network": [...notNames, MISSING, unknown, "Private"],
+  "address.network": [...notNames, MISSING, unknownName, "Private"],
   "address.address": [...notAddresses, MISSING, "203.0.113.9", "192.0.2.10"],
   groups: notLists,
   ...under("groups.*", groupFields),
@@ -251,52 +197,24 @@ const planFields: Bad = {
 /** The fields of a plan, and one that is taken: for the wizard's own questions to the console. */
 export const triedPlan = (known: Known): TriedRequest => ({ good: planOf(known), bad: planFields });
 
-/** A drill of the tried cluster; the fields of the other failures are tried by themselves. */
-export const triedDrill = {
-  failure: { kind: "partition", node: "alpha", seconds: 5 },
-  probes: [{ group: "Web", address: "192.0.2.80", port: 80 }],
-  promisedMs: 1000,
-};
-const drillFields: Bad = {
-  "failure.kind": [...type, refusedAt("failure.resource", "service-killed")],
-  "failure.node": [...notNodes, MISSING],
-  "failure.seconds": [...notWholeNumbers(5, 300), MISSING],
-  // Of other failures, so not known to this one.
-  "failure.group": ["Web"],
-  "failure.resource": ["Server"],
-  "failure.network": ["Private"],
-  probes: [...notLists, MISSING, []],
-  "probes.*.group": [...notIds, MISSING, unknown, refusedAt("probes.0.address", "Base")],
-  "probes.*.address": [...notAddresses, MISSING, "192.0.2.81"],
-  "probes.*.port": [...notWholeNumbers(1, 65_535), MISSING],
-  promisedMs: [...notWholeNumbers(10, 600_000), MISSING],
-};
-
 /**
  * For every type of operation a request that is taken, and for every field of it what must be refused there. The edits
- * have a table of their own.
+ * have a table of their own. An operation that names only a node needs no entry.
  */
 export function badRequests(known: Known): Record<string, TriedRequest> {
   const { clusterId, members, free } = known;
-  const on = { clusterId: [...notUuids, MISSING, nobody] };
   const servers: Bad = {
     serverIds: [...notLists, MISSING, [], Array.from({ length: 17 }, () => nobody)],
     "serverIds.*": [...notUuids, nobody, refusedAt("serverIds.1", free[1])],
   };
-  const groups: Bad = { group: [...notIds, MISSING, unknown, "Server", "Power"] };
-  const nodes: Bad = { node: [...notNodes, MISSING] };
-  const members_ = { resource: [...notIds, MISSING, unknown, "Web"] };
+  const groups: Bad = { group: [...notIds, MISSING, unknownName, "Server", "Power"] };
+  const members_ = { resource: [...notIds, MISSING, unknownName, "Web"] };
   /** What the console does not know the cluster may: it is asked. */
   const perhaps: Bad = {
     resource: [...notIds, MISSING],
     node: notNodes.filter((each) => each !== "nowhere"),
   };
-  const typed: Bad = { confirmName: [...texts, MISSING, "", "shop", "Shop ", unknown] };
-  /** What is dangerous takes a reason. */
-  const needed: Bad = { reason: [...texts, "x".repeat(501), MISSING, "", "  "] };
-  const reason: Bad = { reason: [...texts, "x".repeat(501)] };
-  const revision = [...notWholeNumbers(1, 2_147_483_647), MISSING, null];
-  const instants = [...notWholeNumbers(0, 253_402_300_799_999), MISSING];
+  const typed: Bad = { confirmName: [...texts, MISSING, "", "shop", "Shop ", unknownName] };
   const g = { group: "Web" };
   const r = { resource: "Server" };
   const n = { node: "alpha" };
@@ -304,10 +222,12 @@ export function badRequests(known: Known): Record<string, TriedRequest> {
     .filter(({ shape }) => Object.keys(shape).sort().join() === "clusterId,id,node,type")
     .map(({ shape }): [string, TriedRequest] => [
       shape.type.value,
-      { good: { clusterId, ...n }, bad: { ...on, ...nodes } },
+      { good: { clusterId, ...n }, bad: { ...badCluster, ...badNode } },
     ]);
   const tried: Record<string, TriedRequest> = {
     ...Object.fromEntries(aboutNode),
+    // Before those of the platform: a test sends them in this order, and the last ones end the cluster.
+    ...featureBadRequests(clusterId),
     "configuration.analyse": {
       good: { clusterName: "Third", serverIds: free, clusterId: null, routed: false },
       bad: {
@@ -331,8 +251,8 @@ export function badRequests(known: Known): Record<string, TriedRequest> {
         confirmNoFencing: notNull(texts),
       },
     },
-    "cluster.resume-create": { good: { clusterId }, bad: on },
-    "cluster.undo-create": { good: { clusterId }, bad: on },
+    "cluster.resume-create": { good: { clusterId }, bad: badCluster },
+    "cluster.undo-create": { good: { clusterId }, bad: badCluster },
     "cluster.adopt": {
       good: { serverIds: free, name: "Third" },
       bad: { ...servers, name: [...notNames, "Shop"] },
@@ -340,9 +260,9 @@ export function badRequests(known: Known): Record<string, TriedRequest> {
     "configuration.change": {
       good: { clusterId, expectedRevision: 1, edits: [fenceEdit], secrets, reason: "" },
       bad: {
-        ...on,
-        ...reason,
-        expectedRevision: [...revision, 2],
+        ...badCluster,
+        ...badReason,
+        expectedRevision: [...notRevisions, 2],
         edits: [...notLists, MISSING, [], Array.from({ length: 101 }, () => ({ type: "tell-events" }))],
         ...secretFields,
         secrets: [...notRecords, refusedAt("secrets.Other", { ...secrets, Other: { password: "x" } })],
@@ -351,26 +271,16 @@ export function badRequests(known: Known): Record<string, TriedRequest> {
     },
     "configuration.revert": {
       good: { clusterId, expectedRevision: 1, revision: 1, reason: "" },
-      bad: { ...on, ...reason, expectedRevision: [...revision, 2], revision: [...revision, 2] },
-    },
-    "definition.import": {
-      good: { clusterId, expectedRevision: 1, fileText, secrets: { Alone: { password: "s3cret" } } },
       bad: {
-        ...on,
-        expectedRevision: [...revision, 2],
-        fileText: [MISSING, null, 1, {}, "", "{}", fileText.slice(0, 200)],
-        ...secretFields,
-        secrets: [
-          ...notRecords,
-          refusedAt("secrets.Alone.password", {}),
-          refusedAt("secrets.Power.password", { Power: { password: "x" } }),
-        ],
-        "secrets.*.*": notTexts,
+        ...badCluster,
+        ...badReason,
+        expectedRevision: [...notRevisions, 2],
+        revision: [...notRevisions, 2],
       },
     },
-    "cluster.take-over-changes": { good: { clusterId }, bad: on },
-    "cluster.put-back": { good: { clusterId }, bad: { ...on, ...reason } },
-    "cluster.validate": { good: { clusterId }, bad: on },
+    "cluster.take-over-changes": { good: { clusterId }, bad: badCluster },
+    "cluster.put-back": { good: { clusterId }, bad: { ...badCluster, ...badReason } },
+    "cluster.validate": { good: { clusterId }, bad: badCluster },
     "cluster.add-node": {
       good: {
         clusterId,
@@ -384,10 +294,10 @@ export function badRequests(known: Known): Record<string, TriedRequest> {
         secrets,
       },
       bad: {
-        ...on,
+        ...badCluster,
         serverId: [...notUuids, MISSING, nobody, members[0]],
         interfaces: [...notRecords, MISSING, {}],
-        "interfaces.{key}": [...notNames.filter((each) => typeof each === "string"), unknown],
+        "interfaces.{key}": [...notNames.filter((each) => typeof each === "string"), unknownName],
         "interfaces.*.adapter": [...notAdapters, MISSING],
         "interfaces.*.address": [
           ...[...notAddresses, MISSING, "203.0.113.9", "198.51.100.10", "198.51.100.11"],
@@ -395,7 +305,7 @@ export function badRequests(known: Known): Record<string, TriedRequest> {
         plugs: [...notRecords, MISSING],
         "plugs.{key}": [
           ...notIds.filter((each) => typeof each === "string" && each !== "__proto__"),
-          unknown,
+          unknownName,
           "Web",
         ],
         "plugs.*": [...texts, " a", "a\\b"],
@@ -407,7 +317,7 @@ export function badRequests(known: Known): Record<string, TriedRequest> {
     },
     "node.evict": {
       good: { clusterId, ...n, confirmName: "alpha", abandonData: false, reason: "Broken" },
-      bad: { ...on, ...nodes, ...typed, ...needed, abandonData: flags },
+      bad: { ...badCluster, ...badNode, ...typed, ...badRequiredReason, abandonData: flags },
     },
     "node.replace-server": {
       good: {
@@ -419,10 +329,10 @@ export function badRequests(known: Known): Record<string, TriedRequest> {
         reason: "Broken",
       },
       bad: {
-        ...on,
-        ...nodes,
+        ...badCluster,
+        ...badNode,
         ...typed,
-        ...needed,
+        ...badRequiredReason,
         abandonData: flags,
         serverId: [...notUuids, MISSING, nobody],
       },
@@ -430,21 +340,21 @@ export function badRequests(known: Known): Record<string, TriedRequest> {
     "group.create": {
       good: { clusterId, group: group("Mail", "alpha") },
       bad: {
-        ...on,
+        ...badCluster,
         ...under("group", groupFields),
         "group.name": [
           ...notNames,
           MISSING,
           Refusal,
           "understudy-alert",
-          ...taken,
+          ...takenNames,
           refusedAt("group.resources.0.name", "Mail-One"),
         ],
         "group.resources.*.name": [
           ...notNames,
           MISSING,
           Refusal,
-          ...taken,
+          ...takenNames,
           "Mail",
           refusedAt("group.resources.1.name", "Mail-Two"),
         ],
@@ -452,7 +362,7 @@ export function badRequests(known: Known): Record<string, TriedRequest> {
     },
     "group.delete": {
       good: { clusterId, group: "Later", resources: ["Server"] },
-      bad: { ...on, ...groups, resources: notLists, "resources.*": notIds },
+      bad: { ...badCluster, ...groups, resources: notLists, "resources.*": notIds },
     },
     "application.delete": {
       good: {
@@ -465,135 +375,71 @@ export function badRequests(known: Known): Record<string, TriedRequest> {
         reason: "",
       },
       bad: {
-        ...on,
-        application: [...notIds, MISSING, unknown, "Server"],
+        ...badCluster,
+        application: [...notIds, MISSING, unknownName, "Server"],
         groups: [...notLists, MISSING],
         "groups.*": notIds,
         data: notChoices,
         acceptUnknownCopies: flags,
         confirmName: notNull(texts),
-        ...reason,
+        ...badReason,
       },
     },
-    "group.move": { good: { clusterId, ...g, ...n }, bad: { ...on, ...groups, ...nodes } },
-    "group.move-promoted": { good: { clusterId, ...g, ...n }, bad: { ...on, ...groups, ...nodes } },
-    "group.bring-online": { good: { clusterId, ...g }, bad: { ...on, ...groups } },
-    "group.take-offline": { good: { clusterId, ...g }, bad: { ...on, ...groups } },
+    "group.move": { good: { clusterId, ...g, ...n }, bad: { ...badCluster, ...groups, ...badNode } },
+    "group.move-promoted": { good: { clusterId, ...g, ...n }, bad: { ...badCluster, ...groups, ...badNode } },
+    "group.bring-online": { good: { clusterId, ...g }, bad: { ...badCluster, ...groups } },
+    "group.take-offline": { good: { clusterId, ...g }, bad: { ...badCluster, ...groups } },
     "resource.create": {
-      good: { clusterId, ...g, resource: resource("Cache", ["Address"]) },
+      good: { clusterId, ...g, resource: triedResource("Cache", ["Address"]) },
       bad: {
-        ...on,
-        group: [...notIds, MISSING, unknown, "Server", "Alone", "Pool"],
+        ...badCluster,
+        group: [...notIds, MISSING, unknownName, "Server", "Alone", "Pool"],
         ...under("resource", resourceFields),
-        "resource.name": [...notNames, MISSING, ...taken, "understudy-alert"],
-        "resource.dependsOn.*": [...notNames, unknown, "Database"],
+        "resource.name": [...notNames, MISSING, ...takenNames, "understudy-alert"],
+        "resource.dependsOn.*": [...notNames, unknownName, "Database"],
       },
     },
-    "resource.delete": { good: { clusterId, resource: "Log" }, bad: { ...on, ...members_ } },
-    "resource.bring-online": { good: { clusterId, ...r }, bad: { ...on, ...members_ } },
-    "resource.take-offline": { good: { clusterId, ...r }, bad: { ...on, ...members_ } },
-    "application.add": {
-      good: { clusterId, ...g, resources: [resource("Till", ["Address"]), resource("Ask", ["Address"])] },
-      bad: {
-        ...on,
-        group: [...notIds, MISSING, unknown, "Server", "Alone", "Pool"],
-        ...newResources,
-        "resources.*.name": [
-          ...[...notNames, MISSING, ...taken, "understudy-alert"],
-          refusedAt("resources.1.name", "Ask"),
-        ],
-        "resources.*.dependsOn.*": [...notNames, unknown, "Database"],
-      },
-    },
-    "application.create": {
-      good: {
-        clusterId,
-        joins: { ...g, resources: [resource("Joined", ["Address"])] },
-        groups: [
-          {
-            name: "Tills",
-            preferredOwners: ["alpha"],
-            failoverLimit: { threshold: 10, periodHours: 6 },
-            resources: [resource("Till", ["Ask"]), resource("Ask")],
-          },
-        ],
-        servers: {
-          name: "Farm",
-          resources: [resource("Page", ["Mount"]), resource("Mount")],
-          startsAfter: [g.group],
-        },
-      },
-      bad: {
-        ...on,
-        groups: [...notLists, MISSING, []],
-        "joins.group": [...notIds, MISSING, unknown],
-        ...under("groups.*", { ...newResources, ...badFailoverLimit }),
-        ...under("joins", newResources),
-        ...under("servers", newResources),
-        "groups.*.name": [...notNames, MISSING, ...taken],
-        "servers.name": [...notNames, MISSING, ...taken],
-        "groups.*.preferredOwners": notLists,
-        "groups.*.preferredOwners.*": [...notNodes, unknown],
-        "servers.startsAfter": [...notLists, MISSING],
-        "servers.startsAfter.*": [...notIds, unknown],
-      },
-    },
-    ...badDiskRequests(clusterId, { on, needed, reason }),
-    ...badFarmRequests(clusterId, on),
-    "drill.run": {
-      good: { clusterId, plan: triedDrill, confirmName: "alpha", scheduledAt: null },
-      bad: {
-        ...on,
-        ...under("plan", drillFields),
-        "plan.failure.node": [...notNodes, MISSING, refusedAt("confirmName", "beta")],
-        confirmName: ["", "beta", "alpha ", MISSING, ...notNull(texts)],
-        scheduledAt: orNull(notWholeNumbers(0, 1e16)),
-      },
-    },
+    "resource.delete": { good: { clusterId, resource: "Log" }, bad: { ...badCluster, ...members_ } },
+    "resource.bring-online": { good: { clusterId, ...r }, bad: { ...badCluster, ...members_ } },
+    "resource.take-offline": { good: { clusterId, ...r }, bad: { ...badCluster, ...members_ } },
     "resource.clean": {
       good: { clusterId, ...r, node: null },
-      bad: { ...on, ...perhaps, node: notNull(perhaps.node ?? []) },
+      bad: { ...badCluster, ...perhaps, node: notNull(perhaps.node ?? []) },
     },
-    "group.clean": { good: { clusterId, ...g }, bad: { ...on, group: groups.group ?? [] } },
-    "cluster.clean": { good: { clusterId }, bad: on },
-    "cluster.replace-key": { good: { clusterId }, bad: on },
-    "cluster.rescan-disks": { good: { clusterId }, bad: on },
-    "cluster.update-servers": {
-      good: { clusterId, updates: "all", window: { from: 1, to: 2 } },
-      bad: { ...on, updates: [...notChoices, MISSING], "window.from": instants, "window.to": instants },
-    },
+    "group.clean": { good: { clusterId, ...g }, bad: { ...badCluster, group: groups.group ?? [] } },
+    "cluster.clean": { good: { clusterId }, bad: badCluster },
+    "cluster.replace-key": { good: { clusterId }, bad: badCluster },
     "resource.fail": {
       good: { clusterId, ...r, ...n },
-      bad: { ...on, ...perhaps, resource: [...notIds, MISSING, unknown] },
+      bad: { ...badCluster, ...perhaps, resource: [...notIds, MISSING, unknownName] },
     },
-    "cluster.maintenance": { good: { clusterId, on: true }, bad: { ...on, on: [...flags, MISSING] } },
+    "cluster.maintenance": { good: { clusterId, on: true }, bad: { ...badCluster, on: [...flags, MISSING] } },
     "node.maintenance": {
       good: { clusterId, ...n, on: true },
-      bad: { ...on, ...nodes, on: [...flags, MISSING] },
+      bad: { ...badCluster, ...badNode, on: [...flags, MISSING] },
     },
     "group.maintenance": {
       good: { clusterId, ...g, on: true },
-      bad: { ...on, ...groups, on: [...flags, MISSING] },
+      bad: { ...badCluster, ...groups, on: [...flags, MISSING] },
     },
     "resource.maintenance": {
       good: { clusterId, ...r, on: true },
-      bad: { ...on, resource: [...notIds, MISSING, unknown], on: [...flags, MISSING] },
+      bad: { ...badCluster, resource: [...notIds, MISSING, unknownName], on: [...flags, MISSING] },
     },
     "node.fence": {
       good: { clusterId, ...n, action: "reboot", confirmName: "alpha", reason: "Hangs" },
-      bad: { ...on, ...nodes, ...typed, ...needed, action: [...notChoices, MISSING] },
+      bad: { ...badCluster, ...badNode, ...typed, ...badRequiredReason, action: [...notChoices, MISSING] },
     },
-    "cluster.move-console": { good: { clusterId, reason: "Standby" }, bad: { ...on, ...needed } },
     "node.confirm-off": {
       good: { clusterId, ...n, confirmName: "alpha", reason: "Unplugged" },
-      bad: { ...on, ...nodes, ...typed, ...needed },
+      bad: { ...badCluster, ...badNode, ...typed, ...badRequiredReason },
     },
     "fencing.test": {
       good: { clusterId, device: "Power" },
-      bad: { ...on, device: [...notIds, MISSING, unknown, "Server"] },
+      bad: { ...badCluster, device: [...notIds, MISSING, unknownName, "Server"] },
     },
-    "cluster.start-service": { good: { clusterId }, bad: on },
-    "cluster.stop-service": { good: { clusterId, confirmName: "Shop" }, bad: { ...on, ...typed } },
+    "cluster.start-service": { good: { clusterId }, bad: badCluster },
+    "cluster.stop-service": { good: { clusterId, confirmName: "Shop" }, bad: { ...badCluster, ...typed } },
     "fencing.check": {
       good: { clusterId: null, serverIds: free, devices: [device("gamma", "delta")], secrets },
       bad: {
@@ -607,12 +453,12 @@ export function badRequests(known: Known): Record<string, TriedRequest> {
     "cluster.approval": {
       // Already off: switched on, the others would wait.
       good: { clusterId, on: false, reason: "Tried" },
-      bad: { ...on, ...needed, on: [...flags, MISSING] },
+      bad: { ...badCluster, ...badRequiredReason, on: [...flags, MISSING] },
     },
-    "cluster.release": { good: { clusterId }, bad: on },
+    "cluster.release": { good: { clusterId }, bad: badCluster },
     "cluster.destroy": {
       good: { clusterId, confirmName: "Shop", reason: "Replaced" },
-      bad: { ...on, ...typed, ...needed },
+      bad: { ...badCluster, ...typed, ...badRequiredReason },
     },
   };
   return Object.fromEntries(

@@ -1,3 +1,4 @@
+import { featureExcusedEndpoints } from "@/features/testing";
 import type { Api, EndpointName } from "@/protocol/api";
 
 /**
@@ -27,15 +28,7 @@ const byReason = {
     "confirmPassword",
     "changePassword",
     "revokeApiToken",
-    "removeDrillSchedule",
-    "endMaintenanceWindow",
-    "removeNotificationChannel",
-    "removeUpdateWindow",
-    "removeScheduledMove",
-    "getDrill",
     "setEmergencies",
-    "previewRetention",
-    "changeRetention",
   ],
   "they return an operation, which is searched through getOperation": [
     "approveOperation",
@@ -53,17 +46,7 @@ const byReason = {
   "they return names, times and settings that the caller has sent": [
     "acknowledgeAttention",
     "withdrawAcknowledgement",
-    "checkDrill",
-    "scheduleDrill",
-    "setServiceCheck",
-    "addMaintenanceWindow",
-    "setUpdateWindow",
-    "scheduleMove",
     "compileDraft",
-  ],
-  "they need another service, and their results are searched through their lists": [
-    "startBackup",
-    "testNotificationChannel",
   ],
   "they return what only real nodes can tell": [
     "describeClusterOptions",
@@ -71,20 +54,14 @@ const byReason = {
     "describeResourceType",
     "listFenceTypes",
     "listResourceTypes",
-    "readCopies",
-    "readDiskRoom",
-    "readNewestSiteFiles",
     "previewAdoption",
-    "checkApplication",
-    "checkUpdates",
-    "listFolderVersions",
-    "compareFolder",
-    "checkFarm",
-    "identifyInstance",
   ],
 } satisfies Record<string, EndpointName[]>;
 
-export const excusedEndpoints: readonly EndpointName[] = Object.values(byReason).flat();
+export const excusedEndpoints: readonly EndpointName[] = [
+  ...Object.values(byReason).flat(),
+  ...featureExcusedEndpoints,
+];
 
 export const isCallOf = (endpoint: Api[EndpointName], method: string, address: string): boolean =>
   endpoint.method === method.toLowerCase() &&

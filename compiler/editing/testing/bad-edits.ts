@@ -1,5 +1,6 @@
 import { shopDefinition } from "@/compiler/editing/testing/shop-definition";
 import { type Definition, definitionSchema } from "@/protocol/definition";
+import { notGroups, type TriedRequest } from "@/protocol/testing/bad-fields";
 import {
   type Bad,
   MISSING,
@@ -46,7 +47,6 @@ export const triedDefinition = (): Definition =>
 
 const seconds = notWholeNumbers(1, 86_400);
 const unknown = "Nowhere";
-const groups = [...notIds, MISSING, unknown, "Server", "Power", "near"];
 const primitives = [...notIds, MISSING, unknown, "Web", "Later", "Pool", "near"];
 const objects = [...notIds, MISSING, unknown, "near"];
 /** Numbers that null may stand for: NaN and Infinity become null on the wire, which is none of them. */
@@ -91,16 +91,16 @@ const interfaces = [
 ];
 
 /**
- * For every edit one that is taken, and for every field of it what must be refused there. A test compares the fields
- * with the schema's.
+ * For every edit of the platform one that is taken, and for every field of it what must be refused there. A test compares
+ * the fields with the schema's.
  */
-export const badEdits: Record<string, { good: Record<string, unknown>; bad: Bad }> = {
+export const badEdits: Record<string, TriedRequest> = {
   describe: { good: { id: "Web", description: "网站 <b>" }, bad: { type, id: objects, description: texts } },
   "set-preferred-owners": {
     good: { group: "Web", owners: ["alpha", "beta"] },
     bad: {
       type,
-      group: groups,
+      group: notGroups,
       owners: [...notLists, MISSING, Array.from({ length: 17 }, (_, i) => `n${i}`)],
       "owners.*": [...notNodes, refusedAt("owners.1", "beta")],
     },
@@ -109,7 +109,7 @@ export const badEdits: Record<string, { good: Record<string, unknown>; bad: Bad 
     good: { group: "Web", failback: { when: "between", fromHour: 22, toHour: 5 } },
     bad: {
       type,
-      group: [...groups, "Later"],
+      group: [...notGroups, "Later"],
       "failback.when": [...notChoices, MISSING, refusedAt("failback.fromHour", "never")],
       "failback.fromHour": [
         ...notWholeNumbers(0, 23),
@@ -179,7 +179,7 @@ export const badEdits: Record<string, { good: Record<string, unknown>; bad: Bad 
     good: { group: "Web", limit: { threshold: 10, periodHours: 6 } },
     bad: {
       type,
-      group: [...groups, "Pool"],
+      group: [...notGroups, "Pool"],
       "limit.threshold": [...notWholeNumbers(0, 1000), MISSING, null],
       "limit.periodHours": [...notWholeNumbers(0, 1193), MISSING, null],
     },
@@ -285,7 +285,7 @@ export const badEdits: Record<string, { good: Record<string, unknown>; bad: Bad 
     good: { group: "Web", networks: ["Public"] },
     bad: {
       type,
-      group: groups,
+      group: notGroups,
       networks: [...notLists, MISSING, refusedAt("networks.1", ["Public", "Public"])],
       "networks.*": [...notNames, unknown],
     },
@@ -361,61 +361,6 @@ export const badEdits: Record<string, { good: Record<string, unknown>; bad: Bad 
       "witness.serverId": [...notUuids, MISSING],
       "witness.address": [...notAddresses, MISSING, "198.51.100.10"],
       "witness.timeoutMs": notWholeNumbers(1250, 2000),
-    },
-  },
-  "set-disk-witness": {
-    good: { diskWitness: { disk: "wwn-0x6001405a2b3c4d5e", watchdogSeconds: 8 } },
-    bad: {
-      type,
-      "diskWitness.disk": [
-        ...[MISSING, null, 7, "", "-", ".", "/dev/sda", "../../sda", "a disk", "a;b", "a,b", "$(x)", 'a"b'],
-        ...["磁盘", "x".repeat(201)],
-      ],
-      "diskWitness.watchdogSeconds": notWholeNumbers(5, 20),
-    },
-  },
-  "set-capacity": {
-    good: { node: "alpha", capacity: { memoryMib: 4096, cpuPercent: 200 } },
-    bad: {
-      type,
-      node: [...notNodes, MISSING],
-      "capacity.memoryMib": notWholeNumbers(1, 100_000_000),
-      "capacity.cpuPercent": notWholeNumbers(1, 100_000_000),
-    },
-  },
-  "set-priority": {
-    good: { group: "Web", priority: 10, needs: { memoryMib: 0, cpuPercent: 0 } },
-    bad: {
-      type,
-      group: [...groups, "Later"],
-      priority: notWholeNumbers(0, 1_000_000),
-      "needs.memoryMib": [...notWholeNumbers(0, 100_000_000), refusedAt("needs", 1)],
-      "needs.cpuPercent": notWholeNumbers(0, 100_000_000),
-    },
-  },
-  "set-standby-partner": {
-    good: { group: "Web", partner: "Alone" },
-    bad: { type, group: [...groups, "Later", "Pool"], partner: [...notNull(groups), "Later", "Pool", "Web"] },
-  },
-  "set-time": {
-    good: { time: { sources: ["ntp.example.net", "203.0.113.7"] } },
-    bad: {
-      type,
-      "time.sources": [...notLists, MISSING, Array.from({ length: 5 }, (_, i) => `ntp${i}.example.net`)],
-      "time.sources.*": [
-        ...notAddresses.filter((each) => each !== "host"),
-        ...[
-          "-ntp",
-          "ntp_1",
-          "ntp..example",
-          "ntp example",
-          "ntp;x",
-          "$(x)",
-          "x".repeat(64),
-          `${"x.".repeat(127)}x`,
-        ],
-        ...["198.51.100.10", "alpha", refusedAt("time.sources.1", "203.0.113.7")],
-      ],
     },
   },
   "set-detection-timing": {

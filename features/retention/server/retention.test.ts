@@ -1,11 +1,11 @@
 import { randomUUID } from "node:crypto";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { DAY_MS } from "@/common/time-units";
+import { triedDrill } from "@/features/drills/testing/cases";
 import { defaultDays, type RetentionDays } from "@/features/retention/protocol";
 import { deleteOld } from "@/features/retention/server/old-rows";
 import type { Database } from "@/server/database/database";
 import type { Prisma } from "@/server/database/generated/client";
-import { triedDrill } from "@/server/testing/bad-requests";
 import { ConsoleUnderTest } from "@/server/testing/console-under-test";
 import { joinedCluster } from "@/server/testing/joined-cluster";
 

@@ -1,3 +1,6 @@
+import type { FeatureCases } from "@/e2e/feature-cases";
+import { excuses } from "@/lab/torture/month/played";
+import { aboutResource, badCluster, badNode, notAnyNode } from "@/protocol/testing/bad-fields";
 import {
   type Bad,
   badFailoverLimit,
@@ -8,7 +11,6 @@ import {
   notIds,
   notLists,
   notNames,
-  notNodes,
   notNull,
   notRecords,
   notTexts,
@@ -16,7 +18,6 @@ import {
 } from "@/protocol/testing/bad-values";
 import { KEY } from "@/protocol/testing/schema-fields";
 
-const notAnyNode = notNodes.filter((node) => node !== "nowhere");
 const notPorts = [0, 65_536, 1.5, "80"];
 const notHosts = [...notTexts, "a b", "-a", "a\nb", "a}"];
 const notPaths = [...notTexts, "", "shop", "/a b", "/a\nb", "/$HOME"];
@@ -63,17 +64,8 @@ const badSettings: Bad = {
   "settings.check.samePage": notBooleans,
 };
 
-/** The part of bad-requests.ts about web farms. `on`: its bad clusters. */
-export function badFarmRequests(
-  clusterId: string,
-  on: Bad,
-): Record<string, { good: Record<string, unknown>; bad: Bad }> {
-  const ofFarm = (good: object, bad: Bad) => ({
-    good: { clusterId, resource: "Server", ...good },
-    bad: { ...on, resource: [...notIds, MISSING], ...bad },
-  });
-  const ofServer = ofFarm({ node: "alpha" }, { node: [...notNodes, MISSING] });
-  return {
+export const farmCases = {
+  requests: (clusterId) => ({
     "farm.create": {
       good: {
         clusterId,
@@ -84,7 +76,7 @@ export function badFarmRequests(
         failoverLimit: { threshold: 10, periodHours: 6 },
       },
       bad: {
-        ...on,
+        ...badCluster,
         ...badSettings,
         ...badFailoverLimit,
         name: [...notNames, MISSING],
@@ -92,12 +84,24 @@ export function badFarmRequests(
         mechanism: [...notChoices, MISSING],
       },
     },
-    "farm.change": ofFarm(
+    "farm.change": aboutResource(
+      clusterId,
       { expectedRevision: 1, settings },
       { ...badSettings, expectedRevision: [0, 2, MISSING] },
     ),
-    "farm.drain": ofServer,
-    "farm.resume": ofServer,
-    "farm.delete": ofFarm({}, {}),
-  };
-}
+    "farm.drain": aboutResource(clusterId, { node: "alpha" }, badNode),
+    "farm.resume": aboutResource(clusterId, { node: "alpha" }, badNode),
+    "farm.delete": aboutResource(clusterId),
+  }),
+  dialogsElsewhere: {
+    "new-farm": "features/load-balancing/testing/shares-cases.ts › the wizard names a switch port",
+  },
+  secondMonth: {
+    "farm.create": excuses.noData,
+    "farm.change": excuses.noData,
+    "farm.delete": excuses.noData,
+    "farm.drain": excuses.noData,
+    "farm.resume": excuses.noData,
+  },
+  excusedEndpoints: { "they return what only real nodes can tell": ["checkFarm"] },
+} satisfies FeatureCases;

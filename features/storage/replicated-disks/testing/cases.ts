@@ -1,0 +1,134 @@
+import type { FeatureCases } from "@/e2e/feature-cases";
+import { badNewDisk } from "@/features/storage/disks/testing/cases";
+import { excuses } from "@/lab/torture/month/played";
+import {
+  badCluster,
+  badNode,
+  badRequiredReason,
+  notAnyNode,
+  orNull,
+  unknownName,
+} from "@/protocol/testing/bad-fields";
+import {
+  MISSING,
+  notBooleans,
+  notIds,
+  notLists,
+  notNames,
+  notNull,
+  notTexts,
+  notWholeNumbers,
+} from "@/protocol/testing/bad-values";
+
+export const replicatedDiskCases = {
+  requests: (clusterId) => ({
+    "replicated-disk.create": {
+      good: {
+        clusterId,
+        name: "Data",
+        network: "Private",
+        mountPoint: "/srv/data",
+        failoverLimit: { threshold: 10, periodHours: 6 },
+        disks: ["alpha", "beta"].map((node) => ({ node, device: "/dev/sdb" })),
+      },
+      bad: {
+        ...badCluster,
+        name: [...notNames, MISSING],
+        network: [...notNames, MISSING],
+        disks: [...notLists, MISSING, []],
+        "disks.*.node": [...notAnyNode, MISSING],
+        ...badNewDisk,
+        source: notNull(notAnyNode),
+        "disks.*.device": [...notTexts, MISSING, "", "sdb", "/etc/passwd", "/dev/../etc/passwd", "/dev/a b"],
+        mountPoint: [...notTexts, MISSING, "", "srv", "/", "/etc/x", "/srv/../etc"],
+      },
+    },
+    "replicated-disk.delete": {
+      good: { clusterId, name: "Data" },
+      bad: { ...badCluster, name: [...notNames, MISSING] },
+    },
+    "replicated-disk.configure": {
+      good: {
+        clusterId,
+        resource: "Server",
+        settings: { mode: "synchronous", copyLimitMib: 50, compareEveryDays: 30 },
+      },
+      bad: {
+        ...badCluster,
+        resource: [...notIds, MISSING, unknownName],
+        "settings.mode": [...notTexts, MISSING, "C"],
+        newSecret: notBooleans,
+        "settings.copyLimitMib": [...notWholeNumbers(1, 4096), MISSING],
+        "settings.compareEveryDays": orNull(notWholeNumbers(1, 365)),
+      },
+    },
+    "replicated-disk.compare": {
+      good: { clusterId, resource: "Server" },
+      bad: { ...badCluster, resource: [...notIds, MISSING, unknownName] },
+    },
+    "replicated-disk.grow": {
+      good: {
+        clusterId,
+        resource: "Server",
+        sizeMib: 200,
+        deleteSnapshots: [{ node: "alpha", name: "data-1" }],
+      },
+      bad: {
+        ...badCluster,
+        resource: [...notIds, MISSING, unknownName],
+        sizeMib: notWholeNumbers(1, 1024 ** 3),
+        deleteSnapshots: notLists,
+        "deleteSnapshots.*.node": [...notAnyNode, MISSING],
+        "deleteSnapshots.*.name": [...notTexts, MISSING, "", "-f", "a/b"],
+      },
+    },
+    "replicated-disk.repair": {
+      good: { clusterId, resource: "Server", node: "alpha", reason: "Bad block" },
+      bad: { ...badCluster, ...badNode, ...badRequiredReason, resource: [...notIds, MISSING, unknownName] },
+    },
+    "replicated-disk.replace": {
+      good: { clusterId, resource: "Server", node: "alpha", device: "/dev/sdc" },
+      bad: {
+        ...badCluster,
+        ...badNode,
+        resource: [...notIds, MISSING, unknownName],
+        device: [...notTexts, MISSING, "", "sdb", "/dev/../etc/passwd"],
+      },
+    },
+    "replicated-disk.keep-data": {
+      good: { clusterId, resource: "Server", node: "alpha", reason: "Newest" },
+      bad: {
+        ...badCluster,
+        ...badNode,
+        ...badRequiredReason,
+        snapshot: notBooleans,
+        resource: [...notIds, MISSING, unknownName],
+      },
+    },
+  }),
+  dialogsElsewhere: {
+    "new-replicated-disk":
+      "features/storage/replicated-disks/failover.lab.test.ts › two empty disks become one that follows its group",
+    "delete-replicated-disk":
+      "features/storage/replicated-disks/new-disk.uml.test.ts › a deleted disk keeps its data on both nodes",
+    "replication-settings":
+      "features/storage/replicated-disks/upkeep.uml.test.ts › a scheduled comparison keeps",
+    "compare-copies": "features/storage/replicated-disks/upkeep.uml.test.ts › differences are repaired",
+    "repair-copies": "features/storage/replicated-disks/upkeep.uml.test.ts › differences are repaired",
+    "grow-disk": "features/storage/replicated-disks/upkeep.uml.test.ts › a disk grows",
+    "replace-disk": "features/storage/replicated-disks/upkeep.uml.test.ts › a failed disk is replaced",
+    "choose-data":
+      "features/storage/replicated-disks/replicated-disks.uml.test.ts › the data to keep is chosen on the screen",
+  },
+  secondMonth: {
+    "replicated-disk.create": "set-up",
+    "replicated-disk.compare": "compare-disk",
+    "replicated-disk.replace": "advice",
+    "replicated-disk.keep-data": "advice",
+    "replicated-disk.delete": excuses.ownTests,
+    "replicated-disk.configure": excuses.ownTests,
+    "replicated-disk.repair": excuses.ownTests,
+    "replicated-disk.grow": excuses.ownTests,
+  },
+  excusedEndpoints: { "they return what only real nodes can tell": ["readCopies", "readDiskRoom"] },
+} satisfies FeatureCases;
