@@ -41,6 +41,9 @@ const sharedLayers = shared.map((folder, at) => ({
   to: { path: "^components/", pathNot: `^components/(${shared.slice(0, at + 1).join("|")})/` },
 }));
 
+/** Helpers of tests, and the list of the features' cases. */
+const testing = "/testing(/|\\.ts$)";
+
 module.exports = {
   forbidden: [
     {
@@ -105,6 +108,15 @@ module.exports = {
           "^features/storage/[^/]+/protocol\\.ts$",
         ],
       },
+    },
+    {
+      name: "the-product-imports-nothing-of-its-tests",
+      severity: "error",
+      from: {
+        path: "^(app|components|features|server|agent|protocol|compiler|cli)/",
+        pathNot: ["\\.(test|e2e)\\.tsx?$", testing],
+      },
+      to: { path: testing, pathNot: "^node_modules/" },
     },
     only("lab", ["protocol", "compiler", "cli"]),
     only("e2e", ["protocol", "lab", "bench"]),
