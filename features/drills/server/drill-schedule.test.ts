@@ -2,8 +2,10 @@ import { randomUUID } from "node:crypto";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { withMember } from "@/compiler/editing/edit-groups";
 import { triedDefinition } from "@/compiler/editing/testing/bad-edits";
+import { plannedFailures } from "@/features/drills/server/drill-failures";
 import { DrillStore } from "@/features/drills/server/drill-store";
 import { triedDrill } from "@/features/drills/testing/cases";
+import { failedDrill } from "@/features/notifications/server/failed-drill";
 import type { AuditEntry } from "@/protocol/audit";
 import { operationRequestSchema } from "@/protocol/operation";
 import { ConsoleUnderTest, eventually } from "@/server/testing/console-under-test";
@@ -80,6 +82,23 @@ describe("a drill that is scheduled", { timeout: 60_000 }, () => {
     const refused = (await drillsInAudit()).find(({ outcome }) => outcome === "refused");
     expect(refused).toMatchObject({ user: "leaver", problem: "access.refused-cluster", clusterId });
     expect(await asked()).toBe(1);
+  });
+
+  it("that was missed is listed as refused, with its reason, and notified", async () => {
+    const { database } = tested.parts;
+    const row = { id: randomUUID(), operationId: randomUUID(), clusterId, plan, by: "admin", every: "once" };
+    await database.prisma.drillSchedule.create({ data: { ...row, at: new Date(Date.now() - 3_600_000) } });
+    const path = `/api/v1/clusters/${clusterId}/drills/${row.operationId}`;
+    const drill = await eventually(
+      "the drill",
+      async () => (await tested.call("GET", path, owner)).body.drill,
+    );
+    expect(drill).toMatchObject({ scheduled: true, state: "refused", problem: { code: "schedule.late" } });
+    const [newest] = await plannedFailures(database)(clusterId);
+    expect(newest && failedDrill(newest, clusterId, Date.now())?.alert).toMatchObject({
+      id: row.operationId,
+      kind: "drill-failed",
+    });
   });
 
   it("returns to the 31st after a shorter month", async () => {

@@ -24,7 +24,10 @@ export function drillSchedule({ database }: FeatureParts): Schedule {
             operationId: id,
             start: (request) =>
               request({ id, type: "drill.run", clusterId, plan, confirmName, scheduledAt: at }),
-            close: () => drills.advance(due, Date.now()),
+            async close(skipped) {
+              if (skipped) await drills.skip(due, skipped);
+              await drills.advance(due, Date.now());
+            },
           };
         }),
     },

@@ -10,6 +10,7 @@ import {
 } from "@/features/drills/protocol";
 import type { Operation } from "@/protocol/operation";
 import { problemError } from "@/protocol/phrase";
+import { type Phrase, phraseSchema } from "@/protocol/problem";
 import type { DeleteWithCluster } from "@/server/clusters/definition-store";
 import { withClusterLock } from "@/server/clusters/with-cluster-lock";
 import type { Database } from "@/server/database/database";
@@ -43,6 +44,14 @@ export class DrillStore {
   }): Promise<void> {
     this.database.require();
     await this.database.prisma.drill.create({ data: { ...drill, startedAt: new Date() } });
+  }
+
+  /** A skipped drill is stored as a refused one, so the history and notifications have it. Safe to repeat. */
+  async skip({ operationId: id, clusterId, plan, by }: DueDrill, skipped: Phrase): Promise<void> {
+    await this.database.prisma.drill.createMany({
+      data: { id, clusterId, plan, by, scheduled: true, startedAt: new Date(), skipped },
+      skipDuplicates: true,
+    });
   }
 
   async keep(id: string, measure: DrillMeasure): Promise<void> {
@@ -140,6 +149,22 @@ type Row = Prisma.DrillGetPayload<Record<string, never>>;
 
 function drillOf(row: Row, plan: DrillPlan, operation: Operation | null): Drill {
   const { id, by, scheduled } = row;
+  const startedAt = row.startedAt.getTime();
+  const skipped = phraseSchema.safeParse(row.skipped).data;
+  if (skipped) {
+    const problem = { code: skipped.code, params: skipped.params, message: skipped.fallback, detail: {} };
+    return {
+      id,
+      plan,
+      by,
+      scheduled,
+      problem,
+      startedAt,
+      endedAt: startedAt,
+      state: "refused",
+      measure: null,
+    };
+  }
   const measure = drillMeasureSchema.safeParse(row.measure);
   const problem = operation && "problem" in operation ? operation.problem : null;
   const runs = operation?.state === "accepted" || operation?.state === "running";
@@ -149,7 +174,7 @@ function drillOf(row: Row, plan: DrillPlan, operation: Operation | null): Drill 
     by,
     scheduled,
     problem,
-    startedAt: row.startedAt.getTime(),
+    startedAt,
     endedAt: operation && "endedAt" in operation ? operation.endedAt : null,
     state: runs
       ? "running"

@@ -105,8 +105,13 @@ export function DrillView({ cluster, id }: { cluster: ClusterState; id: string }
           ))}
         </>
       ) : null}
-      <h3 className="font-semibold">{t("steps")}</h3>
-      {operation ? <OperationProgress operation={operation} /> : null}
+      {operation ? (
+        <>
+          <h3 className="font-semibold">{t("steps")}</h3>
+          <OperationProgress operation={operation} />
+        </>
+      ) : null}
+      {!operation && drill.problem ? <ProblemView problem={drill.problem} /> : null}
     </article>
   );
 }
