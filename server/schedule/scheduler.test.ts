@@ -74,6 +74,17 @@ describe("planned work", () => {
     });
   });
 
+  it("waits a minute for the last agent when an unreachable cluster returns", async () => {
+    const { world, atMinutes, stored } = await planned();
+    world.seenBy = null;
+    await atMinutes(10, 15);
+    Object.assign(world, { seenBy: "alpha", agent: "silent" });
+    await atMinutes(15.5);
+    expect(stored.state).toBe("planned");
+    await atMinutes(16.5);
+    expect(stored.state).toBe("started");
+  });
+
   it("does not start late when the database returns", async () => {
     const { world, atMinutes, requests, shown } = await planned();
     world.database = "down";

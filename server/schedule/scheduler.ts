@@ -4,7 +4,7 @@ import type { FeatureParts } from "@/server/feature-parts";
 import { repeat } from "@/server/repeat";
 import { createNotices } from "@/server/schedule/notices";
 import type { DueWork, Plans, Schedule } from "@/server/schedule/schedule";
-import { asPhrase, startOrSkip, whyNotReady } from "@/server/schedule/start-or-skip";
+import { asPhrase, type Gaps, startOrSkip, whyNotReady } from "@/server/schedule/start-or-skip";
 import { dropWithoutRights } from "@/server/schedule/withdrawn-rights";
 import type { Ending } from "@/server/shut-down";
 
@@ -12,7 +12,7 @@ const ROUND_MS = 2000;
 
 /** Runs the timed work of all features (docs/internals/scheduler.md). */
 export async function startScheduler(parts: FeatureParts, schedules: readonly Schedule[]): Promise<Ending> {
-  const startedAt = Date.now();
+  const gaps: Gaps = { consoleStartedAt: Date.now(), unreachableAt: new Map() };
   const notices = await createNotices(parts);
   /** Running operation → how its failure is reported. */
   const running = new Map<string, (reason: Phrase) => Promise<void>>();
@@ -28,7 +28,7 @@ export async function startScheduler(parts: FeatureParts, schedules: readonly Sc
   }
 
   async function advance({ kind }: Plans, work: DueWork): Promise<void> {
-    const outcome = await startOrSkip(parts, work, startedAt);
+    const outcome = await startOrSkip(parts, work, gaps);
     if (outcome === "waits") return;
     const { clusterId, by, subject = "", operationId } = work;
     const report = (reason: Phrase) => notices.failed(clusterId, { kind, by, subject, reason });

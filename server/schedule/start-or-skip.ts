@@ -6,14 +6,21 @@ import type { DueWork } from "@/server/schedule/schedule";
 
 type Parts = Pick<FeatureParts, "clusters" | "database" | "operations" | "requestFor">;
 
-/** Longer than agents need to connect and report after a start of the console. */
+/** Longer than agents need to connect and report, after a start of the console or an outage of the network. */
 const KNOWN_WITHIN_MS = 60_000;
+
+/** When the console lost sight of clusters. */
+export interface Gaps {
+  consoleStartedAt: number;
+  /** By cluster: when due work last found it unreachable. */
+  unreachableAt: Map<string, number>;
+}
 
 /** The rule for all planned work. A phrase is the reason why it is skipped. */
 export async function startOrSkip(
   parts: Parts,
   work: DueWork,
-  consoleStartedAt: number,
+  { consoleStartedAt, unreachableAt }: Gaps,
 ): Promise<"started" | "waits" | Phrase> {
   const { clusterId, by, operationId: id } = work;
   // The console may have stopped between the request and its record.
@@ -24,8 +31,10 @@ export async function startOrSkip(
   const delay = whyNotReady(parts, clusterId) ?? work.waitsFor;
   if (now >= work.latestStart)
     return delay && work.latestStart > consoleStartedAt ? delay : phrase("schedule.late");
-  const hasJustStarted = work.at < consoleStartedAt && Math.abs(now - consoleStartedAt) < KNOWN_WITHIN_MS;
-  if (delay || (hasJustStarted && !isFullyKnown(parts, clusterId))) return "waits";
+  if (delay?.code === "schedule.unreachable") unreachableAt.set(clusterId, now);
+  const blindUntil = unreachableAt.get(clusterId) ?? consoleStartedAt;
+  const hasJustReturned = work.at <= blindUntil && Math.abs(now - blindUntil) < KNOWN_WITHIN_MS;
+  if (delay || (hasJustReturned && !isFullyKnown(parts, clusterId))) return "waits";
   try {
     await work.start((request) => parts.requestFor(request, by));
     return "started";
