@@ -39,11 +39,14 @@ async function keepNotices<Values extends Dropped | Failed>(
     where: { action, at: { gt: new Date(Date.now() - SHOWN_MS) } },
     orderBy: { id: "asc" },
   });
-  let notices: Notice<Values>[] = rows.map(({ values, clusterId, at }) => ({
-    ...schema.parse(JSON.parse(values)),
-    clusterId,
-    at: at.getTime(),
-  }));
+  let notices: Notice<Values>[] = rows.flatMap(({ values, clusterId, at }) => {
+    try {
+      return [{ ...schema.parse(JSON.parse(values)), clusterId, at: at.getTime() }];
+    } catch {
+      // The check of the audit reports an altered entry. It must not keep the console from starting.
+      return [];
+    }
+  });
   const shown = () => notices.filter(({ at }) => at > Date.now() - SHOWN_MS);
   clusters.addTroubles(({ cluster }) =>
     troublesOf(

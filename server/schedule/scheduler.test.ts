@@ -155,6 +155,14 @@ describe("after a restart of the console", () => {
     expect(stored.state).toBe("started");
   });
 
+  it("an altered entry of the audit does not keep the scheduler from starting", async () => {
+    const { world, start, schedule, atMinutes, shown } = await planned();
+    await atMinutes(30);
+    world.audit.push(...world.audit.map((entry) => ({ ...entry, values: "altered" })));
+    await start(schedule);
+    expect(shown()).toEqual(notRun("schedule.late"));
+  });
+
   it("a skip does not blame the cluster, survives the next restart, and is shown for a week", async () => {
     const { world, start, schedule, atMinutes, shown } = await planned();
     vi.setSystemTime(30 * MINUTE);
