@@ -77,10 +77,8 @@ export const removeCluster: Executor<"cluster.remove"> = async ({ clusterName, s
   if (existing.corosyncConf && (existing.name ?? "") !== clusterName) throw clusterExists(existing.name);
   await stopEngine(seconds, context);
   context.step("task.cluster.remove.remove");
-  // First: while corosync.conf exists, the console can tell that the server is not clean yet.
   await leaveApplications(context.remainingMs());
   await Promise.all([
-    rm(paths.corosyncConf, { force: true }),
     rm(paths.authkey, { force: true }),
     removeWitnessKeys(),
     leaveEndedEngine(),
@@ -89,6 +87,8 @@ export const removeCluster: Executor<"cluster.remove"> = async ({ clusterName, s
     emptyDirectory(paths.policyEngine),
     emptyDirectory(paths.corosyncState),
   ]);
+  // Last: while corosync.conf exists, the console can tell that the server is not clean yet.
+  await rm(paths.corosyncConf, { force: true });
   return {};
 };
 
