@@ -2,8 +2,18 @@ import { fenceDevicesOf } from "@/compiler/editing/cluster-objects";
 import { claimsOf } from "@/features/storage/disks/model/claims";
 import { requireNoOtherUse } from "@/features/storage/disks/model/use-elsewhere";
 import { problemError } from "@/protocol/phrase";
-import type { RequireUnusedDisks } from "@/server/operations/checks/unused-disks";
+import type { WantedDisk } from "@/protocol/wanted-disk";
 import { participantsOf } from "@/server/operations/engine/commander";
+import type { ExecutorParts } from "@/server/operations/engine/operation-kind";
+import type { OperationRun } from "@/server/operations/engine/operation-run";
+
+/** Asks all nodes and the cluster's configuration. */
+export type RequireUnusedDisks = (
+  run: OperationRun,
+  parts: Pick<ExecutorParts, "definitions" | "stateOf">,
+  clusterId: string,
+  disks: readonly WantedDisk[],
+) => Promise<void>;
 
 export const requireUnusedDisks: RequireUnusedDisks = async (
   run,

@@ -1,4 +1,5 @@
 import { randomUUID } from "node:crypto";
+import type { RequireUnusedDisks } from "@/features/storage/disks/server/require-unused-disks";
 import {
   groupOf,
   withReplicatedDisk,
@@ -16,7 +17,6 @@ import type { RequestOf } from "@/protocol/operation";
 import { phrase, problemError } from "@/protocol/phrase";
 import { revisionReason } from "@/protocol/revision-summary";
 import type { FeatureOperationParts } from "@/server/feature-parts";
-import type { RequireUnusedDisks } from "@/server/operations/checks/unused-disks";
 import type { ExecutorParts, OperationKinds } from "@/server/operations/engine/operation-kind";
 import type { OperationRun } from "@/server/operations/engine/operation-run";
 import { Rollback } from "@/server/operations/engine/rollback";

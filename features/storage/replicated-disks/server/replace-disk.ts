@@ -1,3 +1,4 @@
+import type { RequireUnusedDisks } from "@/features/storage/disks/server/require-unused-disks";
 import { nodesWithoutCopy, withoutCopyOn } from "@/features/storage/replicated-disks/compiler/follow-nodes";
 import { drbdResources } from "@/features/storage/replicated-disks/model/drbd-resources";
 import { COPIES, SAFE_SET_UP_SINCE } from "@/features/storage/replicated-disks/protocol-new-disk";
@@ -10,7 +11,6 @@ import { prepareCopy } from "@/features/storage/replicated-disks/server/new-copy
 import type { RequestOf } from "@/protocol/operation";
 import { phrase, problemError } from "@/protocol/phrase";
 import { revisionReason } from "@/protocol/revision-summary";
-import type { RequireUnusedDisks } from "@/server/operations/checks/unused-disks";
 import { participantsOf } from "@/server/operations/engine/commander";
 import type { ExecutorParts } from "@/server/operations/engine/operation-kind";
 import type { OperationRun } from "@/server/operations/engine/operation-run";

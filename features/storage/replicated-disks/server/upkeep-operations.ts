@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
+import type { RequireUnusedDisks } from "@/features/storage/disks/server/require-unused-disks";
 import type { upkeepOperations as entries } from "@/features/storage/replicated-disks/protocol-upkeep";
 import { checkResource } from "@/features/storage/replicated-disks/server/data-operations";
 import { growDisk } from "@/features/storage/replicated-disks/server/grow-disk";
@@ -8,7 +9,6 @@ import { replaceDisk } from "@/features/storage/replicated-disks/server/replace-
 import type { TypeOf } from "@/protocol/operation-entry";
 import { phrase, problemError } from "@/protocol/phrase";
 import type { FeatureOperationParts } from "@/server/feature-parts";
-import type { RequireUnusedDisks } from "@/server/operations/checks/unused-disks";
 import type { OperationKinds } from "@/server/operations/engine/operation-kind";
 import { Rollback } from "@/server/operations/engine/rollback";
 

@@ -1,6 +1,7 @@
 import { mountResource } from "@/compiler/editing/cluster-disks";
 import { withGroup } from "@/compiler/editing/edit-groups";
 import { requireSafe } from "@/compiler/safety/check-safety";
+import type { RequireUnusedDisks } from "@/features/storage/disks/server/require-unused-disks";
 import { VOLUME } from "@/features/storage/shared-disks/protocol";
 import type { GroupDefinition } from "@/protocol/definition";
 import { fileSystemPackages } from "@/protocol/file-system";
@@ -10,7 +11,6 @@ import { revisionReason } from "@/protocol/revision-summary";
 import { unfenceable } from "@/server/clusters/unfenceable";
 import type { FeatureOperationParts } from "@/server/feature-parts";
 import { requireFencingForNewDisk } from "@/server/operations/checks/require-fenced-disks";
-import type { RequireUnusedDisks } from "@/server/operations/checks/unused-disks";
 import type { OperationKinds } from "@/server/operations/engine/operation-kind";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
 import { Rollback } from "@/server/operations/engine/rollback";
