@@ -54,6 +54,14 @@ it("runs every test of a changed folder, and none of its neighbours", () => {
   ]);
 });
 
+it("counts each feature of storage as a folder of its own", () => {
+  const nested = ["snapshots", "remote-site"].flatMap(
+    (name) => testFile(`features/storage/${name}/agent/read.test.ts`, () => "") ?? [],
+  );
+  const chosen = chosenTests(["changed", "main"], nested, () => ["features/storage/snapshots/ui/page.tsx"]);
+  expect(shown(chosen)).toEqual(["checks", "features/storage/snapshots/agent/read.test.ts"]);
+});
+
 it("refuses a name that nothing has, and changed without one revision", () => {
   expect(() => choose(["all", "wyh"])).toThrow("No test file is called wyh");
   expect(() => choose(["changed"])).toThrow("Name one Git revision");
