@@ -3,7 +3,7 @@ import { otherOwnerOf } from "@/agent/host/arp-probe";
 import { readInterfaces } from "@/agent/host/interfaces";
 import { runCommand } from "@/agent/run-command";
 import type { Executor } from "@/agent/tasks/task-context";
-import { isSameAddress } from "@/protocol/subnet";
+import { isInSubnet, isSameAddress } from "@/protocol/subnet";
 
 const neighboursSchema = z.array(
   z.object({ dst: z.string(), lladdr: z.string().optional(), state: z.array(z.string()).default([]) }),
@@ -30,6 +30,12 @@ export const checkAddress: Executor<"address.check"> = async ({ address, adapter
   await runCommand("ip", ["neigh", "flush", "to", address, "dev", adapter], { accept: "any" });
   const ping = await runCommand("ping", ["-c1", "-W1", "-I", adapter, address], { accept: [0, 1, 2] });
   const { stdout } = await runCommand("ip", ["-json", "neigh", "show", "to", address, "dev", adapter]);
-  const by = parseNeighbour(stdout.trim(), address);
+  // No entry for an address of the adapter's subnet: the kernel never asked, because a firewall dropped the outgoing ping.
+  const neverAsked =
+    !stdout.includes('"dst"') &&
+    interfaces
+      .find(({ name }) => name === adapter)
+      ?.addresses.some((one) => isInSubnet(address, `${one.address}/${one.prefix}`));
+  const by = neverAsked ? await otherOwnerOf(address, adapter) : parseNeighbour(stdout.trim(), address);
   return { taken: ping.exitCode === 0 || by !== null, by };
 };
