@@ -115,10 +115,11 @@ const shown = ({ createdAt, expiresAt, secretHash: _never, ...row }: JoinTokenRo
 
 /**
  * The line an administrator pastes on a server. The download is pinned to the console's key, so an impostor gets
- * neither the token nor anything run; a failed download runs a line that says so.
+ * neither the token nor anything run; a failed download runs a line that says so. Without the timeout, a firewall that
+ * drops packets keeps curl silent for over two minutes.
  */
 export function joinLine(console: { host: string; port: number }, pin: string, token: string): string {
   const host = isIPv6(console.host) ? `[${console.host}]` : console.host;
   const refusal = `understudy: the console at ${host} is not the one this line was made for, or it cannot be reached. Nothing was installed.`;
-  return `{ curl -fsSk --pinnedpubkey 'sha256//${pin}' https://${host}:${console.port}/join.sh || echo 'echo "${refusal}" >&2; exit 1'; } | UNDERSTUDY_TOKEN='${token}' sh`;
+  return `{ curl -fsSk --connect-timeout 15 --pinnedpubkey 'sha256//${pin}' https://${host}:${console.port}/join.sh || echo 'echo "${refusal}" >&2; exit 1'; } | UNDERSTUDY_TOKEN='${token}' sh`;
 }
