@@ -5,6 +5,7 @@ import { useInstant } from "@/components/i18n/use-instant";
 import { CopyText } from "@/components/ui/copy-text";
 import { FactList } from "@/components/ui/fact-list";
 import type { BackupPlan } from "@/features/backups/protocol";
+import { restoreCommand } from "@/features/backups/ui/restore-command";
 import type { AnswerOf } from "@/protocol/api";
 
 type Props = Pick<AnswerOf<"getBackups">, "lastGood" | "nextAt"> & { plan: BackupPlan };
@@ -18,7 +19,7 @@ export function BackupFacts({ plan, lastGood, nextAt }: Props) {
     : plan.secrets.includes("passphrase")
       ? "encrypted"
       : "plain";
-  const isStored = lastGood?.file.startsWith("s3:");
+  const isStored = lastGood?.file.startsWith("s3:") ?? false;
   return (
     <section className="flex flex-col gap-4">
       <FactList
@@ -45,7 +46,7 @@ export function BackupFacts({ plan, lastGood, nextAt }: Props) {
         <div className="flex max-w-3xl flex-col gap-1">
           <p className="text-ink-soft">{t(isStored ? "restoreStored" : "restore")}</p>
           <CopyText
-            text={`understudy restore --replace ${isStored ? lastGood.file.split("/").at(-1) : lastGood.file}`}
+            text={restoreCommand(lastGood.file, { stored: isStored, encrypted: encryption === "encrypted" })}
           />
         </div>
       ) : null}
