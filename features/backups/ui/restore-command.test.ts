@@ -12,3 +12,9 @@ it("names the downloaded file for a backup in a store", () => {
     "understudy restore --replace a.backup",
   );
 });
+
+it("quotes a path with spaces", () => {
+  expect(restoreCommand("/mnt/my backups/a.backup", { stored: false, encrypted: false })).toBe(
+    "understudy restore --replace '/mnt/my backups/a.backup'",
+  );
+});
