@@ -39,11 +39,10 @@ export function PlanDialog({ plan, close }: { plan: BackupPlan | null; close: ()
     close();
   });
   const setPlace = (place: BackupPlace) => {
-    if (place.kind !== draft.place.kind) {
-      setSecretKey("");
-      if (save.problem && !save.again.asked) save.reset();
-    }
-    set({ place });
+    if (place.kind === draft.place.kind) return set({ place });
+    setSecretKey("");
+    if (save.problem && !save.again.asked) save.reset();
+    set({ place: place.kind === plan?.place.kind ? plan.place : place });
   };
   const isComplete = !Number.isNaN(draft.keep) && (!isEncrypted || hasPassphrase || passphrase !== "");
   return (
