@@ -24,7 +24,7 @@ export const operations = {
   "step.apply-configuration": "Apply the resources and rules",
   "step.stop-first": "Stop {resources}",
   "step.wait-resources": "Wait for {resources} to come online",
-  "step.wait-stopped": "Wait until {resources} are offline",
+  "step.wait-stopped": "Wait for {resources} to go offline",
   "step.store": "Save the new revision",
   "step.remove-configuration": "Remove the cluster's configuration from {node}",
   "step.clean-up": "Remove the cluster's configuration from {node}",
