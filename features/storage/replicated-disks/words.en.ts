@@ -156,7 +156,7 @@ export const replicatedDisks = {
     notRunning:
       "DRBD does not run on {node}. Resume that node or start its cluster service, and no choice is needed.",
     written: "{size} written separately",
-    otherInUse: "The services on the disk stop on {user} and start on {node}.",
+    otherInUse: "The services on the disk stop on {user}, and start again with the data of {node}.",
     initiators:
       "Unmount the LUN on every iSCSI initiator first, also on those that have only lost their connection. Their cached metadata would corrupt this copy.",
     backup: "Back up the other copy first if it may contain data that you need.",
@@ -190,7 +190,7 @@ export const replicatedDiskPhrases = {
   "step.set-secret": "Set a new secret on both nodes",
   "step.extend-volume": "Enlarge the volume on {node}",
   "disk.choose-by-hand":
-    "The console cannot choose among more than two DRBD nodes. Nothing was changed. To keep the data of {node}, start maintenance and run `drbdadm secondary {drbd}`, `drbdadm disconnect {drbd}` and `drbdadm connect --discard-my-data {drbd}` on each other node. Then run `drbdadm primary --force {drbd}` and `drbdadm connect {drbd}` on {node}, and delete the constraint `drbd-fence-by-handler-…`.",
+    "The console cannot choose among more than two DRBD nodes. Nothing was changed. To keep the data of {node}, start maintenance and run `drbdadm secondary {drbd}`, `drbdadm disconnect {drbd}` and `drbdadm connect --discard-my-data {drbd}` on each other node. Then run `drbdadm primary --force {drbd}` and `drbdadm connect {drbd}` on {node}. Delete any constraint `drbd-fence-by-handler-…`, and run `crm_resource --refresh` before you end maintenance.",
   "disk.file-exists": "{file} already exists on this server. Nothing was changed. Choose another name.",
   "disk.of-other-drbd": "{device} belongs to the DRBD resource {drbd}. Nothing was changed.",
   "disk.sectors-differ":

@@ -152,7 +152,7 @@ const replicatedDisks: typeof en = {
     later: "另一份副本暂不改动。如果该节点恢复，需要再次选择要保留的数据。",
     notRunning: "{node} 上没有运行 DRBD。恢复该节点或启动其群集服务即可，无需选择。",
     written: "单独写入了 {size}",
-    otherInUse: "该磁盘上的服务将在 {user} 上停止，并在 {node} 上启动。",
+    otherInUse: "该磁盘上的服务将在 {user} 上停止，再使用 {node} 的数据启动。",
     initiators:
       "请先在所有 iSCSI 发起程序上卸载 LUN，包括只是连接中断的发起程序。它们缓存的元数据会损坏此副本。",
     backup: "如果另一份副本中可能有需要的数据，请先备份。",
@@ -183,7 +183,7 @@ const replicatedDiskPhrases: Record<keyof typeof enPhrases, string> = {
   "step.set-secret": "在两个节点上设置新密钥",
   "step.extend-volume": "扩大 {node} 上的卷",
   "disk.choose-by-hand":
-    "控制台无法在两个以上的 DRBD 节点之间选择。未做任何更改。要保留 {node} 的数据，请进入维护模式，在其他每个节点上运行 `drbdadm secondary {drbd}`、`drbdadm disconnect {drbd}` 和 `drbdadm connect --discard-my-data {drbd}`，然后在 {node} 上运行 `drbdadm primary --force {drbd}` 和 `drbdadm connect {drbd}`，并删除约束 `drbd-fence-by-handler-…`。",
+    "控制台无法在两个以上的 DRBD 节点之间选择。未做任何更改。要保留 {node} 的数据，请进入维护模式，在其他每个节点上运行 `drbdadm secondary {drbd}`、`drbdadm disconnect {drbd}` 和 `drbdadm connect --discard-my-data {drbd}`，然后在 {node} 上运行 `drbdadm primary --force {drbd}` 和 `drbdadm connect {drbd}`。如有约束 `drbd-fence-by-handler-…`，请将其删除，并在结束维护前运行 `crm_resource --refresh`。",
   "disk.file-exists": "此服务器上已存在 {file}。未做任何更改。请选择其他名称。",
   "disk.of-other-drbd": "{device} 属于 DRBD 资源 {drbd}。未做任何更改。",
   "disk.sectors-differ":
