@@ -210,7 +210,7 @@ export const problems = {
   "page.unknown": "The item before this page is no longer in the list. Read the list again from its start.",
   "operation.unknown": "This operation does not exist.",
   "operation.busy":
-    "Another change of {subject} is running, requested by {user}. Wait until it has finished, then try again.",
+    "Another change of {subject} is running, requested by {user}. Wait until it has finished, or cancel it if it allows that. Then try again.",
   "operation.interrupted":
     "The console was stopped during this operation, so its result is unknown. Check the state of the cluster, and repeat the operation if necessary.",
   "definition.changed":

@@ -21,7 +21,7 @@ export const idTaken = () =>
 export const busyWith = (other: Operation) =>
   new ProblemError({
     code: "operation.busy",
-    message: `Another change of ${other.subject} is running (${other.type}), requested by ${other.requestedBy}. Wait until it has finished, then try again.`,
+    message: `Another change of ${other.subject} is running (${other.type}), requested by ${other.requestedBy}. Wait until it has finished, or cancel it if it allows that. Then try again.`,
     params: { type: other.type, subject: other.subject, user: other.requestedBy },
   });
 

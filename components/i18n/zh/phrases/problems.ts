@@ -161,7 +161,8 @@ export const problems: Record<keyof typeof english, string> = {
   "compile.not-a-definition": "这不是有效的定义：{place} 有误。详细信息中说明了原因。",
   "page.unknown": "上一页的最后一项已不在列表中。请从头重新读取列表。",
   "operation.unknown": "此操作不存在。",
-  "operation.busy": "{subject} 正在进行另一项更改（请求者：{user}）。请等待其完成后重试。",
+  "operation.busy":
+    "{subject} 正在进行另一项更改（请求者：{user}）。请等待其完成，或在允许时将其取消，然后重试。",
   "operation.interrupted": "此操作进行期间控制台停止运行，因此结果未知。请检查群集的状态，必要时重新执行。",
   "definition.changed": "群集的配置在此期间已被更改，因此您的更改未保存。请查看新配置，然后重新更改。",
   "network.unknown": "此群集中没有网络 {network}。它可能已被移除或改名。",
