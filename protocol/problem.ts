@@ -69,3 +69,6 @@ export function toProblem(thrown: unknown): Problem {
     detail: { text: thrown instanceof Error ? thrown.message : String(thrown) },
   });
 }
+
+/** A problem as a sentence, for example as the reason why something else did not happen. */
+export const asPhrase = ({ code, params, message }: Problem): Phrase => ({ code, params, fallback: message });

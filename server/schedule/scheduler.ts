@@ -1,10 +1,10 @@
 import { isCancelled } from "@/protocol/cancellation";
-import type { Phrase } from "@/protocol/problem";
+import { asPhrase, type Phrase } from "@/protocol/problem";
 import type { FeatureParts } from "@/server/feature-parts";
 import { repeat } from "@/server/repeat";
 import { createNotices } from "@/server/schedule/notices";
 import type { DueWork, Plans, Schedule } from "@/server/schedule/schedule";
-import { asPhrase, type Gaps, startOrSkip, whyNotReady } from "@/server/schedule/start-or-skip";
+import { type Gaps, startOrSkip, whyNotReady } from "@/server/schedule/start-or-skip";
 import { dropWithoutRights } from "@/server/schedule/withdrawn-rights";
 import type { Ending } from "@/server/shut-down";
 

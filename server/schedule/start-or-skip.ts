@@ -1,5 +1,5 @@
 import { phrase } from "@/protocol/phrase";
-import { type Phrase, type Problem, toProblem } from "@/protocol/problem";
+import { asPhrase, type Phrase, toProblem } from "@/protocol/problem";
 import type { FeatureParts } from "@/server/feature-parts";
 import { isTemporary } from "@/server/operations/request-for";
 import type { DueWork } from "@/server/schedule/schedule";
@@ -56,5 +56,3 @@ function isFullyKnown({ clusters }: Parts, clusterId: string): boolean {
   const cluster = clusters.state(clusterId);
   return cluster?.state === "up" && Object.values(cluster.nodes).every(({ agent }) => agent === "connected");
 }
-
-export const asPhrase = ({ code, params, message }: Problem): Phrase => ({ code, params, fallback: message });

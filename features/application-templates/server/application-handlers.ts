@@ -12,7 +12,7 @@ import {
   withTakenPortsRefused,
 } from "@/features/application-templates/server/node-faults";
 import { phrase } from "@/protocol/phrase";
-import { type Phrase, toProblem } from "@/protocol/problem";
+import { asPhrase, type Phrase, toProblem } from "@/protocol/problem";
 import type { FeatureParts } from "@/server/feature-parts";
 import type { Handlers } from "@/server/http/api-routes";
 
@@ -93,7 +93,6 @@ async function askNode(
       unchecked: null,
     };
   } catch (thrown) {
-    const { code, params, message } = toProblem(thrown);
-    return { ...nothing, unchecked: { code, params, fallback: message } };
+    return { ...nothing, unchecked: asPhrase(toProblem(thrown)) };
   }
 }

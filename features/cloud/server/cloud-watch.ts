@@ -5,7 +5,7 @@ import { breaksFailover, hazardPhrase } from "@/features/cloud/server/hazards";
 import { maintenanceStep, REQUESTER } from "@/features/cloud/server/maintenance-step";
 import type { NodeDefinition } from "@/protocol/definition";
 import { phrase } from "@/protocol/phrase";
-import { type Problem, toProblem } from "@/protocol/problem";
+import { asPhrase, type Problem, toProblem } from "@/protocol/problem";
 import type { Trouble } from "@/server/attention/situation";
 import type { FeatureParts } from "@/server/feature-parts";
 import { repeat } from "@/server/repeat";
@@ -205,7 +205,7 @@ function troublesOf(node: string, reading: Reading | undefined): Trouble[] {
   const common = { about: { kind: "node", name: node }, since: null } as const;
   const troubles: Trouble[] = [];
   const causes = hazards.map((each) => hazardPhrase(node, each));
-  if (problem) causes.unshift({ code: problem.code, params: problem.params, fallback: problem.message });
+  if (problem) causes.unshift(asPhrase(problem));
   if (causes.length > 0)
     troubles.push({
       ...common,

@@ -10,7 +10,7 @@ import type { ClusterState } from "@/protocol/console-state";
 import type { Definition } from "@/protocol/definition";
 import { failoverOutlook } from "@/protocol/failover-outlook";
 import { phrase } from "@/protocol/phrase";
-import { type Phrase, toProblem } from "@/protocol/problem";
+import { asPhrase, type Phrase, toProblem } from "@/protocol/problem";
 import type { Participant } from "@/server/operations/engine/operation-run";
 
 export type AskAgent = <T extends TaskType>(
@@ -74,10 +74,7 @@ export async function checkDrill(
   }
 }
 
-function sentence(thrown: unknown): Phrase {
-  const { code, params, message } = toProblem(thrown);
-  return { code, params, fallback: message };
-}
+const sentence = (thrown: unknown): Phrase => asPhrase(toProblem(thrown));
 
 async function isTakenOver(
   definition: Definition,

@@ -14,7 +14,7 @@ import {
 import { type Mask, maskLines, secretMask } from "@/features/logs/server/mask-secrets";
 import { resourceTypeNameSchema } from "@/protocol/names";
 import { problemError } from "@/protocol/phrase";
-import { type Phrase, toProblem } from "@/protocol/problem";
+import { asPhrase, type Phrase, toProblem } from "@/protocol/problem";
 import { isSecretName } from "@/protocol/secret-name";
 import type { AgentHub } from "@/server/agents/agent-hub";
 import type { Clusters } from "@/server/clusters/clusters";
@@ -59,8 +59,7 @@ export async function askNode<T>(
       throw problemError({ code: "logs.agent-too-old", params: { node: name } });
     return { answer: await ask(), missing: null };
   } catch (thrown) {
-    const { code, params, message } = toProblem(thrown);
-    return { answer: null, missing: { code, params, fallback: message } };
+    return { answer: null, missing: asPhrase(toProblem(thrown)) };
   }
 }
 

@@ -3,11 +3,10 @@ import { moveObstacle } from "@/features/planning/compiler/move-obstacle";
 import { LATE_MINUTES, type ScheduledMove, scheduledMoveSchema } from "@/features/planning/protocol-moves";
 import type { Operation } from "@/protocol/operation";
 import { phrase } from "@/protocol/phrase";
-import type { Phrase } from "@/protocol/problem";
+import { asPhrase, type Phrase } from "@/protocol/problem";
 import type { Prisma } from "@/server/database/generated/client";
 import type { FeatureParts } from "@/server/feature-parts";
 import type { DueWork } from "@/server/schedule/schedule";
-import { asPhrase } from "@/server/schedule/start-or-skip";
 
 type Parts = Pick<FeatureParts, "clusters" | "database" | "operations">;
 export type StoredMove = ScheduledMove & { clusterId: string };

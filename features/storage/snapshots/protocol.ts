@@ -3,7 +3,7 @@ import { mountPointSchema } from "@/protocol/disk-paths";
 import type { FeatureProtocol } from "@/protocol/feature-protocol";
 import { cibIdSchema, idSchema, ipAddressSchema, nodeNameSchema, textSchema } from "@/protocol/names";
 import { operationEntry } from "@/protocol/operation-entry";
-import { type Phrase, problemSchema } from "@/protocol/problem";
+import { asPhrase, type Phrase, problemSchema } from "@/protocol/problem";
 
 export const KEEP_MAX = 48;
 export const SIZE_MIB = { min: 4, max: 16 * 1024 ** 2 };
@@ -280,8 +280,7 @@ export const isBehind = (run: LastRun, intervalMs: number | null, now: number): 
   run.problem !== null ||
   (intervalMs !== null && now - (run.recoveryPoint ?? run.at) > 2 * intervalMs + 15 * 60_000);
 
-export const causesOf = ({ problem }: LastRun): Phrase[] =>
-  problem ? [{ code: problem.code, params: problem.params, fallback: problem.message }] : [];
+export const causesOf = ({ problem }: LastRun): Phrase[] => (problem ? [asPhrase(problem)] : []);
 
 export const snapshotProtocol = {
   operations: snapshotOperations,

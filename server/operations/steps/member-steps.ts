@@ -4,7 +4,7 @@ import type { ClusterState } from "@/protocol/console-state";
 import type { Definition, ResourceDefinition } from "@/protocol/definition";
 import { hostedResource } from "@/protocol/hosting-of";
 import { phrase, problemError } from "@/protocol/phrase";
-import { ProblemError } from "@/protocol/problem";
+import { asPhrase, ProblemError } from "@/protocol/problem";
 import { usualTypeOf } from "@/protocol/resource-claims";
 import { isSecretName, MASK } from "@/protocol/secret-name";
 import { isUnmountedData, mountPointsOf } from "@/protocol/unmounted-data";
@@ -53,10 +53,10 @@ export async function validateResource(
     const result = told[i];
     if (result?.running) requireOwnProcess(parts.stateOf(clusterId), resource, node);
     if (!result || result.valid || !result.supported) continue;
-    const { code, message, params } = invalidResource(resource, node, result.output).problem;
+    const { problem } = invalidResource(resource, node, result.output);
     await run.check(phrase("step.validate-resource", { node }), { node }, async () => ({
       state: "warning",
-      finding: { code, params, fallback: message },
+      finding: asPhrase(problem),
     }));
   }
 }
