@@ -260,6 +260,8 @@ export const drillPhrases = {
   "notification.drill-data-lost": "A drill failed: acknowledged writes were lost.",
   "commands.none-drill":
     "A drill causes a failure, measures the outage and undoes the failure, which pcs and crm cannot do.",
+  "attention.dropped-drills": "Scheduled drills of {by}: {count}",
+  "attention.not-run-drills": "A drill that {by} scheduled was skipped or failed.",
 } as const;
 
 export const drillOperationTypes = { "drill/run": "Run drill" };

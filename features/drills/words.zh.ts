@@ -241,6 +241,8 @@ const drillPhrases: Record<keyof typeof phrases, string> = {
   "step.drill-disk-failed": "断开 {node} 上 {resource} 的磁盘 {seconds} 秒",
   "notification.drill-data-lost": "演练未通过：有已确认的写入丢失。",
   "commands.none-drill": "演练会制造故障、测量中断时间并撤销故障，pcs 和 crm 无法做到。",
+  "attention.dropped-drills": "{by} 的定时演练：{count} 项",
+  "attention.not-run-drills": "{by} 安排的演练被跳过或失败。",
 };
 
 const drillOperationTypes = { "drill/run": "运行演练" };

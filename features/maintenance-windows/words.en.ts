@@ -32,6 +32,8 @@ export const maintenanceWindowPhrases = {
   "attention.window-minutes": "Maintenance window: notifications are silenced for another {minutes} min.",
   "attention.window-hours": "Maintenance window: notifications are silenced for about {hours} more hours.",
   "attention.window-reason": "Reason given by {by}: {reason}",
+  "attention.dropped-windows": "Maintenance windows of {by}: {count}",
+  "attention.not-run-windows": "The maintenance window of {by} did not put the cluster in maintenance.",
 } as const;
 
 export const maintenanceWindowRemedies = { "maintenance-windows": "Maintenance Windows…" };

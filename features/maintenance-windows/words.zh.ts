@@ -31,6 +31,8 @@ const maintenanceWindowPhrases: Record<keyof typeof en.maintenanceWindowPhrases,
   "attention.window-minutes": "维护窗口：通知已静默，{minutes} 分钟后恢复。",
   "attention.window-hours": "维护窗口：通知已静默，约 {hours} 小时后恢复。",
   "attention.window-reason": "{by} 填写的原因：{reason}",
+  "attention.dropped-windows": "{by} 的维护窗口：{count} 项",
+  "attention.not-run-windows": "{by} 的维护窗口未能让群集进入维护模式。",
 };
 
 const maintenanceWindowRemedies: typeof en.maintenanceWindowRemedies = {

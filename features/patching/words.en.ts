@@ -85,6 +85,8 @@ export const patchingPhrases = {
     "No single command does this: each node in turn is drained, updated with apt-get, restarted if necessary, and resumed.",
   "commands.none-restart":
     "No single command does this: the node is drained, restarted with `systemctl reboot`, and resumed when it is back.",
+  "attention.dropped-updates": "Scheduled updates of {by}: {count}",
+  "attention.not-run-updates": "The updates that {by} scheduled were skipped or did not finish.",
 } as const;
 
 export const patchingOperationTypes = {

@@ -82,6 +82,8 @@ const patchingPhrases: Record<keyof typeof enPhrases, string> = {
     "没有单条命令可以完成此操作：各节点依次排空、用 apt-get 更新、必要时重启，然后恢复。",
   "commands.none-restart":
     "没有单条命令可以完成此操作：先排空节点，用 `systemctl reboot` 重启，待其返回后再恢复。",
+  "attention.dropped-updates": "{by} 的定时更新：{count} 项",
+  "attention.not-run-updates": "{by} 安排的更新被跳过或未完成。",
 };
 
 const patchingOperationTypes: typeof enOperationTypes = {

@@ -234,6 +234,8 @@ export const scheduledMovePhrases = {
   "scheduled-move.unknown": "This move has already started or was removed.",
   "attention.move-blocked": "The scheduled move of {group} to {node} cannot run as planned.",
   "attention.move-missed": "The scheduled move of {group} to {node} did not succeed.",
+  "attention.dropped-moves": "Scheduled moves of {by}: {count}",
+  "attention.not-run-moves": "A move of {subject} that {by} scheduled was skipped.",
 } as const;
 
 export const scheduledMoveRemedies = {

@@ -220,6 +220,8 @@ const scheduledMovePhrases: Record<keyof typeof en.scheduledMovePhrases, string>
   "scheduled-move.unknown": "该切换已开始或已被移除。",
   "attention.move-blocked": "{group} 到 {node} 的定时切换将无法按计划执行。",
   "attention.move-missed": "{group} 到 {node} 的定时切换未成功。",
+  "attention.dropped-moves": "{by} 的定时切换：{count} 项",
+  "attention.not-run-moves": "{by} 为 {subject} 安排的定时切换被跳过。",
 };
 
 const scheduledMoveRemedies: typeof en.scheduledMoveRemedies = {

@@ -1,14 +1,16 @@
 import { z } from "zod";
 import { DAY_MS } from "@/common/time-units";
 import { phrase } from "@/protocol/phrase";
+import { phrases } from "@/protocol/phrases/all";
 import { phraseSchema } from "@/protocol/problem";
 import type { Trouble } from "@/server/attention/situation";
 import type { FeatureParts } from "@/server/feature-parts";
-import { planKindSchema } from "@/server/schedule/schedule";
+import type { PlanKind } from "@/server/schedule/schedule";
 
 const SHOWN_MS = 7 * DAY_MS;
 const CAUSES_MAX = 10;
 
+const planKindSchema = z.custom<PlanKind>((kind) => `attention.not-run-${kind}` in phrases);
 const droppedSchema = z.object({ kind: planKindSchema, by: z.string(), count: z.number() });
 const failedSchema = z.object({
   kind: planKindSchema,

@@ -1,5 +1,5 @@
-import { z } from "zod";
 import type { OperationRequest, OperationType } from "@/protocol/operation";
+import type { PhraseCode } from "@/protocol/phrase";
 import type { Phrase } from "@/protocol/problem";
 
 /** How a feature describes its timed work to the scheduler. The feature stores that work itself. */
@@ -11,11 +11,13 @@ export interface Schedule {
   follow?(): void | Promise<void>;
 }
 
-export const planKindSchema = z.enum(["windows", "drills", "moves", "updates"]);
+/** A feature names its kind of plans by two texts: `attention.dropped-KIND` and `attention.not-run-KIND`. */
+export type PlanKind = KindIn<PhraseCode, "dropped"> & KindIn<PhraseCode, "not-run">;
+type KindIn<Code, Notice extends string> = Code extends `attention.${Notice}-${infer Kind}` ? Kind : never;
 
 /** One kind of work that users plan. */
 export interface Plans {
-  kind: z.infer<typeof planKindSchema>;
+  kind: PlanKind;
   /** Its creator must keep the role for this operation. */
   needs: OperationType;
   creators(): Promise<Creator[]>;
