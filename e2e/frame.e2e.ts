@@ -193,3 +193,22 @@ test("tree, menus and search offer what concerns the object", async ({
     await seen(page, "manual-zh");
   });
 });
+
+test("a button takes no click until the page's scripts have arrived", async ({ signedIn: page, stand }) => {
+  let release = () => {};
+  const released = new Promise<void>((resolve) => {
+    release = resolve;
+  });
+  await page.route("**/_next/static/**/*.js", async (route) => {
+    await released;
+    await route.continue();
+  });
+  await page.goto(stand.console.url, { waitUntil: "commit" });
+  const account = page.getByRole("button", { name: "Account" });
+  await expect(account).toBeVisible();
+  await expect(page.locator("[inert]", { has: account })).toHaveCount(1);
+  const click = account.click();
+  release();
+  await click;
+  await expect(page.getByRole("dialog")).toContainText("New Token");
+});

@@ -97,7 +97,7 @@ export async function signIn(page: Page, stand: Stand): Promise<void> {
   await page.getByLabel("User name").fill("admin");
   await page.getByLabel("Password").fill(stand.console.password);
   await page.getByRole("button", { name: "Sign in", exact: true }).click();
-  await expect(page.getByRole("menubar")).toBeVisible({ timeout: 30_000 });
+  await expect(page.locator("[data-live=live]")).toBeAttached({ timeout: 30_000 });
 }
 
 /** Commits what is dangerous: the console asks for the password again, unless it was given a moment ago. */

@@ -32,6 +32,7 @@ import { ObjectTree } from "@/components/tree/object-tree";
 import { DialogHelp } from "@/components/ui/dialog-help";
 import { watchPageFocus } from "@/components/ui/page-focus";
 import { TipHost } from "@/components/ui/tip-host";
+import { useHydrated } from "@/components/ui/use-hydrated";
 import { ContextMenuHost } from "@/components/verb-table/context-menu-host";
 import { verbTable } from "@/components/verb-table/verbs";
 import { VerbTableContext } from "@/components/verbs/verb-table-context";
@@ -80,7 +81,7 @@ function Frame({ children }: { children: ReactNode }) {
         <a href="#content" className="sr-only focus:not-sr-only">
           {t("skip")}
         </a>
-        <div className="flex h-dvh flex-col">
+        <Window>
           {process.env.NODE_ENV === "development" ? <DevelopmentNotice /> : null}
           <MenuBar targets={targets} />
           <ToolBar targets={targets} />
@@ -109,7 +110,7 @@ function Frame({ children }: { children: ReactNode }) {
           </Group>
           <StatusBar place={place} />
           <PhoneBar place={place} targets={targets} />
-        </div>
+        </Window>
         <ContextMenuHost />
         <TipHost />
         <Shortcuts targets={targets} />
@@ -118,5 +119,14 @@ function Frame({ children }: { children: ReactNode }) {
         <LeaveEndedCluster />
       </SelectionContext>
     </GoContext>
+  );
+}
+
+/** Inert until the page's scripts run: before that, a button would show the click and do nothing. */
+function Window({ children }: { children: ReactNode }) {
+  return (
+    <div className="flex h-dvh flex-col" inert={!useHydrated()}>
+      {children}
+    </div>
   );
 }

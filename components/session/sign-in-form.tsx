@@ -1,11 +1,12 @@
 "use client";
-import { type FormEvent, useState, useSyncExternalStore } from "react";
+import { type FormEvent, useState } from "react";
 import type { session } from "@/components/i18n/en/session";
 import { providerRefusal } from "@/components/session/provider-refusal";
 import { askForProvider, sendCode, sendSignIn } from "@/components/session/send-credentials";
 import { returnAddress } from "@/components/session/sign-out";
 import { Button } from "@/components/ui/button";
 import { Field, Input } from "@/components/ui/field";
+import { useHydrated } from "@/components/ui/use-hydrated";
 
 interface Props {
   texts: typeof session;
@@ -30,11 +31,7 @@ export function SignInForm({ texts, provider, problem, wantsCode }: Props) {
   /** The password, or the provider's word, was right, and a code is wanted besides. */
   const [half, setHalf] = useState(wantsCode);
   // Until the page's script runs, the browser itself would send the form, with the password in the address.
-  const ready = useSyncExternalStore(
-    noChanges,
-    () => true,
-    () => false,
-  );
+  const ready = useHydrated();
   const giveCode = async (code: string) => {
     const answer = await sendCode(code.trim());
     if (answer?.ok) return enter();
@@ -122,8 +119,6 @@ export function SignInForm({ texts, provider, problem, wantsCode }: Props) {
     </main>
   );
 }
-
-const noChanges = () => () => undefined;
 
 const returnTo = () => returnAddress(new URLSearchParams(location.search).get("from"));
 const enter = () => location.assign(returnTo());
