@@ -79,7 +79,6 @@ export const removeCluster: Executor<"cluster.remove"> = async ({ clusterName, s
   context.step("task.cluster.remove.remove");
   await leaveApplications(context.remainingMs());
   await Promise.all([
-    rm(paths.authkey, { force: true }),
     removeWitnessKeys(),
     leaveEndedEngine(),
     ...partsOf(agentFeatures, "leave").map((leave) => leave(context.remainingMs())),
@@ -87,7 +86,8 @@ export const removeCluster: Executor<"cluster.remove"> = async ({ clusterName, s
     emptyDirectory(paths.policyEngine),
     emptyDirectory(paths.corosyncState),
   ]);
-  // Last: while corosync.conf exists, the console can tell that the server is not clean yet.
+  // Last: corosync.conf tells the console that the server is not clean yet, and the key proves whose it is.
+  await rm(paths.authkey, { force: true });
   await rm(paths.corosyncConf, { force: true });
   return {};
 };
