@@ -29,6 +29,8 @@ export interface PlannedFailure {
   id: string;
   startedAt: number;
   endedAt: number | null;
+  /** false: it was refused or skipped, so whatever broke in its time is real. */
+  causedFailure: boolean;
   /** Why a message is sent when it has ended; null: all went well. */
   complaint: Phrase | null;
 }

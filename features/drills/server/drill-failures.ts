@@ -10,8 +10,8 @@ export function plannedFailures(database: Database): ReadPlannedFailures {
   const drills = new DrillStore(database);
   return async (clusterId) =>
     (await drills.list(clusterId)).map(({ drill }) => {
-      const { id, startedAt, endedAt } = drill;
-      return { id, startedAt, endedAt, complaint: complaintOf(drill) };
+      const { id, startedAt, endedAt, state } = drill;
+      return { id, startedAt, endedAt, causedFailure: state !== "refused", complaint: complaintOf(drill) };
     });
 }
 

@@ -95,6 +95,7 @@ describe("a drill that is scheduled", { timeout: 60_000 }, () => {
     );
     expect(drill).toMatchObject({ scheduled: true, state: "refused", problem: { code: "schedule.late" } });
     const [newest] = await plannedFailures(database)(clusterId);
+    expect(newest?.causedFailure).toBe(false);
     expect(newest && failedDrill(newest, clusterId, Date.now())?.alert).toMatchObject({
       id: row.operationId,
       kind: "drill-failed",

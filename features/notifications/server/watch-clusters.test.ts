@@ -1,4 +1,5 @@
 import { afterEach, expect, it, vi } from "vitest";
+import type { PlannedFailure } from "@/features/notifications/protocol";
 import { ClusterWatch } from "@/features/notifications/server/watch-clusters";
 import { createLog } from "@/server/log";
 
@@ -9,7 +10,7 @@ async function watch(
   ids: string[],
   ms: number,
   readIncidents: (id: string) => Promise<object[]>,
-  operations = {},
+  { operations = {}, drills = [] as PlannedFailure[] } = {},
 ) {
   vi.useFakeTimers();
   const stored = new Set<string>();
@@ -41,12 +42,17 @@ async function watch(
   const watching = new ClusterWatch(
     parts as never,
     channels as never,
-    async () => [],
+    async () => drills,
     () => [],
   );
   await vi.advanceTimersByTimeAsync(ms);
   await watching.close();
   return stored;
+}
+
+function nodeFailure(id: number, at: number) {
+  const rest = { phases: [], groups: [], rejoinedAt: null, network: null, outcome: "fenced" };
+  return { id, kind: "node", subject: `node${id}`, node: `node${id}`, begin: at, end: at, ...rest };
 }
 
 it("keeps reading the incidents of other clusters while those of one cannot be read", async () => {
@@ -61,13 +67,19 @@ it("keeps reading the incidents of other clusters while those of one cannot be r
 
 it("opens a limited number of alerts for a flood of incidents", async () => {
   let id = 0;
-  const incident = () => {
-    const [node, at] = [`node${++id}`, Date.now() - 3_600_000];
-    const rest = { phases: [], groups: [], rejoinedAt: null, network: null, outcome: "fenced" };
-    return { id, kind: "node", subject: node, node, begin: at, end: at, ...rest };
-  };
+  const incident = () => nodeFailure(++id, Date.now() - 3_600_000);
   const stored = await watch(["noisy"], 55_000, async () => Array.from({ length: 250 }, incident));
   expect(stored.size).toBe(600);
+});
+
+it.each([
+  ["is part of a drill that caused a failure", true, 0],
+  ["is reported if the drill was skipped", false, 1],
+])("a node's failure just after a drill %s", async (_, causedFailure, alerts) => {
+  const at = Date.now() - 3_600_000;
+  const drills = [{ id: "d", startedAt: at, endedAt: at, causedFailure, complaint: null }];
+  const stored = await watch(["shop"], 5000, async () => [nodeFailure(1, at + 5000)], { drills });
+  expect(stored.size).toBe(alerts);
 });
 
 it("reports an emergency once, also if it has destroyed its cluster", async () => {
@@ -79,6 +91,6 @@ it("reports an emergency once, also if it has destroyed its cluster", async () =
     requestedBy: "ann",
     requestedAt: Date.now(),
   };
-  const stored = await watch([], 5000, async () => [], { 1: { ...destroy, emergency } });
+  const stored = await watch([], 5000, async () => [], { operations: { 1: { ...destroy, emergency } } });
   expect(stored.size).toBe(1);
 });

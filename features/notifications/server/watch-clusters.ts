@@ -105,10 +105,12 @@ export class ClusterWatch {
       standby: new Set((cluster.survives ?? 0) > 0 ? Object.keys(cluster.groups) : []),
       changing: this.parts.operations.changeOf(cluster.id) !== null,
       windows: this.windowsOf(cluster.id),
-      drills: watched.drills.map(({ startedAt, endedAt }) => ({
-        from: startedAt,
-        to: (endedAt ?? now) + AFTER_DRILL,
-      })),
+      drills: watched.drills
+        .filter(({ causedFailure }) => causedFailure)
+        .map(({ startedAt, endedAt }) => ({
+          from: startedAt,
+          to: (endedAt ?? now) + AFTER_DRILL,
+        })),
     });
     for (const drill of watched.drills) {
       const telling = failedDrill(drill, cluster.id, now);
