@@ -90,6 +90,7 @@ export const drills = {
     at: "When",
     what: "What failed",
     verdict: "Outcome",
+    reason: "Reason",
     outage: "Outage",
     promised: "Limit",
     by: "Requested by",
@@ -111,7 +112,7 @@ export const drills = {
     "not-back": "The cluster did not fully return to its previous state after the drill. Check the cluster.",
     untrusted:
       "Inconclusive: outage {outage}, limit {promised}, but the console's machine paused for {blind}. Repeat the drill.",
-    refused: "The cluster was not ready, so the drill caused no failure.",
+    refused: "The drill did not start, so it caused no failure.",
     "broken-off": "The drill was aborted. The node itself undid the failure.",
     "data-lost":
       "Acknowledged writes were missing after the failure. Applications may have lost their last writes too.",

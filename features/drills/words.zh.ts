@@ -85,6 +85,7 @@ const drills = {
     at: "时间",
     what: "故障",
     verdict: "结果",
+    reason: "原因",
     outage: "中断",
     promised: "上限",
     by: "请求者",
@@ -106,7 +107,7 @@ const drills = {
     "not-back": "演练结束后，群集未完全恢复到之前的状态。请检查群集。",
     untrusted:
       "无法判定：测得中断 {outage}，上限 {promised}，但控制台所在的计算机自身停顿了 {blind}。请重新演练。",
-    refused: "群集尚未准备好，因此演练没有制造任何故障。",
+    refused: "演练未开始，因此没有制造任何故障。",
     "broken-off": "演练已中止。它制造的故障已由节点自身撤销。",
     "data-lost": "故障后有已确认的写入丢失。应用程序最后的写入也可能已丢失。",
   },

@@ -7,12 +7,20 @@ import { fullPage, usePages } from "@/components/console/use-pages";
 import type { DrillPlan } from "@/features/drills/protocol";
 import type { ClusterState } from "@/protocol/console-state";
 
-/** Changes whenever a drill begins or ends: lists are asked for again. */
+/** Changes whenever a drill begins, ends or is skipped: lists are asked for again. */
 function useDrillStates(clusterId: string): string {
   const operations = useConsole((state) => state.operations);
+  // A skipped drill has no operation, only an item on the attention list.
+  const skips = useConsole((state) =>
+    state.clusters[clusterId]?.attention
+      .filter(({ kind }) => kind === "schedule-failed")
+      .map(({ since }) => since)
+      .join(),
+  );
   return Object.values(operations ?? {})
     .filter((each) => each.type === "drill.run" && each.clusterId === clusterId)
     .map(({ id, state }) => `${id} ${state}`)
+    .concat(skips ?? [])
     .join();
 }
 

@@ -60,6 +60,7 @@ export function DrillReport({
           [t("column.by"), drill.scheduled ? t("byItself", { user: drill.by }) : drill.by],
           [t("column.promised"), took(plan.promisedMs)],
           [t("column.verdict"), verdictText(drill)],
+          ...(drill.problem ? [[t("column.reason"), text(drill.problem)] as const] : []),
           ...expectedTexts(drill),
           ...ledgerTexts(drill),
           ...instants.flatMap(([word, at]) => (at ? [[word, exact(at)] as const] : [])),
