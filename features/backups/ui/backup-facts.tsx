@@ -46,8 +46,11 @@ export function BackupFacts({ plan, lastGood, nextAt }: Props) {
         <div className="flex max-w-3xl flex-col gap-1">
           <p className="text-ink-soft">{t(isStored ? "restoreStored" : "restore")}</p>
           <CopyText
-            text={restoreCommand(lastGood.file, { stored: isStored, encrypted: encryption === "encrypted" })}
+            text={restoreCommand(lastGood.file, { stored: isStored, encrypted: encryption !== "plain" })}
           />
+          {plan.unreadable || lastGood.requestedAt < plan.changedAt ? (
+            <p className="text-ink-soft">{t("restoreUnsure")}</p>
+          ) : null}
         </div>
       ) : null}
     </section>
