@@ -190,7 +190,7 @@ export const replicatedDiskPhrases = {
   "step.set-secret": "Set a new secret on both nodes",
   "step.extend-volume": "Enlarge the volume on {node}",
   "disk.choose-by-hand":
-    "The console cannot choose among more than two DRBD nodes. Nothing was changed. To keep the data of {node}, start maintenance and run `drbdadm secondary {drbd}`, `drbdadm disconnect {drbd}` and `drbdadm connect --discard-my-data {drbd}` on each other node. Then run `drbdadm primary --force {drbd}` and `drbdadm connect {drbd}` on {node}. Delete any constraint `drbd-fence-by-handler-…`, and run `crm_resource --refresh` before you end maintenance.",
+    "The console cannot choose among more than two DRBD nodes. Nothing was changed. To keep the data of {node}, follow Resolve a split brain by hand in the manual. The name of the disk in DRBD is {drbd}.",
   "disk.file-exists": "{file} already exists on this server. Nothing was changed. Choose another name.",
   "disk.of-other-drbd": "{device} belongs to the DRBD resource {drbd}. Nothing was changed.",
   "disk.sectors-differ":

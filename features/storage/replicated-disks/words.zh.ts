@@ -183,7 +183,7 @@ const replicatedDiskPhrases: Record<keyof typeof enPhrases, string> = {
   "step.set-secret": "在两个节点上设置新密钥",
   "step.extend-volume": "扩大 {node} 上的卷",
   "disk.choose-by-hand":
-    "控制台无法在两个以上的 DRBD 节点之间选择。未做任何更改。要保留 {node} 的数据，请进入维护模式，在其他每个节点上运行 `drbdadm secondary {drbd}`、`drbdadm disconnect {drbd}` 和 `drbdadm connect --discard-my-data {drbd}`，然后在 {node} 上运行 `drbdadm primary --force {drbd}` 和 `drbdadm connect {drbd}`。如有约束 `drbd-fence-by-handler-…`，请将其删除，并在结束维护前运行 `crm_resource --refresh`。",
+    "控制台无法在两个以上的 DRBD 节点之间选择。未做任何更改。要保留 {node} 的数据，请按手册中的“手动处理脑裂”操作。该磁盘在 DRBD 中的名称是 {drbd}。",
   "disk.file-exists": "此服务器上已存在 {file}。未做任何更改。请选择其他名称。",
   "disk.of-other-drbd": "{device} 属于 DRBD 资源 {drbd}。未做任何更改。",
   "disk.sectors-differ":
