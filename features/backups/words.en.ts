@@ -25,7 +25,7 @@ export const backups = {
   restore:
     "To restore a backup, stop the console and run this on its machine. For the steps, see Restore the console in the manual.",
   restoreUnsure:
-    "If this backup is encrypted, use --passphrase-file with the passphrase that was set then. Otherwise leave the option out.",
+    "If this backup is encrypted, use `--passphrase-file` with the passphrase that was set then. Otherwise leave the option out.",
   restoreStored:
     "To restore a backup, download it, stop the console and run this on its machine. For the steps, see Restore the console in the manual.",
   column: { at: "Time", by: "Requested by", result: "Result", size: "Size", file: "File" },

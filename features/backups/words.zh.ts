@@ -24,7 +24,7 @@ const backups: typeof en = {
     unreadable: "无法读取保存的密码短语和密钥。请打开设置并重新输入。",
   },
   restore: "要还原备份，请停止控制台，并在其所在的计算机上运行此命令。具体步骤见手册中的“还原控制台”。",
-  restoreUnsure: "如果此备份已加密，请用 --passphrase-file 提供备份时设置的密码短语；否则请省略该选项。",
+  restoreUnsure: "如果此备份已加密，请用 `--passphrase-file` 提供备份时设置的密码短语；否则请省略该选项。",
   restoreStored:
     "要还原备份，请先下载备份文件，停止控制台，再在其所在的计算机上运行此命令。具体步骤见手册中的“还原控制台”。",
   column: { at: "时间", by: "请求者", result: "结果", size: "大小", file: "文件" },
