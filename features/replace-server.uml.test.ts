@@ -1,4 +1,5 @@
 // Long test: its hosts boot a kernel of their own.
+// Runs alone: each host runs three applications on one processor, and their monitors time out beside another lab.
 import { expect, it } from "vitest";
 import { setDiskScene } from "@/e2e/disk-scene";
 import { chooseCommand } from "@/e2e/menus";

@@ -73,6 +73,8 @@ export async function replaceServer(
   let follow: Afterwards;
   if (runsAlready) follow = await prepare();
   else {
+    // Waits for an overdue view: without one, every node is unknown.
+    if (definition.nodes.some((each) => run.isConnected(each))) await parts.commandNode(clusterId, run);
     // Two servers must never run with the same node ID.
     if (parts.nodeState(stored.clusterId, node.name) !== "down") throw notKnownDown(node.name);
     requireDataSafe(definition, replaced, parts.stateOf(clusterId), { abandonData: request.abandonData });
