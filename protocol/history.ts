@@ -139,6 +139,10 @@ export const incidentSchema = z.strictObject({
         .number()
         .default(0)
         .describe("the service may have been down for up to this much longer before the cluster noticed"),
+      partOf: z
+        .string()
+        .optional()
+        .describe("it has no clients of its own: this group of the incident stands for its application"),
     }),
   ),
   /** The network whose failure made the groups leave the node; null: another failure. */
@@ -147,6 +151,7 @@ export const incidentSchema = z.strictObject({
     "failed-over", // every group came up again, at least one on another node
     "restarted", // every group came up again where it was
     "fenced", // no group was there
+    "kept-serving", // an instance of a clone failed, and another one served
     "fencing-failed", // nothing could be taken over, as it could not be made sure that the node is dead
     "not-back", // a group is not wholly back
   ]),

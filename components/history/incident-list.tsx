@@ -12,6 +12,7 @@ const tones: Record<Incident["outcome"], Tone> = {
   "failed-over": "warn",
   restarted: "warn",
   fenced: "warn",
+  "kept-serving": "warn",
   "fencing-failed": "bad",
   "not-back": "bad",
 };
@@ -49,7 +50,9 @@ export function IncidentList({
       <tbody>
         {incidents.map((incident) => {
           const [longest] = incident.groups
-            .flatMap(({ outageMs, moreMs }) => (outageMs === null ? [] : [{ outageMs, moreMs }]))
+            .flatMap(({ outageMs, moreMs, partOf }) =>
+              outageMs === null || partOf ? [] : [{ outageMs, moreMs }],
+            )
             .sort((a, b) => b.outageMs - a.outageMs);
           return (
             <tr

@@ -17,10 +17,11 @@ export function useIncidentTitle(): (incident: Incident) => string {
   );
 }
 
-/** Where a group went in an incident and how long it was away. */
+/** Where a group went in an incident and how long it was away. Nothing for a part that its application stands for. */
 export function GroupText({ group }: { group: Incident["groups"][number] }) {
   const t = useTranslations("history");
   const outage = useOutageText();
+  if (group.partOf) return null;
   const from = group.from ?? "–";
   const moved = { group: group.name, from, to: group.to ?? "–" };
   const { outageMs, moreMs } = group;

@@ -1,4 +1,5 @@
 import { DAY_MS } from "@/common/time-units";
+import { applicationsOf } from "@/compiler/applications/applications";
 import { groupsOf } from "@/compiler/editing/cluster-objects";
 import { networkWatchOf } from "@/compiler/editing/network-watch";
 import type { Definition } from "@/protocol/definition";
@@ -8,7 +9,7 @@ import type { LastFailover } from "@/server/clusters/merge";
 import type { Database } from "@/server/database/database";
 import { noticeOf } from "@/server/history/failure-notice";
 import type { NumberedEvent } from "@/server/history/first-reports";
-import { type IncidentCluster, incidentsOf } from "@/server/history/incidents";
+import { asClientsSee, type IncidentCluster, incidentsOf } from "@/server/history/incidents";
 import { lastFailover } from "@/server/history/last-failover";
 import { withoutMigratedStops } from "@/server/history/live-migrations";
 import { type MeasuredOutage, measuredOutage, type ReadOutages } from "@/server/history/measured-outage";
@@ -23,6 +24,7 @@ export const RECENT_EVENTS = 2000;
 export const incidentKinds: readonly string[] = [
   ...["node-up", "node-lost", "fenced", "fencing-failed", "carrier-lost", "path-lost"],
   ...["resource-failed", "resource-started", "resource-stopped", "engine-stopped"],
+  ...["resource-promoted", "resource-demoted"],
 ];
 
 /** Whether incidents and last failovers depend on this event. */
@@ -68,10 +70,11 @@ export async function readRecentFailovers(
   cluster: HistoryCluster,
 ): Promise<RecentFailovers> {
   const { events, incidents, measured: all } = await readPast(sources, cluster, { from: 0 }, RECENT_EVENTS);
+  const served = asClientsSee(events, incidentCluster(cluster.definition));
   const found = groupsOf(cluster.definition)
     .filter(({ kind }) => kind !== "clone" && kind !== "bundle")
     .flatMap(({ name, resources }) => {
-      const last = lastFailover(events, { name, resources: resources.map((each) => each.name) }, incidents);
+      const last = lastFailover(served, { name, resources: resources.map((each) => each.name) }, incidents);
       if (!last) return [];
       const measured = last.kind === "move" && measuredOutage(all, name, last.at, last.at);
       return [[name, { ...last, ...measured }] as const];
@@ -132,9 +135,14 @@ function withMeasured(incident: Incident, measured: readonly MeasuredOutage[]): 
 
 function incidentCluster(definition: Definition): IncidentCluster {
   const { networks } = definition;
+  const mainGroups = new Map(
+    applicationsOf(definition).flatMap(({ name, groups }) => groups.slice(1).map((group) => [group, name])),
+  );
   return {
-    groups: groupsOf(definition).map(({ name, resources }) => ({
+    groups: groupsOf(definition).map(({ name, kind, resources }) => ({
       name,
+      cloning: kind === "clone" || kind === "promotable" ? kind : undefined,
+      partOf: mainGroups.get(name),
       resources: resources.map((resource) => resource.name),
       leavesWithout: networkWatchOf(definition, name),
     })),

@@ -17,6 +17,8 @@ export interface AffectedGroup {
   stoppedAt: number | null;
   startedAt: number | null;
   servingAt: number | null;
+  /** It was stopped after another part of its application had failed, so its outage began with that failure. */
+  follows: boolean;
 }
 /** An incident to which more events may belong. */
 export interface OpenIncident {
@@ -33,6 +35,8 @@ export interface OpenIncident {
   fencingFailed: boolean;
   /** A resource could not be stopped: the cluster fences its node. */
   stopFailed: boolean;
+  /** An instance of a clone failed, and another one served. */
+  keptServing: boolean;
   groups: Map<string, AffectedGroup>;
   rejoinedAt: number | null;
   last: number;
@@ -69,7 +73,8 @@ function incidentPhases(incident: OpenIncident, lostAt: number | null): Incident
 const latest = (instants: number[]) => (instants.length > 0 ? Math.max(...instants) : null);
 const earliest = (instants: number[]) => (instants.length > 0 ? Math.min(...instants) : null);
 
-function outcomeOf({ groups, fencedAt, fencingFailed }: OpenIncident): Incident["outcome"] {
+function outcomeOf({ groups, fencedAt, fencingFailed, keptServing }: OpenIncident): Incident["outcome"] {
+  if (keptServing) return "kept-serving";
   const affected = [...groups.values()];
   const stuck = fencingFailed && fencedAt === null;
   if (affected.length === 0) return stuck ? "fencing-failed" : "fenced";
@@ -77,17 +82,29 @@ function outcomeOf({ groups, fencedAt, fencingFailed }: OpenIncident): Incident[
   return affected.some(({ from, to }) => from !== to) ? "failed-over" : "restarted";
 }
 
-/** The incident for the API, with the outage of each group. */
-export function summaryOf(incident: OpenIncident, between: EventWindow): Incident {
+/** The incident for the API, with the outage of each group. `mainGroups`: by the clones that are parts of their applications. */
+export function summaryOf(
+  incident: OpenIncident,
+  between: EventWindow,
+  mainGroups: ReadonlyMap<string, string>,
+): Incident {
   const { id, kind, subject, node, last, rejoinedAt, network, sign, declaredAt } = incident;
-  const begins = firstSign(sign, between(sign.at - SIGN_MS, last)).from;
-  const groups = [...incident.groups.values()].map(({ name, from, to, members, servingAt }) => {
+  const signed = firstSign(sign, between(sign.at - SIGN_MS, last));
+  const groups = [...incident.groups.values()].map(({ name, from, to, members, servingAt, follows }) => {
     const events = between(sign.at - SIGN_MS, servingAt ?? last);
     const outage = servingAt === null ? null : outageSince(events, [...members], from, sign.at);
-    // Clients lost the service with the network, before the group was stopped.
-    return { name, from, to, outage: outage && network !== null ? begunAt(begins, outage) : outage };
+    const partOf = mainGroups.get(name);
+    // Clients lost the service with the network or the failed part, before the group was stopped.
+    const isEarlier = network !== null || follows;
+    return {
+      name,
+      from,
+      to,
+      ...(partOf !== undefined && incident.groups.has(partOf) && { partOf }),
+      outage: outage && isEarlier ? begunAt(signed, outage) : outage,
+    };
   });
-  const firstSigns = [begins, declaredAt, ...groups.map(({ outage }) => outage?.from ?? null)];
+  const firstSigns = [signed.from, declaredAt, ...groups.map(({ outage }) => outage?.from ?? null)];
   const lostAt = sign.kind.startsWith("fenc") ? null : Math.min(...firstSigns.filter((at) => at !== null));
   const phases = incidentPhases(incident, lostAt);
   const known = phases.flatMap(({ at }) => (at === null ? [] : [at]));
@@ -110,9 +127,9 @@ export function summaryOf(incident: OpenIncident, between: EventWindow): Inciden
   };
 }
 
-const begunAt = (from: number, outage: Outage): Outage => ({
-  ...outage,
+const begunAt = ({ from, earlierMs }: ReturnType<typeof firstSign>, outage: Outage): Outage => ({
   from,
+  moreMs: earlierMs,
   outageMs: outage.from + outage.outageMs - from,
 });
 

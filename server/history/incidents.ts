@@ -1,3 +1,4 @@
+import { groupBy } from "@/protocol/group-by";
 import type { Incident } from "@/protocol/history";
 import { firstReports, type NumberedEvent } from "@/server/history/first-reports";
 import {
@@ -7,6 +8,7 @@ import {
   SIGN_MS,
   summaryOf,
 } from "@/server/history/incident-summary";
+import { type Cloning, type ServiceEvent, serviceEvents } from "@/server/history/service-events";
 
 export interface IncidentCluster {
   groups: {
@@ -14,6 +16,9 @@ export interface IncidentCluster {
     resources: string[];
     /** Networks without which the group leaves a node. */
     leavesWithout?: readonly string[];
+    cloning?: Cloning;
+    /** The main group of its application, if that is another group. */
+    partOf?: string;
   }[];
   /** The network to which an adapter or path event belongs; null: no network of the cluster. */
   networkOf?: (event: NumberedEvent) => string | null;
@@ -31,16 +36,28 @@ const MOST_OPEN = 200;
  * Does not depend on the order in which events arrived, nor on how many nodes reported the same.
  */
 export function incidentsOf(events: NumberedEvent[], cluster: IncidentCluster): Incident[] {
-  const sorted = firstReports(events);
+  const sorted = asClientsSee(events, cluster);
   const teller = new IncidentTeller(cluster);
   for (const event of sorted) teller.take(event);
   const between = eventWindows(sorted);
+  const mainGroups = new Map(
+    cluster.groups.flatMap(({ name, cloning, partOf }) => (cloning && partOf ? [[name, partOf]] : [])),
+  );
   return teller.all
     .filter(mattered)
     .reverse()
-    .map((incident) => summaryOf(incident, between))
+    .map((incident) => summaryOf(incident, between, mainGroups))
     .sort((a, b) => b.begin - a.begin || b.id - a.id);
 }
+
+/** The events in time, each once, with a clone as one resource. */
+export const asClientsSee = (events: NumberedEvent[], { groups }: IncidentCluster): ServiceEvent[] =>
+  serviceEvents(
+    firstReports(events),
+    new Map(
+      groups.flatMap(({ resources, cloning }) => (cloning ? resources.map((name) => [name, cloning]) : [])),
+    ),
+  );
 
 class IncidentTeller {
   readonly all: OpenIncident[] = [];
@@ -51,14 +68,20 @@ class IncidentTeller {
   /** Node → when its agent saw the cluster service stop. The server itself was still running. */
   readonly #serviceStops = new Map<string, number>();
   readonly #groupOf: Map<string, IncidentCluster["groups"][number]>;
+  /** By the main group of their application. */
+  readonly #clonedParts: Map<string | undefined, IncidentCluster["groups"]>;
   #lostNetworks: { event: NumberedEvent; network: string }[] = [];
   #open: OpenIncident[] = [];
 
   constructor(private readonly cluster: IncidentCluster) {
     this.#groupOf = new Map(cluster.groups.flatMap((group) => group.resources.map((name) => [name, group])));
+    this.#clonedParts = groupBy(
+      cluster.groups.filter(({ cloning }) => cloning),
+      ({ partOf }) => partOf,
+    );
   }
 
-  take(event: NumberedEvent): void {
+  take(event: ServiceEvent): void {
     this.#open = this.#open.filter(({ last }) => event.at - last <= OVER_MS).slice(-MOST_OPEN);
     const { kind, node, resource } = event;
     if (kind === "carrier-lost" || kind === "path-lost") this.#networkLost(event);
@@ -86,6 +109,7 @@ class IncidentTeller {
       fencingFailed: false,
       rejoinedAt: null,
       stopFailed: false,
+      keptServing: false,
     };
     this.#open.push(incident);
     this.all.push(incident);
@@ -102,6 +126,7 @@ class IncidentTeller {
       stoppedAt: null,
       startedAt: null,
       servingAt: null,
+      follows: false,
     };
     incident.groups.set(name, group);
     if (group.servingAt !== null) return group;
@@ -171,11 +196,13 @@ class IncidentTeller {
     if (network !== null) this.#lostNetworks.push({ event, network });
   }
 
-  #nodeFailed(event: NumberedEvent, node: string): void {
+  #nodeFailed(event: ServiceEvent, node: string): void {
     const sign = event.kind === "node-lost" ? this.#signOfLoss(node, event.at) : undefined;
     const incident = sign ?? this.#ofNode(node) ?? this.#begin("node", node, event);
-    for (const { name, resources } of this.cluster.groups) {
-      const held = resources.filter((resource) => this.#owners.get(resource) === node);
+    for (const { name, resources, cloning } of this.cluster.groups) {
+      const held = resources.filter((resource) =>
+        cloning ? event.lastServed?.includes(resource) : this.#owners.get(resource) === node,
+      );
       if (held.length > 0) this.#affect(incident, name, node, held);
     }
     if (event.kind === "node-lost") incident.declaredAt ??= event.at;
@@ -197,28 +224,52 @@ class IncidentTeller {
       if (stoppedAt === null && startedAt === null) incident.groups.delete(name);
   }
 
-  #resourceFailed(event: NumberedEvent, resource: string, node: string): void {
+  #resourceFailed(event: ServiceEvent, resource: string, node: string): void {
     const group = this.#groupOf.get(resource);
     if (!group) return;
     const ofNode = this.#ofNode(node);
     const known = this.#ofGroup(group.name)?.incident ?? (ofNode && !this.#isThere(ofNode) ? ofNode : null);
-    const incident = known ?? this.#begin("resource", resource, event);
+    const repeated = event.isSpare ? this.#ofInstance(event) : undefined;
+    const incident = known ?? repeated ?? this.#begin("resource", resource, event);
     incident.last = event.at;
     if (event.params.task === "stop") incident.stopFailed = true;
     if (known) return;
-    this.#affect(incident, group.name, node, [resource]);
+    if (event.isSpare) incident.keptServing = true;
+    else this.#affect(incident, group.name, node, [resource]);
   }
+
+  /** A failed monitor and the failed start after it are one incident. */
+  #ofInstance = ({ at, node, resource }: NumberedEvent): OpenIncident | undefined =>
+    this.#open.find(
+      (each) =>
+        each.keptServing && each.node === node && each.subject === resource && at - each.last <= SIGN_MS,
+    );
 
   #stopped(event: NumberedEvent, resource: string): void {
     this.#owners.set(resource, null);
     const affected =
-      this.#ofGroup(this.#groupOf.get(resource)?.name ?? "") ?? this.#leavesNode(event, resource);
+      this.#ofGroup(this.#groupOf.get(resource)?.name ?? "") ??
+      this.#followsPart(event, resource) ??
+      this.#leavesNode(event, resource);
     if (!affected) return;
     const { incident, group } = affected;
     group.members.add(resource);
     group.awaited.add(resource);
     if (group.startedAt === null) group.stoppedAt = event.at;
     incident.last = event.at;
+  }
+
+  /** The cluster stops an application's main group in order, because a part of it has failed: the address of a database. */
+  #followsPart({ node }: NumberedEvent, resource: string) {
+    const main = this.#groupOf.get(resource)?.name ?? "";
+    const incident = this.#clonedParts
+      .get(main)
+      ?.map(({ name }) => this.#ofGroup(name)?.incident)
+      .find((each) => each && !each.groups.has(main));
+    if (!incident) return null;
+    const group = this.#affect(incident, main, node, [resource]);
+    group.follows = true;
+    return { incident, group };
   }
 
   /** The cluster stops the group in order, because its node lost a network that the group needs. */
@@ -267,8 +318,8 @@ class IncidentTeller {
 const unsettled = ({ groups }: OpenIncident) =>
   [...groups.values()].some(({ servingAt }) => servingAt === null);
 
-function mattered({ kind, fencedAt, fencingFailed, groups }: OpenIncident): boolean {
-  if (fencedAt !== null || fencingFailed) return true;
+function mattered({ kind, fencedAt, fencingFailed, keptServing, groups }: OpenIncident): boolean {
+  if (fencedAt !== null || fencingFailed || keptServing) return true;
   if (kind === "node") return groups.size > 0;
   return [...groups.values()].some(({ stoppedAt, startedAt }) => stoppedAt !== null || startedAt !== null);
 }

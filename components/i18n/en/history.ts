@@ -84,6 +84,7 @@ export const history = {
     "failed-over": "Failed over",
     restarted: "Restarted in place",
     fenced: "Fenced, no group affected",
+    "kept-serving": "Other nodes kept serving",
     "fencing-failed": "Fencing failed",
     "not-back": "Not fully restored",
   } satisfies Record<Incident["outcome"], string>,

@@ -82,6 +82,7 @@ export const history: typeof en = {
     "failed-over": "已故障转移",
     restarted: "已在原节点重启",
     fenced: "已隔离，未影响任何组",
+    "kept-serving": "其他节点继续提供服务",
     "fencing-failed": "隔离失败",
     "not-back": "尚未完全恢复",
   },
