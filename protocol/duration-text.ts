@@ -32,3 +32,13 @@ function inTwo(ms: number, large: number, many: Unit, small: number, few: Unit, 
   const whole = amountText(Math.floor(ms / large), many, locale);
   return rest === 0 ? whole : `${whole} ${amountText(rest, few, locale)}`;
 }
+
+/** A parameter of a phrase as it is shown: a number whose name ends in `Ms` is a duration. */
+export const paramText = (name: string, value: string | number, locale: string): string | number =>
+  name.endsWith("Ms") && typeof value === "number" ? durationText(value, locale) : value;
+
+export const paramTexts = (
+  params: Readonly<Record<string, string | number>>,
+  locale: string,
+): Record<string, string | number> =>
+  Object.fromEntries(Object.entries(params).map(([name, value]) => [name, paramText(name, value, locale)]));

@@ -1,3 +1,4 @@
+import { paramText } from "@/protocol/duration-text";
 import { phrases } from "@/protocol/phrases/all";
 import { type Phrase, type Problem, ProblemError } from "@/protocol/problem";
 
@@ -19,7 +20,9 @@ export type ParamsArgument<Code extends PhraseCode> = [ParamOf<Code>] extends [n
 
 /** A code's English with its parameters filled in. */
 export const englishOf = (code: PhraseCode, params: Params = {}): string =>
-  phrases[code].replace(/\{(\w+)\}/g, (whole, name: string) => String(params[name] ?? whole));
+  phrases[code].replace(/\{(\w+)\}/g, (whole, name: string) =>
+    String(paramText(name, params[name] ?? whole, "en")),
+  );
 
 /** A text for users: browsers translate its code, logs and API clients get the English. */
 export const phrase = <Code extends PhraseCode>(code: Code, ...[params]: ParamsArgument<Code>): Phrase =>

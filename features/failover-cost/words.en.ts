@@ -13,7 +13,7 @@ export const costPhrases = {
   "cost.unprotected": "{group} is not protected: no other node has the current data of {source}.",
   "cost.unknown": "What {group} would lose in {source} is unknown at the moment.",
   "cost.time":
-    "After a node failure {group} would be back in about {seconds} s (failovers measured: {count}; longest: {longest} s).",
+    "After a node failure {group} would be back in about {medianMs} (failovers measured: {count}; longest: {longestMs}).",
   "cost.not-measured":
     "The failover time of {group} has not been measured. To measure it, crash its node in a drill.",
   "cost.no-standby": "No other node could take over {group} now.",

@@ -14,7 +14,7 @@ const costPhrases: typeof en.costPhrases = {
   "cost.bytes": "{group} 最多丢失 {source} 中 {mib} MiB 的写入。",
   "cost.unprotected": "{group} 未受保护：其他节点都没有 {source} 的最新数据。",
   "cost.unknown": "目前无法确定 {group} 会丢失 {source} 中的多少数据。",
-  "cost.time": "节点故障后 {group} 约 {seconds} 秒恢复（实测 {count} 次故障转移，最长 {longest} 秒）。",
+  "cost.time": "节点故障后 {group} 约 {medianMs}后恢复（实测 {count} 次故障转移，最长 {longestMs}）。",
   "cost.not-measured": "尚未测得 {group} 的故障转移用时，可通过节点崩溃演练测量。",
   "cost.no-standby": "目前没有其他节点可以接管 {group}。",
 };

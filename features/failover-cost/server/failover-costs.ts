@@ -60,8 +60,9 @@ const timeSentence = (group: string, time: FailoverCost["time"]): Phrase =>
   time
     ? phrase("cost.time", {
         group,
+        ...time,
+        // For programs that read these parameters.
         seconds: Math.ceil(time.medianMs / 1000),
         longest: Math.ceil(time.longestMs / 1000),
-        count: time.count,
       })
     : phrase("cost.not-measured", { group });
