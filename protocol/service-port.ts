@@ -1,3 +1,6 @@
+import { applicationWith } from "@/protocol/application";
+import type { ClusterState } from "@/protocol/console-state";
+
 /** Ports of services whose agent does not say theirs in a parameter. */
 const ports: Record<string, number> = {
   nginx: 80,
@@ -42,4 +45,17 @@ export function proposedPort(
     if (known) return known;
   }
   return Number.NaN;
+}
+
+/** The port of a group's addresses: that of its own resources, or else of its application. NaN: unknown. */
+export function portOfGroup(
+  { applications, resources }: Pick<ClusterState, "applications" | "resources">,
+  { name, resources: members }: ClusterState["groups"][string],
+): number {
+  const own = proposedPort(members.flatMap((member) => resources[member] ?? []));
+  if (!Number.isNaN(own)) return own;
+  const application = Object.hasOwn(applications, name)
+    ? applications[name]
+    : applicationWith(applications, name);
+  return application?.endpoints.find(({ group }) => group === name)?.port ?? Number.NaN;
 }

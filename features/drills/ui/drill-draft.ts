@@ -6,8 +6,9 @@ import {
   type DrillPlan,
   nodeToConfirm,
 } from "@/features/drills/protocol";
+import { applicationWith } from "@/protocol/application";
 import type { ClusterState } from "@/protocol/console-state";
-import { proposedPort } from "@/protocol/service-port";
+import { portOfGroup } from "@/protocol/service-port";
 
 /** A drill while it is filled in. Numbers that are none yet are NaN. */
 export interface DrillDraft {
@@ -69,6 +70,7 @@ export function firstDraft(cluster: ClusterState, about: Place | null): DrillDra
     groups.find(({ addresses }) => addresses.length > 0);
   const owner = group?.owner ?? nodesOf(cluster)[0] ?? "";
   const services = serviceNames(cluster);
+  const parts = applicationWith(cluster.applications, group?.name ?? "")?.groups ?? [];
   const kind: DrillKind =
     about?.kind === "node" ? "node-crash" : about?.kind === "network" ? "cable-pulled" : "service-killed";
   return {
@@ -81,13 +83,14 @@ export function firstDraft(cluster: ClusterState, about: Place | null): DrillDra
     resource:
       services.find((name) => name === named) ??
       services.find((name) => group?.resources.includes(name)) ??
+      services.find((name) => parts.includes(cluster.resources[name]?.group ?? "")) ??
       services[0] ??
       "",
     network: about?.kind === "network" ? named : (Object.keys(cluster.networks)[0] ?? ""),
-    probes: groups.flatMap(({ name, addresses, resources, state }) =>
-      addresses.map((address) => {
-        const port = proposedPort(resources.flatMap((each) => cluster.resources[each] ?? []));
-        return { group: name, address, port, chosen: state === "online" && !Number.isNaN(port) };
+    probes: groups.flatMap((each) =>
+      each.addresses.map((address) => {
+        const port = portOfGroup(cluster, each);
+        return { group: each.name, address, port, chosen: each.state === "online" && !Number.isNaN(port) };
       }),
     ),
   };
