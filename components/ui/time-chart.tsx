@@ -1,7 +1,7 @@
 "use client";
-import { useTheme } from "next-themes";
 import { useEffect, useRef } from "react";
 import uPlot from "uplot";
+import { useAppliedTheme } from "@/components/ui/use-applied-theme";
 import "uplot/dist/uPlot.min.css";
 import { useLocale } from "use-intl";
 
@@ -34,7 +34,7 @@ const colours = ["--accent", "--warn", "--good", "--pause", "--bad", "--ink"];
 export function TimeChart<Sample extends { at: number }>(props: Props<Sample>) {
   const { title, timeLabel, samples, lines, from, to, gapMs, text, top, leastTop } = props;
   const locale = useLocale();
-  const { resolvedTheme } = useTheme();
+  const theme = useAppliedTheme();
   const place = useRef<HTMLDivElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: lines and texts change only with samples and language
   useEffect(() => {
@@ -89,7 +89,7 @@ export function TimeChart<Sample extends { at: number }>(props: Props<Sample>) {
       sized.disconnect();
       chart.destroy();
     };
-  }, [samples, from, to, locale, resolvedTheme]);
+  }, [samples, from, to, locale, theme]);
   return (
     <section aria-label={title} className="overflow-hidden rounded-md border border-line p-2">
       <h2 className="font-semibold">{title}</h2>

@@ -1,7 +1,7 @@
 "use client";
-import { useTheme } from "next-themes";
 import { useEffect, useRef } from "react";
 import uPlot from "uplot";
+import { useAppliedTheme } from "@/components/ui/use-applied-theme";
 import "uplot/dist/uPlot.min.css";
 import { useLocale, useTranslations } from "use-intl";
 import { useDuration } from "@/components/console/use-age";
@@ -14,7 +14,7 @@ export function OutageChart({ drills }: { drills: readonly Drill[] }) {
   const t = useTranslations("drills");
   const locale = useLocale();
   const took = useDuration();
-  const { resolvedTheme } = useTheme();
+  const theme = useAppliedTheme();
   const place = useRef<HTMLDivElement>(null);
   const measured = drills
     .filter((drill) => worstOutage(drill) !== null)
@@ -86,6 +86,6 @@ export function OutageChart({ drills }: { drills: readonly Drill[] }) {
       sized.disconnect();
       chart.destroy();
     };
-  }, [key, locale, resolvedTheme, t, took]);
+  }, [key, locale, theme, t, took]);
   return <div ref={place} role="img" aria-label={t("chart")} data-testid="outage-chart" className="w-full" />;
 }
