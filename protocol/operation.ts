@@ -252,6 +252,8 @@ const common = {
   subject: z.string(),
   /** Types of the edits of a configuration change, each once. Missing: another operation, or one of an older version. */
   edits: z.array(z.string()).optional(),
+  /** Of `node.fence`, which also switches nodes on. */
+  fenceAction: fenceActionSchema.optional(),
   target: z.string().nullable().describe("where it goes, e.g. the node of a move"),
   requestedBy: z.string(),
   requestedAt: instantSchema,

@@ -1,5 +1,6 @@
 "use client";
 import { useTranslations } from "use-intl";
+import { EventKind } from "@/components/history/event-kind";
 import { useEntryText } from "@/components/history/use-entry-text";
 import { useExactInstant } from "@/components/history/use-moment-text";
 import { StateBadge } from "@/components/state/state-badge";
@@ -52,7 +53,7 @@ export function HistoryList({
                 )}
               </td>
               <td className="select-text px-2 py-0.5">
-                {what}{" "}
+                {entry.source === "event" ? <EventKind kind={entry.event.kind} /> : what}{" "}
                 {entry.source === "operation" ? (
                   <StateBadge kind="operation" state={entry.operation.state} />
                 ) : null}

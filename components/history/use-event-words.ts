@@ -17,6 +17,9 @@ export function useEventWords(): (event: Said) => string {
   const names = useMemo(() => new Map(JSON.parse(named) as [string, string][]), [named]);
   return useCallback(
     ({ kind, params, text, clusterId }) => {
+      const linked =
+        (kind === "link-up" || kind === "link-down") && names.get(`${clusterId} ${params.address}`);
+      if (linked) return t("link", { network: linked });
       if (kind !== "path-lost" && kind !== "path-back" && kind !== "path-unknown")
         return Object.hasOwn(events.said, text) ? said(text as keyof typeof events.said) : text;
       const { subnet = "", targets = "", seconds = 0 } = params;
@@ -27,9 +30,11 @@ export function useEventWords(): (event: Said) => string {
   );
 }
 
+/** Networks by their subnet, and by the addresses that nodes have in them. */
 const networkNames = ({ clusters }: ConsoleState): string =>
   JSON.stringify(
-    Object.values(clusters).flatMap(({ id, networks }) =>
-      Object.values(networks).map(({ name, subnet }) => [`${id} ${subnet}`, name]),
-    ),
+    Object.values(clusters).flatMap(({ id, networks, interfaces }) => [
+      ...Object.values(networks).map(({ name, subnet }) => [`${id} ${subnet}`, name]),
+      ...Object.values(interfaces).map(({ network, address }) => [`${id} ${address}`, network]),
+    ]),
   );

@@ -5,6 +5,7 @@ import { Age } from "@/components/console/age";
 import { HeardAge } from "@/components/console/heard-age";
 import { useConsole } from "@/components/console/use-console";
 import { FenceProof } from "@/components/fencing/fence-test-facts";
+import { EventKind } from "@/components/history/event-kind";
 import { useEventWords } from "@/components/history/use-event-words";
 import { useInstant } from "@/components/i18n/use-instant";
 import { usePhrase } from "@/components/i18n/use-phrase";
@@ -173,7 +174,7 @@ export function useRowBuilder(list: BuiltListId, clusterId: string | null): (ent
       events: (event) =>
         makeRow(String(event.id), null, {
           time: time(event.at),
-          event: text(kinds(`kind.${event.kind}`)),
+          event: { value: kinds(`kind.${event.kind}`), show: () => <EventKind kind={event.kind} /> },
           node: text(event.node ?? event.reporter),
           text: text([event.resource, eventWords(event)].filter(Boolean).join(" ")),
         }),

@@ -66,6 +66,7 @@ function StepLine({ step }: { step: Step }) {
   const duration = useDuration();
   const running = useAge(step.state === "running" ? step.startedAt : null);
   const { icon: Icon, className } = looks[step.state];
+  const title = text(step.title);
   const took =
     step.startedAt !== null && step.endedAt !== null ? duration(step.endedAt - step.startedAt) : running;
   return (
@@ -78,12 +79,15 @@ function StepLine({ step }: { step: Step }) {
           role="img"
         />
         <span className="min-w-0 flex-1">
-          {text(step.title)}
+          {title}
           {step.finding ? <span className="text-ink-soft"> — {text(step.finding)}</span> : null}
         </span>
+        {step.node && !title.includes(step.node) ? (
+          <span className="shrink-0 text-ink-soft text-xs">{t("onNode", { node: step.node })}</span>
+        ) : null}
         {took ? <span className="shrink-0 text-ink-soft text-xs">{took}</span> : null}
       </div>
-      {step.progress ? <StepProgressView progress={step.progress} title={text(step.title)} /> : null}
+      {step.progress ? <StepProgressView progress={step.progress} title={title} /> : null}
       {step.why || step.remedy ? (
         <p className="ml-6 text-ink-soft text-xs">
           {step.why ? text(step.why) : ""}{" "}

@@ -48,7 +48,9 @@ export const events = {
     "Timed out": "timed out",
     Cancelled: "cancelled",
   },
+  severity: { error: "Error", warning: "Warning", recovery: "Recovery", information: "Information" },
   words: {
+    link: "Network {network}",
     "path-lost": "Network {network}: no answer from {targets} for {seconds} s.",
     "path-back": "Network {network}: one of {targets} answers again.",
     "path-unknown": "Network {network}: {targets} cannot be pinged, so only the adapter is monitored.",

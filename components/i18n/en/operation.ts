@@ -57,6 +57,8 @@ export const operation = {
     unknown: "unknown",
   },
   /** What a change of the configuration is about, by the kinds of its edits. */
+  switchOn: "Switch node on",
+  onNode: "on {node}",
   changeOf: "Change {what}",
   edit: {
     describe: "description",

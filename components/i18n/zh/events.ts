@@ -46,7 +46,9 @@ export const events: typeof en = {
     "Timed out": "超时",
     Cancelled: "已取消",
   },
+  severity: { error: "错误", warning: "警告", recovery: "恢复", information: "信息" },
   words: {
+    link: "网络 {network}",
     "path-lost": "网络 {network}：{seconds} 秒内未收到 {targets} 的应答。",
     "path-back": "网络 {network}：{targets} 中已有一个重新应答。",
     "path-unknown": "网络 {network}：无法 `ping` {targets}，因此仅监视网卡。",

@@ -55,6 +55,8 @@ export const operation: typeof en = {
     skipped: "已跳过",
     unknown: "未知",
   },
+  switchOn: "接通节点电源",
+  onNode: "在 {node} 上",
   changeOf: "更改{what}",
   edit: {
     describe: "描述",

@@ -1,7 +1,7 @@
 import type { Operation, OperationRequest, OperationType } from "@/protocol/operation";
 import type { LiveState } from "@/server/live/live-state";
-import { editsOf } from "@/server/operations/engine/edits-of";
 import type { OperationKind, OperationKinds } from "@/server/operations/engine/operation-kind";
+import { requestFacts } from "@/server/operations/engine/request-facts";
 
 /** A new operation: accepted, with the names for lists. */
 export function newOperation(
@@ -21,7 +21,7 @@ export function newOperation(
       live,
       kinds[request.type] as OperationKind<OperationType>,
     ),
-    ...editsOf(request),
+    ...requestFacts(request),
     target: request.type === "group.move" ? request.node : null,
     requestedBy: user,
     requestedAt: Date.now(),

@@ -1,7 +1,7 @@
 import { type Operation, type OperationRequest, operationSchema } from "@/protocol/operation";
 import { withoutSecretValues } from "@/server/audit/masked-values";
 import type { Prisma } from "@/server/database/generated/client";
-import { editsOf } from "@/server/operations/engine/edits-of";
+import { requestFacts } from "@/server/operations/engine/request-facts";
 
 /** An operation as the database keeps it, but for the request. */
 export function rowOf(operation: Operation): Omit<Prisma.OperationCreateInput, "request"> & { id: string } {
@@ -40,7 +40,7 @@ export function operationOf(row: Row): Operation {
     type: row.type,
     clusterId: row.clusterId,
     subject: row.subject,
-    ...editsOf(row.request),
+    ...requestFacts(row.request),
     target: row.target,
     requestedBy: row.requestedBy,
     requestedAt: row.requestedAt.getTime(),
