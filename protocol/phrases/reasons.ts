@@ -86,6 +86,7 @@ export const reasons = {
   "reason.node-paused": "{node} is paused.",
   "reason.being-set-up": "The cluster is being set up on this server.",
   "reason.node-in-maintenance": "{node} is in maintenance.",
+  "reason.node-unknown": "The state of {node} is unknown.",
   "reason.node-not-up": "{node} is not up.",
   "reason.network-not-up": "The network {network} does not work on all nodes.",
   "reason.group-not-online": "{group} is not fully online.",

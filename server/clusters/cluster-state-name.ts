@@ -1,5 +1,5 @@
 import { isFencingEnabled } from "@/compiler/editing/cluster-objects";
-import type { ClusterState } from "@/protocol/console-state";
+import type { ClusterState, NodeState } from "@/protocol/console-state";
 import type { Definition } from "@/protocol/definition";
 import { phrase } from "@/protocol/phrase";
 import type { Phrase } from "@/protocol/problem";
@@ -12,6 +12,15 @@ type Parts = Pick<ClusterState, "nodes" | "networks" | "groups"> & {
   devices: ClusterState["fencing"]["devices"];
   /** Why another part makes the cluster degraded. */
   degraded: Phrase | null;
+};
+
+const nodeReasons: Partial<
+  Record<NodeState["state"], `reason.node-${"paused" | "in-maintenance" | "unknown"}`>
+> = {
+  paused: "reason.node-paused",
+  draining: "reason.node-paused",
+  maintenance: "reason.node-in-maintenance",
+  unknown: "reason.node-unknown",
 };
 
 /**
@@ -48,15 +57,11 @@ export function clusterStateName(
   const down = groups.find((group) => isServiceDown(group, definition, now));
   if (down) return { state: "down", reason: phrase("reason.group-down", { group: down.name }) };
   const node = Object.values(parts.nodes).find(({ state }) => state !== "up");
-  if (node) {
-    const paused = node.state === "paused" || node.state === "draining";
-    const code = paused
-      ? "reason.node-paused"
-      : node.state === "maintenance"
-        ? "reason.node-in-maintenance"
-        : "reason.node-not-up";
-    return { state: "degraded", reason: phrase(code, { node: node.name }) };
-  }
+  if (node)
+    return {
+      state: "degraded",
+      reason: phrase(nodeReasons[node.state] ?? "reason.node-not-up", { node: node.name }),
+    };
   const network = Object.values(parts.networks).find(({ state }) => state !== "up" && state !== "disabled");
   if (network)
     return { state: "degraded", reason: phrase("reason.network-not-up", { network: network.name }) };

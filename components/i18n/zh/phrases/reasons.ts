@@ -76,6 +76,7 @@ export const reasons: Record<keyof typeof english, string> = {
   "reason.node-paused": "{node} 已暂停。",
   "reason.being-set-up": "正在此服务器上设置群集。",
   "reason.node-in-maintenance": "{node} 处于维护模式。",
+  "reason.node-unknown": "节点 {node} 的状态未知。",
   "reason.node-not-up": "节点 {node} 未正常运行。",
   "reason.network-not-up": "网络 {network} 并非在所有节点上都正常。",
   "reason.group-not-online": "组 {group} 未完全联机。",
