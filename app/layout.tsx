@@ -7,7 +7,11 @@ import { languageTags } from "@/components/i18n/language";
 import { requestLanguage } from "@/components/i18n/request-language";
 import "./globals.css";
 
-export const metadata: Metadata = { title: "Understudy" };
+export const metadata: Metadata = {
+  title: "Understudy",
+  manifest: "/manifest.webmanifest",
+  icons: { apple: "/apple-touch-icon.png" },
+};
 
 export default async function RootLayout({ children }: { children: ReactNode }) {
   // Made by server/http/security-headers.ts: what runs in a page without it is not ours.

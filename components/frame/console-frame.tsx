@@ -13,6 +13,7 @@ import { PaletteHost } from "@/components/frame/palette-host";
 import { PhoneBar } from "@/components/frame/phone-bar";
 import { Shortcuts } from "@/components/frame/shortcuts";
 import { StatusBar } from "@/components/frame/status-bar";
+import { TabIcon } from "@/components/frame/tab-icon";
 import { ToolBar } from "@/components/frame/tool-bar";
 import { useKeptLayout } from "@/components/frame/use-kept-layout";
 import { HelpButton } from "@/components/help/help-button";
@@ -113,6 +114,7 @@ function Frame({ children }: { children: ReactNode }) {
         </Window>
         <ContextMenuHost />
         <TipHost />
+        <TabIcon />
         <Shortcuts targets={targets} />
         <PaletteHost targets={targets} />
         <DialogHost />
