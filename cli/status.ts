@@ -28,14 +28,19 @@ function clusterLines({ name, state, reason, nodes, groups, attention }: Cluster
   ];
 }
 
-/** Attention items, worst first, each with its causes or, if acknowledged, with the person and the reason. */
-const attentionLines = (items: Cluster["attention"]) =>
-  items.flatMap(({ level, phrase, causes, acknowledged }) => [
-    `  ${level === "down" ? "DOWN" : level === "at-risk" ? "RISK" : "note"}  ${phrase.fallback}`,
-    ...(acknowledged
-      ? [`        acknowledged by ${acknowledged.by}: ${acknowledged.reason}`]
-      : causes.map((cause) => `        ${cause.fallback}`)),
-  ]);
+/** Attention items, worst first, each with its causes or its acknowledgement, and with its consequences indented below it. */
+function attentionLines(items: Cluster["attention"], cause?: string): string[] {
+  return items
+    .filter(({ causedBy }) => causedBy === cause)
+    .flatMap(({ id, level, phrase, causes, steps = [], acknowledged }) => [
+      `  ${level === "down" ? "DOWN" : level === "at-risk" ? "RISK" : "note"}  ${phrase.fallback}`,
+      ...(acknowledged
+        ? [`        acknowledged by ${acknowledged.by}: ${acknowledged.reason}`]
+        : causes.map((each) => `        ${each.fallback}`)),
+      ...steps.map((step) => `        ${step.state}: ${step.phrase.fallback}`),
+      ...(cause === undefined ? attentionLines(items, id).map((line) => `      ${line}`) : []),
+    ]);
+}
 
 /** Columns under their headings, each as wide as its widest cell. */
 function table(rows: string[][]): string[] {

@@ -96,11 +96,14 @@ test("fence devices are added, tested and removed; of one that cannot fence, the
     await action("fence-devices/second", "Test Fence Device");
     await succeeded();
     await page.goto(home);
-    await expect(page.locator("[data-hasty=second]")).toContainText(
+    await expect(page.locator("[data-attention='fence-delay-short:second']")).toContainText(
       /The fencing delay for bravo must be at least [4-9] s, but is 3 s/,
     );
     await seen(page, "head-start-too-short");
-    await page.locator("[data-hasty=second]").getByRole("button", { name: "Fencing Delay…" }).click();
+    await page
+      .locator("[data-attention='fence-delay-short:second']")
+      .getByRole("button", { name: "Edit second…" })
+      .click();
     await expect(
       dialog.getByText(/At least [4-9] s, based on how slowly the device answered in its last test/),
     ).toBeVisible();
@@ -110,7 +113,7 @@ test("fence devices are added, tested and removed; of one that cannot fence, the
     await succeeded();
     await page.goto(home);
     await expect(page.locator("[data-live=live]")).toBeVisible();
-    await expect(page.locator("[data-hasty=second]")).toHaveCount(0);
+    await expect(page.locator("[data-attention='fence-delay-short:second']")).toHaveCount(0);
     expect((await device("second"))?.test?.answers.map(({ power }) => power)).toEqual([
       "on",
       "on",

@@ -12,6 +12,7 @@ export const featureSettings = mergedParts(protocolFeatures, "settings");
 
 /** Kinds of the platform, worst first: within a level, items are listed in this order. */
 const platformKinds = [
+  "creation-failed",
   "quorum-lost",
   "partitioned",
   "cluster-stopped",
@@ -21,6 +22,7 @@ const platformKinds = [
   "group-down",
   "group-stuck", // it has been stopping or starting for too long
   "resource-blocked",
+  "failing-over",
   "address-taken",
   "group-partial",
   "node-down",
@@ -30,6 +32,8 @@ const platformKinds = [
   "fencing-off",
   "fence-device-failed",
   "fence-device-untested",
+  "fence-delay-short",
+  "timing-unfit",
   "disk-full",
   "network-down",
   "witness-lost",
@@ -69,7 +73,12 @@ export const attentionRemedySchema = z.union([
       node: z.string().nullable(),
     }),
     z.strictObject({ do: z.literal("show-incident"), incident: z.number().int() }),
+    z.strictObject({ do: z.literal("show-operation"), operation: idSchema }),
+    /** The manual's section for this topic, where only work outside the console helps. */
+    z.strictObject({ do: z.literal("show-help"), topic: z.string() }),
     z.strictObject({ do: z.literal("start-cluster") }),
+    z.strictObject({ do: z.literal("resume-creation") }),
+    z.strictObject({ do: z.literal("undo-creation") }),
     z.strictObject({ do: z.literal("power-on"), node: z.string() }),
     z.strictObject({ do: z.literal("evict"), node: z.string() }),
     z.strictObject({ do: z.literal("drain"), node: z.string() }),
@@ -92,6 +101,12 @@ export const attentionRemedySchema = z.union([
 ]);
 export type AttentionRemedy = z.infer<typeof attentionRemedySchema>;
 
+const attentionStepSchema = z.strictObject({
+  phrase: phraseSchema,
+  state: z.enum(["done", "running", "waiting"]),
+});
+export type AttentionStep = z.infer<typeof attentionStepSchema>;
+
 /**
  * An item of the attention list. The console derives the list from the merged state; dashboard, cluster page, status bar,
  * API and notifications all show this list.
@@ -112,9 +127,18 @@ export const attentionSchema = z.strictObject({
   since: instantSchema.nullable(),
   /** The best one first. */
   remedies: z.array(attentionRemedySchema),
+  causedBy: z
+    .string()
+    .optional()
+    .describe("id of the item that explains this one; missing: it is a cause itself"),
+  applications: z.array(z.string()).optional().describe("the applications that it concerns"),
+  steps: z.array(attentionStepSchema).optional().describe("of a failover that is under way"),
   /** Acknowledged items are at the end of the list until `until` (null: until they change). */
   acknowledged: z
     .strictObject({ by: z.string(), at: instantSchema, reason: z.string(), until: instantSchema.nullable() })
     .nullable(),
 });
 export type Attention = z.infer<typeof attentionSchema>;
+
+/** That this cause explains its consequences is likely, but not known. So it never silences them. */
+export const isInferredCause = ({ kind }: Pick<Attention, "kind">): boolean => kind === "network-down";

@@ -1,20 +1,24 @@
 "use client";
 import { AttentionLine } from "@/components/attention/attention-line";
+import { rowsOf } from "@/components/attention/attention-rows";
 import { useCluster } from "@/components/console/use-console";
 import type { Place } from "@/components/place/place";
+import type { Attention } from "@/protocol/attention";
 
-/** An object's open attention items with their buttons, above its facts. */
+/** The open rows that concern an object, above its facts. */
 export function AttentionAbout({ place }: { place: Extract<Place, { clusterId: string; name: string }> }) {
   const cluster = useCluster(place.clusterId);
-  const items = (cluster?.attention ?? []).filter(
-    ({ about, acknowledged }) =>
-      about.kind === place.kind && about.name === place.name && acknowledged === null,
+  const concerns = ({ about, applications }: Attention) =>
+    (about.kind === place.kind && about.name === place.name) ||
+    (place.kind === "group" && applications?.includes(place.name));
+  const rows = (cluster ? rowsOf(cluster) : []).filter(
+    ({ item, consequences }) => item.acknowledged === null && [item, ...consequences].some(concerns),
   );
-  if (!cluster || items.length === 0) return null;
+  if (rows.length === 0) return null;
   return (
     <ul className="mb-3 flex flex-col divide-y divide-line rounded-md border border-line">
-      {items.map((item) => (
-        <AttentionLine key={item.id} cluster={cluster} item={item} named={false} />
+      {rows.map((row) => (
+        <AttentionLine key={row.item.id} row={row} named={false} />
       ))}
     </ul>
   );

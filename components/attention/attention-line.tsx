@@ -1,49 +1,42 @@
 "use client";
-import { CircleX, Info, type LucideIcon, TriangleAlert } from "lucide-react";
+import { ArrowRightLeft, CircleX, Info, type LucideIcon, TriangleAlert } from "lucide-react";
 import { useTranslations } from "use-intl";
 import { AcknowledgeButton } from "@/components/attention/acknowledge-buttons";
+import type { AttentionRow } from "@/components/attention/attention-rows";
+import { AttentionSteps } from "@/components/attention/attention-steps";
+import { Consequences } from "@/components/attention/consequences";
 import { RemedyButtons } from "@/components/attention/remedy-buttons";
 import { Age } from "@/components/console/age";
 import { useInstant } from "@/components/i18n/use-instant";
 import { usePhrase } from "@/components/i18n/use-phrase";
 import { classNames } from "@/components/ui/class-names";
-import type { Attention } from "@/protocol/attention";
 import type { AttentionLevel } from "@/protocol/attention-level";
-import type { ClusterState } from "@/protocol/console-state";
 
 const looks: Record<AttentionLevel, { icon: LucideIcon; text: string; line: string }> = {
   down: { icon: CircleX, text: "text-bad", line: "border-l-bad bg-bad-soft" },
   "at-risk": { icon: TriangleAlert, text: "text-warn", line: "border-l-warn" },
   notice: { icon: Info, text: "text-busy", line: "border-l-busy" },
 };
+const underWay = { icon: ArrowRightLeft, text: "text-busy", line: "border-l-busy bg-busy-soft" };
 /** Causes shown at most; the log has them all. */
 const CAUSES = 3;
 
-/** One thing that needs attention: what is wrong, why, since when, and the buttons that fix it. */
-export function AttentionLine({
-  cluster,
-  item,
-  named,
-}: {
-  /** null: the item is about the console itself. */
-  cluster: ClusterState | null;
-  item: Attention;
-  /** Starts with the cluster's name. */
-  named: boolean;
-}) {
+/** One cause: what is wrong, why, since when, its consequences and the buttons that cure it. `named`: with the cluster's name. */
+export function AttentionLine({ row, named }: { row: AttentionRow; named: boolean }) {
+  const { cluster, item, consequences } = row;
   const t = useTranslations("attention");
   const phrase = usePhrase();
   const instant = useInstant();
-  const { acknowledged } = item;
-  const { icon: Icon, text, line } = looks[item.level];
+  const { acknowledged, steps } = item;
+  const { icon: Icon, text, line } = steps ? underWay : looks[item.level];
   return (
     <li
       data-attention={item.id}
       data-level={item.level}
-      className={classNames("flex flex-wrap items-center gap-x-3 gap-y-2 border-l-4 px-3 py-2", line)}
+      className={classNames("flex flex-wrap items-start gap-x-3 gap-y-2 border-l-4 px-3 py-2", line)}
     >
-      <Icon size={18} className={classNames("shrink-0 self-start", text)} aria-hidden />
-      <div className="min-w-0 flex-1 basis-60">
+      <Icon size={18} className={classNames("mt-1 shrink-0", text)} aria-hidden />
+      <div className="min-w-0 flex-1 basis-60 pt-1">
         <p className="break-words">
           <span className="sr-only">{t(`level.${item.level}`)} </span>
           {named && cluster ? <span className="text-ink-soft">{cluster.name}: </span> : null}
@@ -59,6 +52,10 @@ export function AttentionLine({
             {phrase(cause)}
           </p>
         ))}
+        {steps ? <AttentionSteps steps={steps} /> : null}
+        {cluster && !steps && consequences.length > 0 ? (
+          <Consequences cluster={cluster} cause={item} consequences={consequences} />
+        ) : null}
         {acknowledged ? (
           <p className="text-ink-soft text-xs">
             {acknowledged.until === null
@@ -73,7 +70,7 @@ export function AttentionLine({
       </div>
       <div className="flex flex-wrap gap-2 max-sm:w-full">
         <RemedyButtons cluster={cluster} remedies={item.remedies} />
-        {cluster ? <AcknowledgeButton clusterId={cluster.id} item={item} /> : null}
+        {cluster && !steps ? <AcknowledgeButton clusterId={cluster.id} item={item} /> : null}
       </div>
     </li>
   );

@@ -3,7 +3,7 @@ import { CircleCheck, Clock } from "lucide-react";
 import { useState } from "react";
 import { useTranslations } from "use-intl";
 import { AttentionLine } from "@/components/attention/attention-line";
-import { worstFirst } from "@/components/attention/worst-first";
+import { worstFirst } from "@/components/attention/attention-rows";
 import { useConsoleView } from "@/components/console/use-console";
 import { Button } from "@/components/ui/button";
 import type { Attention, AttentionKind } from "@/protocol/attention";
@@ -31,18 +31,14 @@ export function AttentionList({
   const [limit, setLimit] = useState(first);
   const t = useTranslations("attention");
   const isSilent = useConsoleView((view) => view.status === "silent");
-  const items = worstFirst(clusters, ofConsole).filter(({ item }) => !without.includes(item.kind));
+  const all = worstFirst(clusters, ofConsole);
+  const items = all.filter(({ item }) => !without.includes(item.kind));
   const open = items.filter(({ item }) => item.acknowledged === null);
   const seen = items.filter(({ item }) => item.acknowledged !== null);
   const lines = (shown: typeof items) => (
     <ul className="flex flex-col divide-y divide-line border-line border-t">
-      {shown.slice(0, limit).map(({ cluster, item }) => (
-        <AttentionLine
-          key={`${cluster?.id} ${item.id}`}
-          cluster={cluster}
-          item={item}
-          named={clusters.length > 1}
-        />
+      {shown.slice(0, limit).map((row) => (
+        <AttentionLine key={`${row.cluster?.id} ${row.item.id}`} row={row} named={clusters.length > 1} />
       ))}
       {shown.length > limit ? (
         <li className="px-3 py-2">
@@ -54,6 +50,7 @@ export function AttentionList({
     </ul>
   );
   if (clusters.length === 0 && ofConsole.length === 0) return null;
+  if (items.length === 0 && all.length > 0 && !isSilent) return null;
   return (
     <section
       aria-label={t("title")}
@@ -64,14 +61,14 @@ export function AttentionList({
         <p className="hatched flex items-center gap-2 px-3 py-2">
           <Clock size={16} className="shrink-0" aria-hidden /> {t("unknown")}
         </p>
-      ) : open.length === 0 ? (
+      ) : all.every(({ item }) => item.acknowledged !== null) ? (
         <p className="flex items-center gap-2 px-3 py-2">
           <CircleCheck size={16} className="shrink-0 text-good" aria-hidden /> {t("nothing")}
         </p>
       ) : (
         <>
           <h2 className="px-3 py-2 font-semibold text-[15px]">{t("title")}</h2>
-          {lines(open)}
+          {open.length > 0 ? lines(open) : null}
         </>
       )}
       {seen.length > 0 ? (

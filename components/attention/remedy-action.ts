@@ -8,7 +8,7 @@ import type { ClusterState } from "@/protocol/console-state";
 
 /** What a remedy's button does: the same as the command in the menus, where there is one. */
 export function remedyAction(
-  remedy: AttentionRemedy,
+  remedy: Exclude<AttentionRemedy, { do: "show-help" }>,
   { id: clusterId, revision, groups }: ClusterState,
 ): VerbAction {
   const verb = (id: VerbId, place: Place): VerbAction => ({ do: "verb", id, place });
@@ -36,8 +36,12 @@ export function remedyAction(
       };
     case "show-incident":
       return { do: "go", place: { kind: "history", clusterId, incident: remedy.incident } };
+    case "show-operation":
+      return { do: "go", place: { kind: "operation", id: remedy.operation } };
     case "start-cluster":
-      return verb("start-cluster", { kind: "cluster", clusterId });
+    case "resume-creation":
+    case "undo-creation":
+      return verb(remedy.do, { kind: "cluster", clusterId });
     case "edit-parameters":
       return verb("properties", { kind: "resource", clusterId, name: remedy.resource });
     case "move":

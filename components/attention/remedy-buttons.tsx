@@ -3,6 +3,7 @@ import { useContext } from "react";
 import { remedyAction, settingVerbs } from "@/components/attention/remedy-action";
 import { useRemedyLabel } from "@/components/attention/remedy-label";
 import { usePast } from "@/components/console/past-moment";
+import { TopicButton } from "@/components/help/topic-button";
 import { Button } from "@/components/ui/button";
 import { useRoleReason } from "@/components/verbs/use-role-reason";
 import { useRunVerb } from "@/components/verbs/use-run-verb";
@@ -11,6 +12,8 @@ import { VerbButton } from "@/components/verbs/verb-button";
 import { VerbTableContext } from "@/components/verbs/verb-table-context";
 import type { AttentionRemedy } from "@/protocol/attention";
 import type { ClusterState } from "@/protocol/console-state";
+
+const TOUCH = "max-sm:h-10 max-sm:flex-auto";
 
 interface Props {
   /** null: they are about the console itself, and open its settings. */
@@ -23,6 +26,12 @@ export function RemedyButtons({ cluster, remedies }: Props) {
   const label = useRemedyLabel();
   return remedies.map((remedy) => {
     const key = JSON.stringify(remedy);
+    if (remedy.do === "show-help")
+      return (
+        <TopicButton key={key} topic={remedy.topic} data-remedy={remedy.do} className={TOUCH}>
+          {label(remedy)}
+        </TopicButton>
+      );
     if (cluster) return <RemedyButton key={key} cluster={cluster} remedy={remedy} />;
     return remedy.do === "configure" ? (
       <VerbButton key={key} id={settingVerbs[remedy.what]}>
@@ -32,7 +41,13 @@ export function RemedyButtons({ cluster, remedies }: Props) {
   });
 }
 
-function RemedyButton({ cluster, remedy }: { cluster: ClusterState; remedy: AttentionRemedy }) {
+function RemedyButton({
+  cluster,
+  remedy,
+}: {
+  cluster: ClusterState;
+  remedy: Parameters<typeof remedyAction>[0];
+}) {
   const label = useRemedyLabel();
   const run = useRunVerb();
   const verbs = useContext(VerbTableContext);
@@ -47,7 +62,7 @@ function RemedyButton({ cluster, remedy }: { cluster: ClusterState; remedy: Atte
       disabled={notAllowed !== null || (past !== null && action.do !== "go")}
       title={notAllowed ?? undefined}
       onClick={() => run(action)}
-      className="max-sm:h-10 max-sm:flex-auto"
+      className={TOUCH}
     >
       {label(remedy)}
     </Button>

@@ -19,7 +19,8 @@ export function StatusBar({ place }: { place: Place | null }) {
   // With one cluster there is no question which.
   const id = place && "clusterId" in place ? place.clusterId : all.length === 1 ? all[0]?.id : undefined;
   const cluster = id ? clusters?.[id] : undefined;
-  const outages = cluster?.attention.filter(({ level }) => level === "down").length ?? 0;
+  const outages =
+    cluster?.attention.filter(({ level, causedBy }) => level === "down" && !causedBy).length ?? 0;
   const facts = cluster
     ? [
         { text: cluster.name, wide: true },

@@ -11,14 +11,15 @@ import { DialogHelp } from "@/components/ui/dialog-help";
 import { useOpenDialog } from "@/components/verbs/dialog-request";
 import { VerbTableContext } from "@/components/verbs/verb-table-context";
 
-/** The manual's section for the open dialog, on top of it: its answers stay. */
-export function HelpDialog({ onClose }: { onClose: () => void }) {
+/** The manual's section for a topic, by default for the open dialog. It opens on top of that dialog, whose answers stay. */
+export function HelpDialog({ topic, onClose }: { topic?: string; onClose: () => void }) {
   const t = useTranslations("help");
   const open = useOpenDialog();
   const place = usePlace();
   const verbs = useContext(VerbTableContext);
   // Some pages show dialogs of their own.
-  const section = sectionFor(useManual(), open ? topicsOf(open.request, verbs) : [place?.kind ?? ""]);
+  const ofScreen = open ? topicsOf(open.request, verbs) : [place?.kind ?? ""];
+  const section = sectionFor(useManual(), topic ? [topic] : ofScreen);
   return (
     <DialogHelp value={null}>
       <Dialog

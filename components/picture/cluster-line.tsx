@@ -13,7 +13,7 @@ export const ClusterLine = memo(function ClusterLine({ cluster }: { cluster: Clu
   const t = useTranslations("dashboard");
   const phrase = usePhrase();
   const warnings = cluster.attention.filter(
-    ({ level, acknowledged }) => level !== "notice" && !acknowledged,
+    ({ level, acknowledged, causedBy }) => level !== "notice" && !acknowledged && !causedBy,
   ).length;
   return (
     <li data-cluster={cluster.name} className="h-8 [content-visibility:auto] max-md:h-11">

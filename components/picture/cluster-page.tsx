@@ -3,13 +3,11 @@ import { NoEventsNotice } from "@/components/adopt/no-events-notice";
 import { AttentionList } from "@/components/attention/attention-list";
 import { useCluster } from "@/components/console/use-console";
 import { DriftNotice } from "@/components/drift/drift-notice";
-import { HeadStartNotice } from "@/components/fencing/head-start-notice";
 import { usePhrase } from "@/components/i18n/use-phrase";
 import { ListPage } from "@/components/list/list-page";
 import { ClusterPicture } from "@/components/picture/cluster-picture";
 import { WitnessLine } from "@/components/picture/witness-line";
 import { StateBadge } from "@/components/state/state-badge";
-import { TimingNotice } from "@/components/timing/timing-notice";
 import { uiFeatures } from "@/features/ui";
 import { partsOf } from "@/protocol/feature-list";
 
@@ -37,11 +35,9 @@ export function ClusterPage({ clusterId }: { clusterId: string }) {
         <AttentionList clusters={[cluster]} without={shownInFull} />
       </div>
       <DriftNotice cluster={cluster} />
-      <HeadStartNotice cluster={cluster} />
       {clusterNotices.map(({ kind, Notice }) => (
         <Notice key={kind} cluster={cluster} />
       ))}
-      <TimingNotice cluster={cluster} />
       {cluster.tellsEvents ? null : <NoEventsNotice clusterId={clusterId} />}
       <div className="p-4">
         <ClusterPicture cluster={cluster} />

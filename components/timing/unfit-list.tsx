@@ -23,7 +23,7 @@ export function UnfitList({ profile, unfit }: { profile: string; unfit: Unfit[] 
 }
 
 /** At most as many as can be taken in; the worst come first. */
-export function UnfitLines({ unfit }: { unfit: Unfit[] }) {
+function UnfitLines({ unfit }: { unfit: Unfit[] }) {
   return (
     <ul className="my-1 list-inside list-disc">
       {unfit.slice(0, 6).map((each) => (

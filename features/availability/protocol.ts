@@ -141,7 +141,7 @@ const availabilityConfiguration = (known: { UNDERSTUDY_CHECK_NETWORKS: string[] 
 export const availabilityProtocol = {
   api: availabilityApi,
   environment: availabilityEnvironment,
-  attention: { "service-silent": "group-partial" },
+  attention: { "cluster-silent": "cluster-stopped", "service-silent": "group-partial" },
   remedies: [z.strictObject({ do: z.literal("availability") })],
   configuration: availabilityConfiguration,
 } as const satisfies FeatureProtocol;

@@ -70,6 +70,10 @@ export const availability = {
 };
 
 export const availabilityPhrases = {
+  "attention.cluster-silent":
+    "{cluster} may be without power or network: neither its agents nor its services answer.",
+  "attention.cluster-silent-cure":
+    "Check the power and the network of {nodes}, and the console's own network.",
   "attention.service-silent":
     "{group} is online, but {target} does not answer the console. Clients may have no service.",
   "field.period.invalid": "must be a year, month or day, such as 2026, 2026-12 or 2026-12-25",

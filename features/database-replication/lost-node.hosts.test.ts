@@ -63,8 +63,9 @@ it("with only the outdated node left, the warning names the other, and no copy i
     await until(
       "the next warning",
       60,
+      // The second database is folded below the first.
       async () =>
-        (await screen.page.getByRole("button", { name: /Force Promotion/ }).count()) ===
+        (await screen.page.getByRole("button", { name: /Force Promotion/, includeHidden: true }).count()) ===
         engines.length - index,
     );
     await pressInWarning(/Force Promotion/);

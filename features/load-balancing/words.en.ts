@@ -205,6 +205,7 @@ export const farmPhrases = {
   "field.farm.not-a-server": "names a node that is not in the farm",
   "farm.down": "The web farm {farm} does not serve its clients.",
   "farm.degraded": "Not all servers of the web farm {farm} are serving.",
+  "attention.farm-pages-differ": "The page {path} differs between the servers of {farm}: {servers}",
   "farm.pages-differ": "The page {path} differs between the servers: {servers}",
   "farm.out.service": "Nothing listens on port {port} of {node}. Start the service there.",
   "farm.out.check": "The health check of port {port} fails on {node}: {detail}",

@@ -201,6 +201,7 @@ const farmPhrases: typeof en.farmPhrases = {
   "field.farm.not-a-server": "包含不属于服务器场的节点",
   "farm.down": "Web 服务器场 {farm} 无法提供服务。",
   "farm.degraded": "Web 服务器场 {farm} 中有服务器未在提供服务。",
+  "attention.farm-pages-differ": "{farm} 各服务器上的页面 {path} 内容不一致：{servers}",
   "farm.pages-differ": "各服务器上的页面 {path} 内容不一致：{servers}",
   "farm.out.service": "{node} 的 {port} 端口没有程序监听。请在该节点上启动服务。",
   "farm.out.check": "{node} 的 {port} 端口健康检查失败：{detail}",

@@ -34,6 +34,13 @@ export const attention = {
   "attention.partitioned": "The cluster is partitioned: {one} on one side, {other} on the other.",
   "attention.cluster-stopped": "{cluster} is stopped on all nodes. No services are running.",
   "attention.cluster-unknown": "The state of {cluster} is unknown: no agent reports it.",
+  "attention.creation-failed":
+    "The creation of {cluster} did not finish. Its servers may be partly set up, and no service is protected.",
+  "attention.failing-over": "{node} failed. The cluster is failing over.",
+  "attention.step.fence": "Fence {node}",
+  "attention.step.start": "Start {application}",
+  "attention.step.starting": "Start {application} ({resource})",
+  "attention.step.started": "{application} runs on {node}",
   "attention.node-down": "{node} is down.",
   "attention.node-not-fenced":
     "{node} is lost and has not been fenced. If you are sure that it is off, confirm it.",
@@ -52,6 +59,13 @@ export const attention = {
     "Fence device {device} has not been tested since its last change. If it does not answer, failover hangs.",
   "attention.fence-device-silent":
     "Fence device {device} did not answer {nodes} in its last test. Failover may hang.",
+  "attention.fence-delay-short":
+    "{device} answers slowly. The fencing delay for {node} must be at least {needed} s, but is {delay} s. If the two nodes lose contact, both may be fenced, and all services stop.",
+  "attention.timing-unfit":
+    "The detection timing is too short for these hosts. A node that works may be declared lost and fenced.",
+  "attention.timing-pause": "{node} paused for {ms} ms. This timing needs less than {limit} ms.",
+  "attention.timing-round-trip":
+    "A heartbeat from {from} to {to} took {ms} ms over {network}. This timing needs less than {limit} ms.",
   "attention.disk-full":
     "The disk of {node} is almost full: {megabytes} MB free on {path}. Services there may fail.",
   "attention.address-taken":
@@ -64,6 +78,7 @@ export const attention = {
     "With a witness, this detection timing needs two processors on each node. There is only one on {nodes}, so the cluster can lose quorum when a node returns. Choose LAN-safe, or add a processor.",
   "attention.agent-silent":
     "The agent on {node} does not answer. The cluster keeps running, but you cannot manage {node} from this console.",
+  "attention.agent-or-node-silent": "The agent on {node} does not answer. The server may be off.",
   "attention.agent-restart": "On {node}, run: systemctl restart understudy-agent",
   "attention.agent-over-limit":
     "The agent on {node} exceeds a limit of the console. The cluster keeps running, but you cannot manage {node} from this console.",
@@ -84,10 +99,14 @@ export const attention = {
     "{name} is in maintenance: the cluster does not monitor it, and nothing fails over.",
   "attention.failed": "{name} failed.",
   "attention.failed-on": "{name} failed on {node}.",
-  "attention.moved": "{group} moved to {node}, down for {seconds} s",
+  "attention.moved": "{group} moved to {node}, down for {outageMs}",
+  "attention.moved-at-least": "{group} moved to {node}, down for {outageMs} and up to {moreMs} more",
   "attention.moved-unmeasured": "{group} moved to {node}",
   "attention.restarted-unmeasured": "{group} was restarted on {node}",
-  "attention.restarted": "{group} was restarted on {node}, down for {seconds} s",
+  "attention.restarted": "{group} was restarted on {node}, down for {outageMs}",
+  "attention.restarted-at-least":
+    "{group} was restarted on {node}, down for {outageMs} and up to {moreMs} more",
+  "attention.no-outage": "No application was down.",
   "attention.unknown":
     "This item is no longer on the list: it was resolved or has changed. Nothing was acknowledged.",
   "attention.past": "This time is in the past. Nothing was acknowledged. Choose a later time.",

@@ -50,6 +50,19 @@ describe("acknowledgements", () => {
       acknowledgements.applyTo(id, items, at, known).map((each) => [each.id, each.acknowledged !== null]);
   };
 
+  it("cover the risks that follow from a cause, but not an outage", async () => {
+    const cause = item("node-down", "bravo");
+    const acknowledgements = new Acknowledgements(opened.database, createLog("silent"));
+    await acknowledgements.acknowledge(id, cause, how);
+    const items = [{ ...down, causedBy: cause.id }, cause, { ...full, causedBy: cause.id }];
+    expect(acknowledgements.applyTo(id, items, NOW, true)).toEqual([
+      down,
+      { ...cause, acknowledged: how },
+      { ...full, causedBy: cause.id, acknowledged: how },
+    ]);
+    await acknowledgements.withdraw(id, cause.id);
+  });
+
   it("put an item at the end of the list, also after the console was restarted", async () => {
     await acknowledged(down);
     const next = new Acknowledgements(opened.database, createLog("silent"));

@@ -1,5 +1,5 @@
 import { DAY_MS } from "@/common/time-units";
-import type { Attention } from "@/protocol/attention";
+import { type Attention, isInferredCause } from "@/protocol/attention";
 import { type AttentionLevel, attentionLevelSchema } from "@/protocol/attention-level";
 import { problemError } from "@/protocol/phrase";
 import type { Database } from "@/server/database/database";
@@ -88,7 +88,8 @@ export class Acknowledgements {
       const item = items.find((each) => each.id === id);
       if (!this.#holds(id, one, item, now, known)) this.#forget(clusterId, id, one);
     }
-    const shown = items.map((item) => ({ ...item, acknowledged: kept.get(item.id)?.shown ?? null }));
+    const inferred = new Set(items.filter(isInferredCause).map(({ id }) => id));
+    const shown = items.map((item) => withAcknowledgement(item, kept, inferred));
     return [
       ...shown.filter(({ acknowledged }) => acknowledged === null),
       ...shown.filter(({ acknowledged, kind }) => acknowledged !== null && kind !== "failover"),
@@ -123,6 +124,19 @@ export class Acknowledgements {
     this.#kept.set(clusterId, found);
     return found;
   }
+}
+
+/** The acknowledgement of a cause covers the risks that are known to follow from it. Other consequences are listed apart. */
+function withAcknowledgement(
+  item: Attention,
+  kept: ReadonlyMap<string, Kept>,
+  inferred: ReadonlySet<string>,
+): Attention {
+  const own = kept.get(item.id)?.shown ?? null;
+  const ofCause = kept.get(item.causedBy ?? "")?.shown ?? null;
+  if (own || !ofCause) return { ...item, acknowledged: own };
+  const { causedBy = "", ...apart } = item;
+  return item.level === "down" || inferred.has(causedBy) ? apart : { ...item, acknowledged: ofCause };
 }
 
 const past = () => problemError({ code: "attention.past" });

@@ -7,6 +7,7 @@ import {
   NOW,
   nothing,
   type Reported,
+  stateWhen,
   told,
 } from "@/server/attention/testing/changed-reports";
 import { ALPHA, BETA, sampleResource } from "@/server/clusters/sample-reports";
@@ -16,7 +17,14 @@ describe("the attention list", () => {
     expect(attentionWhen(nothing)).toEqual([]);
     const stopped = ({ view }: Reported) => Object.assign(view, { engine: "stopped", pacemaker: null });
     const creation = { operationId: ALPHA };
-    expect(attentionWhen(stopped, { creation })).toEqual([]);
+    expect(attentionWhen(stopped, { creation, changing: true, previous: stateWhen(nothing) })).toEqual([]);
+  });
+
+  it("offers to resume or undo a creation that has ended half way", () => {
+    const found = attentionWhen(nothing, { creation: { operationId: ALPHA }, previous: stateWhen(nothing) });
+    expect(found.map(({ id, remedies }) => [id, remedies.map((remedy) => remedy.do)])).toEqual([
+      ["creation-failed:Shop", ["resume-creation", "undo-creation", "show-operation"]],
+    ]);
   });
 
   it("says of a cluster without quorum what it lacks, and nothing of each group", () => {
@@ -157,7 +165,7 @@ describe("the attention list", () => {
     expect(others).toEqual([]);
     expect(only).toMatchObject({ id: "failover:7", level: "notice", since: NOW - 60_000 });
     expect([only?.phrase.fallback, only?.causes[0]?.fallback]).toEqual([
-      ...["alpha failed.", "Web moved to beta, down for 4.7 s"],
+      ...["alpha failed.", "Web moved to beta, down for 4.65 s"],
     ]);
   });
 });

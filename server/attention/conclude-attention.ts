@@ -2,13 +2,17 @@ import { type Attention, attentionKindSchema } from "@/protocol/attention";
 import { attentionLevelSchema } from "@/protocol/attention-level";
 import { withoutDataConsequences } from "@/server/applications/data-consequences";
 import { noPromotableStandby } from "@/server/applications/promotable-copies";
+import { withApplications } from "@/server/attention/concerned-applications";
 import { addressTaken } from "@/server/attention/kinds/address-taken";
 import { agentAway } from "@/server/attention/kinds/agent-away";
 import { clusterStopped } from "@/server/attention/kinds/cluster-stopped";
+import { creationFailed } from "@/server/attention/kinds/creation-failed";
 import { diskFull } from "@/server/attention/kinds/disk-full";
 import { drift } from "@/server/attention/kinds/drift";
+import { failingOver } from "@/server/attention/kinds/failing-over";
 import { failover } from "@/server/attention/kinds/failover";
 import {
+  fenceDelayShort,
   fenceDeviceFailed,
   fenceDeviceUntested,
   fencingOff,
@@ -25,8 +29,10 @@ import { nodeNotFenced } from "@/server/attention/kinds/node-not-fenced";
 import { partitioned } from "@/server/attention/kinds/partitioned";
 import { quorumLost } from "@/server/attention/kinds/quorum-lost";
 import { resourceBlocked } from "@/server/attention/kinds/resource-blocked";
+import { timingUnfit } from "@/server/attention/kinds/timing-unfit";
 import { witnessLost } from "@/server/attention/kinds/witness-lost";
 import { witnessTooFast } from "@/server/attention/kinds/witness-too-fast";
+import { withRootCauses } from "@/server/attention/root-causes";
 import type { FindTrouble, Situation } from "@/server/attention/situation";
 
 /** Every kind of trouble the console looks for; features add their own. */
@@ -38,6 +44,7 @@ const kinds: readonly FindTrouble[] = [
   groupDown,
   groupStuck,
   resourceBlocked,
+  failingOver,
   addressTaken,
   groupPartial,
   nodeDown,
@@ -48,6 +55,8 @@ const kinds: readonly FindTrouble[] = [
   fencingOff,
   fenceDeviceFailed,
   fenceDeviceUntested,
+  fenceDelayShort,
+  timingUnfit,
   diskFull,
   networkDown,
   witnessLost,
@@ -62,9 +71,13 @@ const kinds: readonly FindTrouble[] = [
  * is being created: the operation shows the progress.
  */
 export function concludeAttention(situation: Situation, ofFeatures: readonly FindTrouble[]): Attention[] {
-  if (situation.cluster.creation) return [];
-  const found = [...kinds, ...ofFeatures].flatMap((find) => find(situation));
-  const items = withoutDataConsequences(found, situation.cluster).map(({ incident, ...trouble }) => ({
+  const { cluster } = situation;
+  const finders = cluster.creation ? [creationFailed] : [...kinds, ...ofFeatures];
+  const found = withoutDataConsequences(
+    finders.flatMap((find) => find(situation)),
+    cluster,
+  );
+  const items = withApplications(found, situation).map(({ incident, ...trouble }) => ({
     ...trouble,
     acknowledged: null,
     id: `${trouble.kind}:${incident ?? trouble.about.name}`,
@@ -76,7 +89,7 @@ export function concludeAttention(situation: Situation, ofFeatures: readonly Fin
     ids.add(item.id);
     return isTaken ? { ...item, id: `${item.id}:${item.about.kind}` } : item;
   });
-  return named.sort(worstFirst);
+  return withRootCauses(named.sort(worstFirst), situation);
 }
 
 const levels = attentionLevelSchema.options;

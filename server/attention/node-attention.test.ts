@@ -17,7 +17,7 @@ describe("the attention list", () => {
   it("asks a person after 20 s of fencing, and says which groups wait for the answer", () => {
     const previous = stateWhen(nothing);
     const lost = stateWhen(betaLost(true), { previous });
-    expect(lost.attention).toEqual([]);
+    expect(lost.attention.map(({ id }) => id)).toEqual(["failing-over:beta"]);
     const nodes = { ...lost.nodes };
     if (nodes.beta) nodes.beta = { ...nodes.beta, since: NOW - 20_000 };
     const [first] = attentionWhen(betaLost(true), { previous: { ...lost, nodes } });

@@ -24,3 +24,7 @@ export function obstacleCauses(obstacles: readonly Obstacle[]): Phrase[] {
     return [phrase(codes[why], { nodes: same.map(({ node }) => node).join(", ") })];
   });
 }
+
+/** The nodes that may run the group, but cannot now. */
+export const lackingNodes = (obstacles: readonly Obstacle[]): string[] =>
+  obstacles.filter(({ why }) => why !== "not-allowed").map(({ node }) => node);

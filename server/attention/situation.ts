@@ -8,6 +8,10 @@ import type { HostReport } from "@/protocol/host-report";
 export interface Situation {
   definition: Definition;
   cluster: Omit<ClusterState, "attention">;
+  /** The state last merged; null: this is the first. */
+  previous: ClusterState | null;
+  /** An operation of ours is under way. */
+  changing: boolean;
   /** Node → the last report of its server; null: its agent is silent. */
   hosts: Record<string, HostReport | null>;
   /** Recent failures with their outcome, newest first. */
@@ -17,11 +21,24 @@ export interface Situation {
   now: number;
 }
 
-/** An item without its id and acknowledgement. */
-export type Trouble = Omit<Attention, "id" | "acknowledged"> & {
-  /** Replaces the object's name in the id, where one object may have several items of a kind. */
-  incident?: number | string;
-};
+/** What a trouble says about its cause. root-causes.ts concludes `causedBy` from it. */
+export interface Clues {
+  /** It ends when these nodes take part again. */
+  lacks?: readonly string[];
+  /** A replication does not reach these nodes, so a network may be the cause. */
+  isDisconnected?: boolean;
+  /** It stops or hides the whole cluster. */
+  isClusterWide?: boolean;
+  /** It names no cause. Any other outage of its application explains it. */
+  isSymptom?: boolean;
+}
+
+/** An item without what the list adds. `applications` is needed only if they do not follow from `about`. */
+export type Trouble = Omit<Attention, "id" | "acknowledged" | "causedBy"> &
+  Clues & {
+    /** Replaces the object's name in the id, where one object may have several items of a kind. */
+    incident?: number | string;
+  };
 
 /** Finds every trouble of one kind. */
 export type FindTrouble = (situation: Situation) => Trouble[];

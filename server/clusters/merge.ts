@@ -257,6 +257,8 @@ export function mergeCluster(input: MergeInput): ClusterState {
   const situation = {
     definition,
     cluster,
+    previous,
+    changing: input.changing,
     hosts,
     now,
     incidents: input.incidents ?? [],

@@ -70,9 +70,6 @@ export const fencing = {
       "For devices that answer their test within 0.5 s. Fencing then needs the agent's package on both nodes.",
     hint: "When two nodes lose contact, each tries to fence the other. The delayed node survives, so only one of them goes down. If the delayed node really fails, the failover takes this much longer.",
     needed: "At least {seconds, number} s, based on how slowly the device answered in its last test.",
-    short:
-      "{device} answers slowly. The fencing delay for {node} must be at least {needed, number} s, but is {seconds, number} s. If the two nodes lose contact, both may be fenced, and all services stop.",
-    open: "Fencing Delay…",
   },
   remove: {
     title: "Remove fence device {name}",

@@ -53,13 +53,11 @@ export const timing = {
   unfit: {
     title: "{profile} does not fit these hosts",
     notKnown: "It is unknown whether {profile} fits these hosts",
-    running: "The current detection timing does not fit these hosts",
     pause: "{node} paused for {ms} ms ({age} ago); this timing needs less than {limit} ms.",
     "round-trip":
       "A heartbeat from {from} to {to} took {ms} ms over {network} ({age} ago); this timing needs less than {limit} ms.",
     "not-measured": "{node} is not measured: its agent does not report.",
     means: "A node that is delayed for longer may be declared lost and fenced, although it works.",
-    choose: "Detection Timing…",
   },
   field: {
     token: "Token (ms)",

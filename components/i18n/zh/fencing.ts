@@ -69,9 +69,6 @@ export const fencing: typeof english = {
     exactHint: "适用于测试时能在 0.5 秒内应答的设备。启用后，两个节点都必须装有代理软件包才能隔离。",
     hint: "两个节点互相失联时，都会尝试隔离对方。设有延迟的节点会保留下来，因此只有一个节点断电。如果该节点真的发生故障，故障转移会推迟这段时间。",
     needed: "至少 {seconds, number} 秒，依据设备上次测试的应答速度。",
-    short:
-      "{device} 应答缓慢。{node} 的隔离延迟至少应为 {needed, number} 秒，目前为 {seconds, number} 秒。两个节点互相失联时，可能双双被隔离，所有服务都会停止。",
-    open: "隔离延迟…",
   },
   remove: {
     title: "移除隔离设备 {name}",

@@ -50,13 +50,11 @@ export const timing = {
   unfit: {
     title: "“{profile}”不适合这些主机",
     notKnown: "无法确定“{profile}”是否适合这些主机",
-    running: "当前的检测时间不适合这些主机",
     pause: "{node} 停顿了 {ms} 毫秒（{age}前）；此检测时间要求低于 {limit} 毫秒。",
     "round-trip":
       "从 {from} 到 {to} 的心跳经 {network} 用了 {ms} 毫秒（{age}前）；此检测时间要求低于 {limit} 毫秒。",
     "not-measured": "{node} 未测量：其代理没有报告。",
     means: "延迟更久的节点虽然工作正常，也可能被判定为失联并隔离。",
-    choose: "检测时间…",
   },
   field: {
     token: "令牌（毫秒）",

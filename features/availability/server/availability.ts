@@ -1,4 +1,5 @@
 import type { availabilityApi, ReadServiceFigures } from "@/features/availability/protocol";
+import { clusterSilent } from "@/features/availability/server/cluster-silent";
 import { type ReadMaintenance, readAvailability } from "@/features/availability/server/read-availability";
 import { figureReader } from "@/features/availability/server/service-figures";
 import { serviceSilent } from "@/features/availability/server/service-silent";
@@ -43,6 +44,7 @@ export async function startAvailability(parts: FeatureParts): Promise<Ending[]> 
   const watch = watchOf(parts);
   await watch.load();
   parts.clusters.addTroubles(serviceSilent(watch));
+  parts.clusters.addTroubles(clusterSilent(watch));
   watch.reconcile();
   const timer = setInterval(() => watch.reconcile(), 1000);
   const end = async () => {

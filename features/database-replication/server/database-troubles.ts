@@ -34,7 +34,7 @@ export const databaseNotProtected: FindTrouble = (situation) =>
     ];
   });
 
-type Advice = Pick<Trouble, "level" | "phrase" | "causes" | "remedies">;
+type Advice = Pick<Trouble, "level" | "phrase" | "causes" | "remedies" | "lacks" | "isDisconnected">;
 
 function adviceOnHazards({
   name,
@@ -76,7 +76,13 @@ function withoutStandby(each: ReplicatedDatabase, situation: Situation): Advice 
   const standbys = copies.filter(({ node, record }) => node !== primary && record !== null);
   const waitsFor = copies.find(({ node }) => node === primary)?.report?.waitsFor ?? [];
   const hasFailed = standbys.some(({ report }) => report?.error);
+  // A setting that could lose data is a cause of its own.
+  const isWeakened = hazardsOf(copies).some(({ effect }) => effect !== "notice");
+  const lacking = isWeakened ? [] : standbys.filter(({ canTakeOver }) => !canTakeOver);
   return {
+    lacks: lacking.map(({ node }) => node),
+    isDisconnected:
+      lacking.length > 0 && lacking.every(({ lagSeconds }) => lagSeconds === null) && !hasFailed,
     level: "at-risk",
     phrase: phrase(
       copies.some(({ canTakeOver }) => canTakeOver) ? "attention.database-weakened" : "reason.database-alone",
@@ -118,6 +124,7 @@ function withoutPrimary({ name: database }: ReplicatedDatabase, situation: Situa
     level: "down",
     phrase: sentence(),
     causes: [],
+    lacks: awaited.map(({ place }) => place),
     remedies: [
       ...awaited.flatMap(({ place }) => (nodes[place] ? nodeRemedies(nodes[place], situation) : [])),
       { do: "promote-database", resource: database },

@@ -129,10 +129,15 @@ export const farmTroubles: FindTrouble = ({ cluster }) =>
         level: state === "down" ? "down" : "at-risk",
         phrase: trouble,
         causes,
+        lacks: servers.filter((each) => each.state === "out").map(({ node }) => node),
       });
     }
     if (settings.check.samePage && pages.length > 1) {
-      const differ = phrase("farm.pages-differ", { path: settings.check.path, servers: pageList(pages) });
+      const differ = phrase("attention.farm-pages-differ", {
+        farm: name,
+        path: settings.check.path,
+        servers: pageList(pages),
+      });
       found.push({ ...common, kind: "farm-pages-differ", level: "at-risk", phrase: differ, causes: [] });
     }
     return found;

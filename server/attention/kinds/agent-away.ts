@@ -28,6 +28,7 @@ export const agentAway: FindTrouble = ({ cluster, now }) =>
         },
       ];
     if (since !== null && now - since < SILENT_MS) return [];
+    const isRunning = reason?.code === "reason.agent-silent-seen-online";
     return [
       {
         kind: "agent-silent",
@@ -35,8 +36,9 @@ export const agentAway: FindTrouble = ({ cluster, now }) =>
         about,
         since,
         remedies: [],
-        phrase: phrase("attention.agent-silent", { node }),
-        causes: [phrase("attention.agent-restart", { node })],
+        lacks: [node],
+        phrase: phrase(isRunning ? "attention.agent-silent" : "attention.agent-or-node-silent", { node }),
+        causes: isRunning ? [phrase("attention.agent-restart", { node })] : [],
       },
     ];
   });

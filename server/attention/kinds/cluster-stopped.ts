@@ -15,6 +15,7 @@ export const clusterStopped: FindTrouble = ({ cluster }) => {
         causes: [],
         phrase: phrase("attention.cluster-stopped", { cluster: name }),
         remedies: [{ do: "start-cluster" }],
+        isClusterWide: true,
       },
     ];
   if (state !== "unknown") return [];
@@ -24,7 +25,8 @@ export const clusterStopped: FindTrouble = ({ cluster }) => {
       level: "at-risk",
       about,
       since,
-      remedies: [],
+      remedies: [{ do: "show-help", topic: "node-unknown" }],
+      isClusterWide: true,
       phrase: phrase("attention.cluster-unknown", { cluster: name }),
       causes: reason ? [reason] : [],
     },

@@ -11,7 +11,7 @@ const MOST = 10;
 /** Failures that the cluster handled itself. Each stays until it is marked as read. */
 export const failover: FindTrouble = ({ incidents, now }) =>
   incidents
-    .filter(({ outcome }) => outcome === "failed-over" || outcome === "restarted" || outcome === "fenced")
+    .filter(({ outcome }) => outcome !== "fencing-failed" && outcome !== "not-back")
     .filter(({ begin }) => now - begin < SHOWN_FOR_MS)
     .slice(0, MOST)
     .map((incident) => ({
@@ -20,16 +20,8 @@ export const failover: FindTrouble = ({ incidents, now }) =>
       about: { kind: incident.kind, name: incident.subject },
       incident: incident.id,
       phrase: failed(incident),
-      causes: incident.groups.flatMap(({ name: group, from, to, outageMs, moreMs }): Phrase[] => {
-        if (to === null) return [];
-        const stayed = from === to;
-        if (outageMs === null) {
-          const code = stayed ? "attention.restarted-unmeasured" : "attention.moved-unmeasured";
-          return [phrase(code, { group, node: to })];
-        }
-        const code = stayed ? "attention.restarted" : "attention.moved";
-        return [phrase(code, { group, node: to, seconds: secondsOf(outageMs, moreMs) })];
-      }),
+      causes:
+        incident.groups.length > 0 ? incident.groups.flatMap(whereItWent) : [phrase("attention.no-outage")],
       since: incident.begin,
       remedies: [{ do: "show-incident", incident: incident.id }],
     }));
@@ -39,7 +31,22 @@ const failed = ({ kind, subject, node }: Incident) =>
     ? phrase("attention.failed", { name: subject })
     : phrase("attention.failed-on", { name: subject, node });
 
-/** "4.7", or "4.7–5.9" where only a range is known. */
+function whereItWent({
+  name: group,
+  from,
+  to: node,
+  outageMs,
+  moreMs,
+  partOf,
+}: Incident["groups"][number]): Phrase[] {
+  if (node === null || partOf !== undefined) return [];
+  const how = from === node ? "restarted" : "moved";
+  if (outageMs === null) return [phrase(`attention.${how}-unmeasured`, { group, node })];
+  const params = { group, node, outageMs, moreMs, seconds: secondsOf(outageMs, moreMs) };
+  return [phrase(moreMs === 0 ? `attention.${how}` : `attention.${how}-at-least`, params)];
+}
+
+/** For programs that read this parameter: "4.7", or "4.7–5.9" where only a range is known. */
 function secondsOf(outageMs: number, moreMs: number): string {
   const [least, most] = [outageMs, outageMs + moreMs].map((ms) => (ms / 1000).toFixed(1));
   return least === most ? `${least}` : `${least}–${most}`;

@@ -1,4 +1,5 @@
 import { isProven } from "@/protocol/fencing";
+import { hastyDevices } from "@/protocol/head-start";
 import { phrase } from "@/protocol/phrase";
 import type { FindTrouble } from "@/server/attention/situation";
 import { canFence, unfenceable } from "@/server/clusters/unfenceable";
@@ -109,3 +110,15 @@ export const fenceDeviceUntested: FindTrouble = ({ cluster }) =>
             ],
           };
         });
+
+/** Devices that answer too slowly for their fencing delay: two nodes that lose contact may fence each other. */
+export const fenceDelayShort: FindTrouble = ({ cluster }) =>
+  (cluster.fencing.enabled === true ? hastyDevices(cluster) : []).map(({ name, node, seconds, needed }) => ({
+    kind: "fence-delay-short",
+    level: "at-risk",
+    about: { kind: "fence-device", name },
+    phrase: phrase("attention.fence-delay-short", { device: name, node, delay: seconds, needed }),
+    causes: [],
+    since: null,
+    remedies: [{ do: "edit-fence-device", device: name }],
+  }));

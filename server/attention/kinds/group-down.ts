@@ -3,7 +3,7 @@ import { groupBy } from "@/protocol/group-by";
 import { phrase } from "@/protocol/phrase";
 import type { Phrase } from "@/protocol/problem";
 import { nodeRemedies } from "@/server/attention/node-remedies";
-import { obstacleCauses } from "@/server/attention/obstacle-causes";
+import { lackingNodes, obstacleCauses } from "@/server/attention/obstacle-causes";
 import type { FindTrouble, Situation, Trouble } from "@/server/attention/situation";
 import { isServiceDown } from "@/server/clusters/service-down";
 import { isOptIn, standbysOf } from "@/server/clusters/standbys";
@@ -40,7 +40,7 @@ function whyDown(
   group: Group,
   failures: Situation["cluster"]["failures"],
   situation: Situation,
-): Pick<Trouble, "phrase" | "causes" | "remedies"> {
+): Pick<Trouble, "phrase" | "causes" | "remedies" | "lacks" | "isSymptom"> {
   const { cluster, definition } = situation;
   const { name, reason } = group;
   const bringOnline = { do: "bring-online", kind: "group", name } as const;
@@ -64,12 +64,14 @@ function whyDown(
       phrase: phrase("attention.group-waits", { group: name }),
       causes: obstacleCauses(unable),
       remedies: back.length > 0 ? back : [bringOnline],
+      lacks: lackingNodes(unable),
     };
   }
   return {
     phrase: phrase("attention.group-down", { group: name }),
     causes: reason ? [reason] : [],
     remedies: [bringOnline, { do: "show-why", name }],
+    isSymptom: true,
   };
 }
 

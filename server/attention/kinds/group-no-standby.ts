@@ -1,7 +1,8 @@
+import { applicationNames } from "@/protocol/application-service";
 import { dataGapOf } from "@/protocol/data-gap";
 import { phrase } from "@/protocol/phrase";
 import { nodeRemedies } from "@/server/attention/node-remedies";
-import { obstacleCauses } from "@/server/attention/obstacle-causes";
+import { lackingNodes, obstacleCauses } from "@/server/attention/obstacle-causes";
 import type { FindTrouble, Trouble } from "@/server/attention/situation";
 import { isOptIn, type Obstacle, standbysOf } from "@/server/clusters/standbys";
 
@@ -35,6 +36,7 @@ export const groupNoStandby: FindTrouble = (situation) => {
       since: null,
       phrase: what,
       causes: obstacleCauses(unable),
+      lacks: lackingNodes(unable),
       remedies: unable.flatMap(({ node, why, resource }) => {
         if (why === "failed" && resource !== undefined) return [{ do: "clean" as const, resource, node }];
         const state = cluster.nodes[node];
@@ -46,6 +48,10 @@ export const groupNoStandby: FindTrouble = (situation) => {
         item({ kind: "group", name: group }, phrase("attention.group-no-standby", { group, owner })),
       );
     const params = { count: groups.length, owner };
-    return [item({ kind: "node", name: owner }, phrase("attention.groups-no-standby", params))];
+    const applicationOf = applicationNames(cluster.applications);
+    const applications = [...new Set(groups.flatMap((group) => applicationOf.get(group) ?? []))];
+    return [
+      { ...item({ kind: "node", name: owner }, phrase("attention.groups-no-standby", params)), applications },
+    ];
   });
 };

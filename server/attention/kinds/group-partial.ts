@@ -23,6 +23,7 @@ export const groupPartial: FindTrouble = ({ cluster, definition, now }) =>
           level: "at-risk",
           about: { kind: "group", name },
           since,
+          isSymptom: true,
           phrase:
             first === undefined
               ? phrase(lacksPromoted ? "attention.group-not-promoted" : "attention.group-not-everywhere", {

@@ -2,7 +2,7 @@ import { phrase } from "@/protocol/phrase";
 import type { FindTrouble } from "@/server/attention/situation";
 
 /** Longer than a usual stop or start takes; the cluster itself gives up at the operation's own timeout. */
-const STUCK_AFTER_MS = 30_000;
+export const STUCK_AFTER_MS = 30_000;
 
 /** Groups with a resource that has been stopping or starting for too long. */
 export const groupStuck: FindTrouble = ({ cluster, now }) =>

@@ -15,5 +15,6 @@ export const nodeDown: FindTrouble = (situation) =>
           phrase: phrase("attention.node-down", { node: node.name }),
           causes: node.reason ? [node.reason] : [],
           since: node.since,
+          lacks: [node.name],
           remedies: nodeRemedies(node, situation),
         }));

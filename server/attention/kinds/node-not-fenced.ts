@@ -1,3 +1,4 @@
+import { applicationNames } from "@/protocol/application-service";
 import { phrase } from "@/protocol/phrase";
 import type { FindTrouble, Situation } from "@/server/attention/situation";
 import { FENCING_HANGS_MS } from "@/server/clusters/service-down";
@@ -14,6 +15,7 @@ export const nodeNotFenced: FindTrouble = (situation) => {
     })
     .map(({ name: node, since }) => {
       const waiting = waitingFor(node, situation);
+      const applicationOf = applicationNames(cluster.applications);
       return {
         kind: "node-not-fenced",
         about: { kind: "node", name: node },
@@ -23,6 +25,8 @@ export const nodeNotFenced: FindTrouble = (situation) => {
         causes:
           waiting.length > 0 ? [phrase("attention.waits-for-fencing", { groups: waiting.join(", ") })] : [],
         remedies: [{ do: "confirm-off", node }],
+        lacks: [node],
+        applications: [...new Set(waiting.flatMap((group) => applicationOf.get(group) ?? []))],
       };
     });
 };

@@ -14,6 +14,7 @@ export const partitioned: FindTrouble = ({ cluster }) => {
       phrase: phrase("attention.partitioned", { one, other }),
       causes: lost.map(({ name }) => phrase("attention.network-down", { network: name })),
       since: cluster.since,
+      isClusterWide: true,
       remedies: lost.map(({ name }) => ({ do: "show", kind: "network", name })),
     },
   ];

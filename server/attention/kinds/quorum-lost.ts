@@ -13,7 +13,13 @@ export const quorumLost: FindTrouble = (situation) => {
   const about = { kind: "cluster", name: cluster.name } as const;
   const away = Object.values(cluster.nodes).filter(({ state }) => !voting.includes(state));
   const nodes = away.map(({ name }) => name).join(", ");
-  const item = { kind: "quorum-lost", level: "down", about, since: cluster.since } as const;
+  const item = {
+    kind: "quorum-lost",
+    level: "down",
+    about,
+    since: cluster.since,
+    isClusterWide: true,
+  } as const;
   const remedies = away.flatMap((node) => nodeRemedies(node, situation));
   if (waitsForAll(cluster.quorum) && away.length > 0)
     return [

@@ -14,12 +14,12 @@ import type { FindTrouble, Situation, Trouble } from "@/server/attention/situati
 /** Replicated disks whose newest data is on one node alone, or on none that answers. */
 export const diskNotProtected: FindTrouble = (situation) =>
   situation.cluster.replicatedDisks.flatMap((disk): Trouble[] => {
-    const told = awaitedNode(disk, situation) ?? protectionOf(disk);
+    const told = awaitedNode(disk, situation) ?? protectionOf(disk, situation);
     const about = { kind: "resource", name: disk.name } as const;
     return told ? [{ kind: "disk-not-protected", about, since: disk.unprotectedSince ?? null, ...told }] : [];
   });
 
-type Told = Pick<Trouble, "level" | "phrase" | "causes" | "remedies">;
+type Told = Pick<Trouble, "level" | "phrase" | "causes" | "remedies" | "lacks" | "isDisconnected">;
 
 /** No node can use the disk until another one returns. */
 function awaitedNode(disk: ReplicatedDisk, situation: Situation): Told | null {
@@ -43,6 +43,7 @@ function awaitedNode(disk: ReplicatedDisk, situation: Situation): Told | null {
       level: "down",
       phrase: phrase(newest ? "attention.disk-waits" : "attention.disk-waits-perhaps", params),
       causes: isChoosable ? [phrase("attention.disk-start-newest")] : [],
+      lacks: awaited,
       remedies: [
         ...awaited.flatMap((node) => (nodes[node] ? nodeRemedies(nodes[node], situation) : [])),
         ...(isChoosable ? [{ do: "choose-data", resource: disk.name } as const] : []),
@@ -52,7 +53,7 @@ function awaitedNode(disk: ReplicatedDisk, situation: Situation): Told | null {
   return null;
 }
 
-function protectionOf(disk: ReplicatedDisk): Told | null {
+function protectionOf(disk: ReplicatedDisk, situation: Situation): Told | null {
   const said = sentences[disk.state]?.(disk);
   const [what, ...causes] = [
     ...(said ?? []),
@@ -71,8 +72,19 @@ function protectionOf(disk: ReplicatedDisk): Told | null {
       ? [phrase("attention.disk-needs-disk", { nodes: disk.needDisk?.join(", ") ?? "" })]
       : causes,
     remedies,
+    ...(disk.state === "alone" &&
+      remedies.length === 0 && { lacks: otherCopies(disk, situation), isDisconnected: true }),
   };
 }
+
+/** The nodes that have a copy of the disk, besides the one with the newest. */
+const otherCopies = ({ name, node }: ReplicatedDisk, { cluster }: Situation): string[] =>
+  Object.values(cluster.applications)
+    .flatMap(({ dataSets }) => dataSets)
+    .filter(({ kind, resource }) => kind === "replicated-disk" && resource === name)
+    .flatMap(({ copies }) => copies)
+    .filter(({ place, standing }) => place !== node && standing !== "absent")
+    .map(({ place }) => place);
 
 function remediesOf(disk: ReplicatedDisk): AttentionRemedy[] {
   const { state, name: resource, needDisk } = disk;

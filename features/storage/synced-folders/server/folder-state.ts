@@ -93,19 +93,19 @@ export const folderTroubles: FindTrouble = (situation) => {
       Object.keys(cluster.nodes).length > 1 &&
       resource?.state === "online" &&
       now - (resource.since ?? now) > REPORTED_WITHIN_MS;
+    const behind = copies
+      .filter((copy) => isBehind(copy, settings) && !copy.question)
+      .filter((copy) => !mounts.some(({ node, failure }) => !failure && [copy.node, active].includes(node)));
     const phrases = [
       ...(isSilent ? [phrase("attention.folder-silent", { path })] : []),
-      ...copies
-        .filter((copy) => isBehind(copy, settings) && !copy.question)
-        .filter((copy) => !mounts.some(({ node, failure }) => !failure && [copy.node, active].includes(node)))
-        .flatMap(({ node, problem }) => [
-          phrase("attention.folder-behind", { path, node }),
-          ...(problem ? [problem] : []),
-        ]),
+      ...behind.flatMap(({ node, problem }) => [
+        phrase("attention.folder-behind", { path, node }),
+        ...(problem ? [problem] : []),
+      ]),
     ];
     const about = { kind: "resource", name } as const;
     return [
-      { kind: "folder-behind", about, phrases },
+      { kind: "folder-behind", about, phrases, lacks: behind.map(({ node }) => node) },
       {
         kind: "folder-conflicts",
         about,
@@ -170,6 +170,7 @@ function waitingFolders(situation: Situation): Trouble[] {
             ? [phrase("reason.folder-no-copy")]
             : dataSet.copies.flatMap(({ place, evidence }) => (unmounted.includes(place) && evidence) || []),
           since: groups[group]?.since ?? null,
+          lacks: awaited.map(({ place }) => place),
           remedies: [
             ...awaited.flatMap(({ place }) => (nodes[place] ? nodeRemedies(nodes[place], situation) : [])),
             ...(areFilesHere ? [{ do: "show-why", name: group } as const] : []),

@@ -1,25 +1,34 @@
 import { type Attention, attentionKindSchema } from "@/protocol/attention";
 import { attentionLevelSchema } from "@/protocol/attention-level";
 import type { ClusterState } from "@/protocol/console-state";
+import { groupBy } from "@/protocol/group-by";
 
-interface ListedAttention {
+/** A cause with the items that it explains. */
+export interface AttentionRow {
   /** null: the item is about the console itself. */
   cluster: ClusterState | null;
   item: Attention;
+  consequences: readonly Attention[];
 }
 
 const levels = attentionLevelSchema.options;
 const kinds = attentionKindSchema.options;
 
-/** The items of several clusters and of the console in one list. */
+export function rowsOf(cluster: ClusterState): AttentionRow[] {
+  const byCause = groupBy(cluster.attention, ({ causedBy }) => causedBy);
+  return (byCause.get(undefined) ?? []).map((item) => ({
+    cluster,
+    item,
+    consequences: byCause.get(item.id) ?? [],
+  }));
+}
+
+/** The rows of several clusters and of the console in one list. */
 export const worstFirst = (
   clusters: readonly ClusterState[],
   ofConsole: readonly Attention[],
-): ListedAttention[] =>
-  [
-    ...ofConsole.map((item) => ({ cluster: null, item })),
-    ...clusters.flatMap((cluster) => cluster.attention.map((item) => ({ cluster, item }))),
-  ].sort(
+): AttentionRow[] =>
+  [...ofConsole.map((item) => ({ cluster: null, item, consequences: [] })), ...clusters.flatMap(rowsOf)].sort(
     (a, b) =>
       levels.indexOf(a.item.level) - levels.indexOf(b.item.level) ||
       kinds.indexOf(a.item.kind) - kinds.indexOf(b.item.kind) ||
