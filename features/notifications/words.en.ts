@@ -123,6 +123,8 @@ export const notifications = {
     standby: "{groups} can fail over again.",
     served: "{group} works again. It was down for {time}.",
     servedOn: "{group} works again on {to}. It was down for {time}.",
+    answers: "{group} answers again. The console could not reach it for {time}.",
+    notServed: "{group} was taken offline or deleted, so it no longer counts as down.",
     solved: "Solved: {what}",
     remaining: "Still needs attention:",
     again:

@@ -122,6 +122,8 @@ const notifications: typeof en = {
     standby: "{groups} 重新具备故障转移能力。",
     served: "{group} 已恢复正常，共中断 {time}。",
     servedOn: "{group} 已在 {to} 上恢复正常，共中断 {time}。",
+    answers: "{group} 已恢复响应，控制台有 {time}无法访问它。",
+    notServed: "{group} 已被脱机或删除，不再计为中断。",
     solved: "已解决：{what}",
     remaining: "仍需处理：",
     again: "短时间内已发生 {count} 次。连续 {minutes} 分钟不再发生后，才会发送下一条消息。",

@@ -42,8 +42,12 @@ export const alertSchema = z.object({
   causes: z.array(phraseSchema),
   /** Ids of the attention items it is about. */
   items: z.array(z.string()),
-  /** Groups that are down, as far as it is about groups. */
+  /** The groups that it concerns. Of an outage: those that are down. */
   groups: z.array(z.string()),
+  /** Of an outage: when groups came back while others were still down. */
+  servedAt: z.record(z.string(), instantSchema).optional(),
+  /** Other nodes whose agent was silent when it began. Its end needs the reports of all the rest. */
+  silentNodes: z.array(z.string()).optional(),
   /** Ids of items that came with it: they get no alert of their own while they last. */
   risks: z.array(z.string()),
   incidents: z.array(notifiedIncidentSchema),
@@ -73,4 +77,6 @@ export interface Telling {
   remaining: z.infer<typeof phraseSchema>[];
   /** At the end of a node's failure: the groups that can fail over again. */
   standby: string[];
+  /** At the end of an outage: when each group came back; null: it was taken offline or deleted instead. */
+  servingSince?: Record<string, number | null>;
 }

@@ -1,14 +1,15 @@
 import { randomUUID } from "node:crypto";
 import { describe, expect, it } from "vitest";
 import { type Alert, alertSchema } from "@/features/notifications/server/alert";
-import { concludeAlerts, type Item, type Seen } from "@/features/notifications/server/conclude-alerts";
+import { concludeAlerts, type Seen } from "@/features/notifications/server/conclude-alerts";
 import { renderMessage } from "@/features/notifications/server/render-message";
+import type { Item } from "@/features/notifications/server/seen-items";
 import type { Incident } from "@/protocol/history";
 
 const T = 1_766_000_000_000;
 const clusterId = randomUUID();
 
-const item = (id: string, level: Item["level"], second: number): Item => {
+const item = (id: string, level: Item["level"], second: number, more: Partial<Item> = {}): Item => {
   const [code = "", name = ""] = id.split(":");
   const kind = code.startsWith("node") ? "node" : code.startsWith("group") ? "group" : "cluster";
   return {
@@ -20,8 +21,10 @@ const item = (id: string, level: Item["level"], second: number): Item => {
     lingers: false,
     phrase: { code: "test.none", params: {}, fallback: `${name}: ${code}` },
     causes: [],
-    group: kind === "group" ? name : null,
+    root: { id, kind: code as Item["root"]["kind"], about: { kind, name } },
+    groups: kind === "group" ? [name] : [],
     acknowledged: null,
+    ...more,
   };
 };
 
@@ -77,6 +80,9 @@ function watch(
       windows: [],
       nodesUp: new Set(["alpha", "bravo"]),
       standby: new Set(["Web"]),
+      silentNodes: [],
+      isMonitored: true,
+      serviceOf: () => ({ service: "serving", since: null }),
       ...world(second),
     });
     for (const alert of changed) expect(alertSchema.parse(alert)).toEqual(alert);
@@ -94,7 +100,7 @@ describe("what notifications report about a cluster", () => {
     const told = watch(600, (second) => {
       const isOff = second >= 2 && second < 300;
       const incidents = second < 7 ? [] : [failover(1, 2, 4.7, second >= 300 ? 300 : null)];
-      const risks = [item("node-down:alpha", "at-risk", 3), item("no-standby:Web", "at-risk", 8)];
+      const risks = [item("node-down:alpha", "at-risk", 3), item("group-no-standby:Web", "at-risk", 8)];
       return { incidents, items: isOff ? risks : [], nodesUp: isOff ? off : new Set(["alpha", "bravo"]) };
     });
     expect(told).toEqual([
@@ -165,13 +171,167 @@ describe("what notifications report about a cluster", () => {
     ]);
   });
 
-  it("is a risk only when it lasts, all that begins with it in one message", () => {
+  it("is a risk only when it lasts, and unrelated risks in messages of their own", () => {
     const risks = [item("fence-test:power", "at-risk", 0), item("fencing-off:shop", "at-risk", 60)];
     const told = watch(400, (second) => ({
       items: second < 300 ? risks.filter(({ begin }) => begin <= T + second * 1000) : [],
     }));
-    expect(told.map((each) => each.replace(/:.*/, ""))).toEqual(["120 begin", "300 end"]);
+    expect(told).toEqual([
+      "120 begin: [shop] power: fence-test",
+      "180 begin: [shop] shop: fencing-off",
+      "300 end: [shop] Solved: power: fence-test",
+      "300 end: [shop] Solved: shop: fencing-off",
+    ]);
     expect(watch(400, (second) => ({ items: second < 100 ? risks.slice(0, 1) : [] }))).toEqual([]);
+  });
+
+  it("is one message for a cause with its consequences, also those that come later", () => {
+    const cause = item("node-down:alpha", "at-risk", 0);
+    const follows = (id: string, second: number) => item(id, "at-risk", second, { root: cause.root });
+    const all = [follows("group-no-standby:Web", 0), cause, follows("folder-behind:Files", 200)];
+    const told = watch(600, (second) => ({
+      items: second < 500 ? all.filter(({ begin }) => begin <= T + second * 1000) : [],
+    }));
+    expect(told).toEqual(["120 begin: [shop] alpha: node-down", "500 end: [shop] Solved: alpha: node-down"]);
+  });
+
+  it("is a risk of its own if it only began at the time of a failover", () => {
+    const told = watch(200, (second) => ({
+      incidents: second < 7 ? [] : [failover(1, 2, 4.7)],
+      items: [item("disk-full:other", "at-risk", 3)],
+      nodesUp: off,
+    }));
+    expect(told.slice(1)).toEqual(["123 begin: [shop] other: disk-full"]);
+  });
+
+  describe("a slow failover", () => {
+    const underWay = item("failing-over:alpha", "down", 2, { groups: ["Web"] });
+    const items = [underWay, item("group-down:Web", "down", 5, { root: underWay.root })];
+    const open: Incident = { ...failover(1, 2, 0), outcome: "not-back" };
+    const told = (seconds: number, hasEvents = true) =>
+      watch(200, (second) => ({
+        items: second < 2 + seconds ? items : [],
+        incidents: hasEvents ? [second < 2 + seconds ? open : failover(1, 2, seconds)] : [],
+        nodesUp: off,
+      }));
+
+    it("is one message when it has ended", () => {
+      expect(told(40)).toEqual(["44 begin: [shop] alpha failed. Web moved to bravo and was down for 40 s."]);
+    });
+
+    it("is an outage after a minute, or where the cluster records no incidents", () => {
+      expect(told(120)).toEqual([
+        expect.stringMatching(/^62 begin/),
+        "122 end: [shop] Web works again on bravo. It was down for 2 min.",
+      ]);
+      expect(told(40, false)).toEqual([expect.stringMatching(/^10 begin/), expect.stringMatching(/^42 end/)]);
+    });
+  });
+
+  it("is a new outage of an application that had come back, while another one is still down", () => {
+    const isWebDown = (second: number) => second < 50 || second >= 100;
+    const told = watch(120, (second) => ({
+      items:
+        second < 50
+          ? [item("quorum-lost:shop", "down", 0, { groups: ["Web", "Shop"] })]
+          : [
+              item("group-down:Shop", "down", 50),
+              ...(second >= 100 ? [item("group-down:Web", "down", 100)] : []),
+            ],
+      serviceOf: (group) => ({
+        service: group === "Web" && !isWebDown(second) ? "serving" : "down",
+        since: T + 50_000,
+      }),
+    }));
+    expect(told).toEqual(["8 begin: [shop] shop: quorum-lost", "108 begin: [shop] Web: group-down"]);
+  });
+
+  it("is an outage where a reported risk gets worse, and its end where the risk remains", () => {
+    const at = (level: Item["level"], second: number) => [item("group-data:Web", level, second)];
+    const told = watch(400, (second) => ({
+      items: second < 200 ? at("at-risk", 0) : second < 300 ? at("down", 200) : at("at-risk", 300),
+    }));
+    expect(told.map((each) => each.replace(/:.*/, ""))).toEqual(["120 begin", "208 begin", "300 end"]);
+  });
+
+  it("is the loss of a node also right after an instance of a clone failed there", () => {
+    const instance: Incident = { ...restart(1, 0), groups: [], outcome: "kept-serving" };
+    const told = watch(60, (second) => ({
+      incidents: second < 26 ? [instance] : [instance, failover(2, 20, 5)],
+      nodesUp: off,
+    }));
+    expect(told).toEqual([
+      "16 begin: [shop] nginx failed on alpha. No service was affected.",
+      "27 begin: [shop] alpha failed. Web moved to bravo and was down for 5 s.",
+    ]);
+  });
+
+  it("claims no outage where only the console could not reach the cluster", () => {
+    const told = watch(90, (second) => ({
+      items: second < 60 ? [item("cluster-silent:shop", "down", 0, { groups: ["Web"] })] : [],
+    }));
+    expect(told[1]).toBe("60 end: [shop] Web answers again. The console could not reach it for 1 min.");
+  });
+
+  it("is not that a problem of a node is solved while that node is silent", () => {
+    const told = watch(400, (second) => ({
+      items: second < 200 ? [item("node-silent:alpha", "at-risk", 0)] : [],
+      silentNodes: second < 300 ? ["alpha"] : [],
+    }));
+    expect(told.map((each) => each.replace(/:.*/, ""))).toEqual(["120 begin", "300 end"]);
+  });
+
+  it("names the node that failed where its failover has stalled", () => {
+    const incidents: Incident[] = [{ ...failover(1, 2, 0), outcome: "not-back" }];
+    const told = watch(30, () => ({ items: [item("group-down:Web", "down", 5)], incidents, nodesUp: off }));
+    expect(told).toEqual(["13 begin: [shop] alpha failed. Web: group-down"]);
+  });
+
+  it("is one outage while its cause changes, and its end only when the application serves", () => {
+    const causes = ["cluster-silent:shop", null, "quorum-lost:shop", "group-down:Web", null];
+    const told = watch(400, (second) => {
+      const phase = Math.floor(second / 60);
+      const id = causes[phase];
+      return {
+        items: id ? [item(id, "down", phase * 60, { groups: ["Web"] })] : [],
+        incidents: second < 300 ? [] : [failover(1, 150, 145)],
+        serviceOf: () => ({ service: second < 300 ? "down" : "serving", since: T + 295_000 }),
+      };
+    });
+    expect(told).toEqual([
+      "8 begin: [shop] shop: cluster-silent",
+      "300 end: [shop] Web works again on bravo. It was down for 4 min 55 s.",
+    ]);
+  });
+
+  it("is not that an application works again which was deleted", () => {
+    const told = watch(60, (second) => ({
+      items: second < 30 ? [item("group-down:Web", "down", 0)] : [],
+      serviceOf: () => ({ service: second < 30 ? "down" : "off", since: null }),
+    }));
+    expect(told[1]).toBe("30 end: [shop] Web was taken offline or deleted, so it no longer counts as down.");
+  });
+
+  it.each<[string, Partial<Seen>]>([
+    ["a node that reported it is silent", { silentNodes: ["bravo"] }],
+    ["the cluster has no quorum", { isMonitored: false }],
+    ["its application is down", { serviceOf: () => ({ service: "down", since: null }) }],
+  ])("is not that a risk is solved while %s", (_, unknown) => {
+    const risk = item("group-no-standby:Web", "at-risk", 0);
+    const told = watch(400, (second) => (second < 200 ? { items: [risk] } : second < 300 ? unknown : {}));
+    expect(told.map((each) => each.replace(/:.*/, ""))).toEqual(["120 begin", "300 end"]);
+  });
+
+  it("is no outage while an operation may have stopped the application, unless something failed", () => {
+    const items = [item("group-down:Web", "down", 0)];
+    const told = (world: (second: number) => Partial<Seen>) =>
+      watch(400, (second) => ({ changing: true, items, ...world(second) })).map((each) =>
+        each.replace(/:.*/, ""),
+      );
+    expect(told((second) => ({ items: second < 100 ? items : [] }))).toEqual([]);
+    expect(told((second) => ({ changing: second < 50 }))).toEqual(["50 begin"]);
+    expect(told(() => ({}))).toEqual(["300 begin"]);
+    expect(told(() => ({ incidents: [{ ...failover(1, 0, 0), outcome: "not-back" }] }))).toEqual(["8 begin"]);
   });
 
   it("is no risk while an operation changes the cluster, unless it remains afterwards", () => {

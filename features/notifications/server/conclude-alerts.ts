@@ -1,14 +1,32 @@
 import { MINUTE_MS, SECOND_MS } from "@/common/time-units";
-import type { Alert, NotifiedIncident, Telling } from "@/features/notifications/server/alert";
-import type { Attention } from "@/protocol/attention";
+import type { Alert, Telling } from "@/features/notifications/server/alert";
+import {
+  factsOf,
+  isNear,
+  isPartOf,
+  isSame,
+  SAME_FAILURE,
+} from "@/features/notifications/server/notified-incidents";
+import {
+  awaitedGroups,
+  endOfOutage,
+  isOutage,
+  noteRecoveries,
+  type ServiceOf,
+} from "@/features/notifications/server/outages";
+import type { Item } from "@/features/notifications/server/seen-items";
+import { isInferredCause } from "@/protocol/attention";
+import { groupBy } from "@/protocol/group-by";
 import type { Incident } from "@/protocol/history";
 
-/** Longer than a usual failover, which is reported as a failover and not as an outage. */
+/** Longer than a usual restart or move. */
 const DOWN_AFTER = 8 * SECOND_MS;
 /** Longer than reboots and manual changes usually take. */
 const AT_RISK_AFTER = 2 * MINUTE_MS;
-/** What begins so soon after a failure belongs to it. */
-const SAME_FAILURE = 2 * MINUTE_MS;
+/** A failover that takes longer is reported as an outage, without waiting for its end. */
+const FAILOVER_WITHIN = MINUTE_MS;
+/** An operation may stop an application for this long before that is reported. */
+const PLANNED_FOR = 5 * MINUTE_MS;
 /** Starts on other nodes may still be reported. */
 const SETTLED_AFTER = 2 * SECOND_MS;
 const FENCED_AFTER = 15 * SECOND_MS;
@@ -25,17 +43,6 @@ const AFTER_WINDOW = 30 * SECOND_MS;
 export const FLAPPING_WITHIN = 10 * MINUTE_MS;
 const FLAPPING_COUNT = 3;
 
-export type Item = Pick<Attention, "id" | "level" | "about" | "phrase" | "causes" | "acknowledged"> & {
-  /** When it began; if it existed before the console started, the time of that start. */
-  begin: number;
-  /** It existed when the console started. */
-  fromStart: boolean;
-  /** The group it is about, or that its resource is in. */
-  group: string | null;
-  /** It disappeared a moment ago and may come back. */
-  lingers: boolean;
-};
-
 export interface Seen {
   clusterId: string;
   now: number;
@@ -44,6 +51,11 @@ export interface Seen {
   /** Of the last day, in any order. */
   incidents: readonly Incident[];
   nodesUp: ReadonlySet<string>;
+  /** Nodes whose agent does not answer. */
+  silentNodes: readonly string[];
+  /** The cluster reports, has quorum and monitors its resources. Otherwise a warning may be missing although its problem stands. */
+  isMonitored: boolean;
+  serviceOf: ServiceOf;
   /** Groups that another node could take over now. */
   standby: ReadonlySet<string>;
   /** Times of drills. Failures in them are not reported, only the drill's result. */
@@ -58,6 +70,7 @@ export interface Seen {
 /** The messages to send about a cluster. Changes the alerts in `known`, and adds new ones to it. */
 export function concludeAlerts(known: Alert[], seen: Seen): { changed: Set<Alert>; tellings: Telling[] } {
   const look = new Look(known, seen);
+  look.takeRecoveries();
   look.takeIncidents();
   look.takeDown();
   look.takeRisks();
@@ -68,14 +81,20 @@ export function concludeAlerts(known: Alert[], seen: Seen): { changed: Set<Alert
 class Look {
   readonly changed = new Set<Alert>();
   readonly tellings: Telling[] = [];
-  readonly #present: ReadonlySet<string>;
+  /** The level of each item, by its id. */
+  readonly #present: ReadonlyMap<string, Item["level"]>;
 
   constructor(
     private readonly known: Alert[],
     private readonly seen: Seen,
   ) {
-    this.#present = new Set(seen.items?.map(({ id }) => id));
+    this.#present = new Map(seen.items?.map(({ id, level }) => [id, level]));
     if (seen.items) for (const alert of known) this.#forgetEndedRisks(alert);
+  }
+
+  takeRecoveries(): void {
+    for (const alert of this.#openOutages())
+      if (noteRecoveries(alert, this.seen.serviceOf)) this.changed.add(alert);
   }
 
   takeIncidents(): void {
@@ -90,20 +109,28 @@ class Look {
   }
 
   takeDown(): void {
-    const items = this.#untold("down");
-    if (!items.some(({ begin }) => this.seen.now - begin >= DOWN_AFTER)) return;
-    const alert = this.#open("service-down", "down", items);
-    for (const incident of this.seen.incidents)
-      if (!this.#isNotified(incident) && isPartOf(incident, alert)) this.#keepIncident(alert, incident);
+    const outages = this.#withoutContinued(this.#untold("down")).filter(
+      (item) => !this.#awaitsFailover(item) && !this.#isOperated(item),
+    );
+    for (const items of this.#dueByCause(outages, DOWN_AFTER)) {
+      const alert = this.#open("service-down", "down", items);
+      for (const incident of this.seen.incidents)
+        if (!this.#isNotified(incident) && isPartOf(incident, alert)) this.#keepIncident(alert, incident);
+    }
   }
 
   takeRisks(): void {
     const { changing, windows, now } = this.seen;
     if (changing || windows.some(({ to }) => now >= to && now - to < AFTER_WINDOW)) return;
-    const risks = this.#untold("at-risk").filter((item) => !this.#cameWithFailure(item));
-    if (!risks.some(({ begin }) => this.seen.now - begin >= AT_RISK_AFTER)) return;
-    this.#open("at-risk", "at-risk", risks);
+    const risks = this.#untold("at-risk").filter((item) => !this.#followsFromAlert(item));
+    for (const items of this.#dueByCause(risks, AT_RISK_AFTER)) this.#open("at-risk", "at-risk", items);
   }
+
+  /** The items for one message each: causes of one kind with their consequences, once one of them has lasted long enough. */
+  #dueByCause = (items: readonly Item[], afterMs: number): Item[][] =>
+    [...groupBy(items, ({ root }) => root.kind).values()].filter((related) =>
+      related.some(({ begin }) => this.seen.now - begin >= afterMs),
+    );
 
   endWhatIsOver(): void {
     const { items, now } = this.seen;
@@ -119,17 +146,22 @@ class Look {
       const remaining = items.filter(({ id }) => alert.risks.includes(id)).map(({ phrase }) => phrase);
       const groups = alert.incidents.flatMap((incident) => incident.groups.map(({ name }) => name));
       const standby = [...new Set(groups)].filter((name) => this.seen.standby.has(name));
-      const at = alert.incidents[0]?.rejoinedAt ?? now;
-      this.tellings.push({ alert, part: "end", at, remaining, standby });
+      const when = isOutage(alert)
+        ? endOfOutage(alert, this.seen.serviceOf, now)
+        : { at: alert.incidents[0]?.rejoinedAt ?? now };
+      this.tellings.push({ alert, part: "end", remaining, standby, ...when });
     }
   }
 
-  /** Items of this level that no alert covers and nobody acknowledged. */
+  /** Items of this level that no alert covers and nobody acknowledged. A risk that became an outage is not covered. */
   #untold(level: Item["level"]): Item[] {
     if (this.#isPlanned(this.seen.now)) return [];
     const notified = new Set<string>();
-    for (const { items, risks, endedAt } of this.known)
-      for (const id of endedAt === null ? [...risks, ...items] : risks) notified.add(id);
+    for (const { kind, items, risks, endedAt } of this.known) {
+      if (level !== "down") for (const id of risks) notified.add(id);
+      if (endedAt === null && (level !== "down" || kind === "service-down"))
+        for (const id of items) notified.add(id);
+    }
     return (this.seen.items ?? []).filter(
       (item) =>
         item.level === level &&
@@ -140,50 +172,98 @@ class Look {
     );
   }
 
-  #cameUpJustNow = ({ group }: Item) =>
+  #cameUpJustNow = (item: Item) =>
     this.known.some(
       ({ kind, refusedAt, incidents }) =>
         kind !== "service-down" &&
         this.seen.now - refusedAt < SHOWN_LATE &&
-        incidents.some(({ groups }) => groups.some(({ name }) => name === group)),
+        incidents.some(({ groups }) => groups.some(({ name }) => item.groups.includes(name))),
     );
 
-  /** Risks that follow from a reported failure ("Web has no standby") belong to its alert. */
-  #cameWithFailure(item: Item): boolean {
-    const failure = this.known.find(
-      ({ kind, endedAt, begin, refusedAt }) =>
-        kind !== "at-risk" &&
-        endedAt === null &&
-        (item.fromStart ? refusedAt - item.begin <= SAME_FAILURE : isNear(item.begin, begin)),
+  #openOutages = () =>
+    this.known.filter((alert) => isOutage(alert) && alert.endedAt === null && !alert.flapping);
+
+  /** An outage stays one alert while its cause changes: no power, then no quorum, then old data. Returns the other items. */
+  #withoutContinued(items: Item[]): Item[] {
+    if (items.length === 0) return items;
+    const outages = this.#openOutages().map((alert) => ({ alert, down: new Set(awaitedGroups(alert)) }));
+    return items.filter(({ id, groups }) => {
+      const continued = outages.find(
+        ({ down }) => groups.length > 0 && groups.every((group) => down.has(group)),
+      );
+      if (!continued) return true;
+      continued.alert.items.push(id);
+      this.changed.add(continued.alert);
+      return false;
+    });
+  }
+
+  /** The incident of a failover is reported at its end, with the new owners. */
+  #awaitsFailover = ({ root }: Item): boolean =>
+    root.kind === "failing-over" &&
+    this.seen.incidents.some(
+      ({ node, begin }) => node === root.about.name && this.seen.now - begin < FAILOVER_WITHIN,
     );
-    if (!failure) return false;
-    failure.risks.push(item.id);
-    this.changed.add(failure);
+
+  /** An operation may have stopped the application on purpose. */
+  #isOperated({ root, begin }: Item): boolean {
+    const { changing, incidents, now } = this.seen;
+    const isOfApplication = root.about.kind === "group" || root.about.kind === "resource";
+    const hasFailed = incidents.some(({ end }) => end >= begin - SAME_FAILURE);
+    return changing && isOfApplication && !hasFailed && now - begin < PLANNED_FOR;
+  }
+
+  /** Risks that follow from a reported problem ("Web has no standby") belong to its alert. */
+  #followsFromAlert(item: Item): boolean {
+    const { root } = item;
+    const isExplained = ({ items, risks }: Alert) =>
+      !isInferredCause(root) && (items.includes(root.id) || risks.includes(root.id));
+    const cameWith = ({ kind, begin, refusedAt }: Alert) =>
+      kind !== "at-risk" &&
+      (item.fromStart ? refusedAt - item.begin <= SAME_FAILURE : isNear(item.begin, begin));
+    const concerns = ({ groups, incidents }: Alert) =>
+      incidents.some(({ node }) => root.about.kind === "node" && root.about.name === node) ||
+      [...groups, ...incidents.flatMap((incident) => incident.groups.map(({ name }) => name))].some((group) =>
+        item.groups.includes(group),
+      );
+    const alert = this.known.find(
+      (each) => each.endedAt === null && (isExplained(each) || (cameWith(each) && concerns(each))),
+    );
+    if (!alert) return false;
+    alert.risks.push(item.id);
+    this.changed.add(alert);
     return true;
   }
 
   #open(kind: Alert["kind"], level: Alert["level"], items: Item[]): Alert {
-    const topic = items.map(({ about }) => `${about.kind}:${about.name}`).sort();
-    const groups = items.flatMap(({ group }) => group ?? []);
+    const ids = new Set(items.map(({ id }) => id));
+    const isConsequence = ({ id, root }: Item) => root.id !== id && ids.has(root.id);
+    const causes = items.filter((item) => !isConsequence(item));
+    const topic = causes.map(({ about }) => `${about.kind}:${about.name}`).sort();
     return this.#begin({
       kind,
       level,
       topic: `${kind} ${topic.join(" ")}`,
-      groups,
+      groups: [...new Set(items.flatMap(({ groups }) => groups))],
+      silentNodes: this.seen.silentNodes.filter((node) => !topic.includes(`node:${node}`)),
       incidents: [],
       begin: Math.min(...items.map(({ begin }) => begin)),
-      phrases: items.map(({ phrase }) => phrase),
-      causes: items.flatMap(({ causes }) => causes),
-      items: items.map(({ id }) => id),
+      phrases: causes.map(({ phrase }) => phrase),
+      causes: [
+        ...causes.flatMap((item) => item.causes),
+        ...items.filter(isConsequence).map(({ phrase }) => phrase),
+      ],
+      items: [...ids],
     });
   }
 
   #openIncident(incident: Incident): void {
     const hasMoved = incident.groups.some(({ from, to }) => to !== null && from !== to);
     const isRestart = incident.kind === "resource" && !hasMoved;
+    const wasDown = incident.groups.some(({ outageMs }) => (outageMs ?? 0) >= DOWN_AFTER);
     this.#begin({
       kind: isRestart ? "restart" : "failover",
-      level: isRestart ? "notice" : "at-risk",
+      level: isRestart ? "notice" : wasDown ? "down" : "at-risk",
       topic: `${incident.kind}:${incident.subject}`,
       begin: incident.begin,
       phrases: [],
@@ -231,8 +311,10 @@ class Look {
 
   #isOver(alert: Alert): boolean {
     const { now, nodesUp } = this.seen;
-    if (alert.items.some((id) => this.#present.has(id))) return false;
-    if (alert.items.length > 0) return true;
+    const stands = (id: string) =>
+      isOutage(alert) ? this.#present.get(id) === "down" : this.#present.has(id);
+    if (alert.items.some(stands)) return false;
+    if (alert.items.length > 0) return this.#isKnownToBeOver(alert);
     const hasRisks = alert.risks.some((id) => this.#present.has(id));
     const node = alert.incidents.findLast(({ kind }) => kind === "node");
     if (!node) return !hasRisks && now - alert.refusedAt >= WAIT_FOR_RISKS;
@@ -240,6 +322,13 @@ class Look {
     if (node.rejoinedAt === null)
       return !hasRisks && now - Math.max(alert.refusedAt, node.begin) >= REJOIN_UNRECORDED;
     return !hasRisks || now - Math.max(alert.refusedAt, node.rejoinedAt) >= WAIT_FOR_RISKS;
+  }
+
+  /** A warning also disappears when the console can no longer see its problem. Unknown is never solved. */
+  #isKnownToBeOver(alert: Alert): boolean {
+    const { serviceOf, isMonitored, silentNodes } = this.seen;
+    if (awaitedGroups(alert).some((group) => serviceOf(group).service === "down")) return false;
+    return isOutage(alert) || (isMonitored && silentNodes.every((node) => alert.silentNodes?.includes(node)));
   }
 
   #isNodeLoss = ({ incidents }: Alert) => incidents.some(({ kind }) => kind === "node");
@@ -254,7 +343,7 @@ class Look {
     const { now } = this.seen;
     const last = Math.max(begin, ...phases.map(({ at }) => at ?? 0));
     if (outcome === "failed-over" || outcome === "restarted") return now - last >= SETTLED_AFTER;
-    if (outcome === "fenced") return now - last >= FENCED_AFTER;
+    if (outcome === "fenced" || outcome === "kept-serving") return now - last >= FENCED_AFTER;
     // Outages are reported from the attention list, with their causes. So this only applies if nothing is down.
     return now - begin >= UNSETTLED_AFTER && isNothingDown;
   }
@@ -275,44 +364,3 @@ class Look {
     this.changed.add(alert);
   }
 }
-
-const isNear = (one: number, other: number) => Math.abs(one - other) <= SAME_FAILURE;
-
-/** Reports that come late may change with which event an incident begins. */
-const isSame = (told: NotifiedIncident, incident: Incident) =>
-  told.id === incident.id ||
-  (Math.abs(told.begin - incident.begin) < 30 * SECOND_MS &&
-    (told.subject === incident.subject || told.node === incident.node));
-
-/** Whether the incident is the reported outage, or its cause. */
-function isPartOf(incident: Incident, { kind, groups, begin, endedAt, incidents }: Alert): boolean {
-  if (kind !== "service-down") return false;
-  if (groups.length === 0) return isNear(incident.begin, begin);
-  // The failure behind an outage may be reported late. Once it is known, the next one is a failure of its own.
-  const late = incidents.length === 0 ? 10 * SECOND_MS : 0;
-  return (
-    incident.groups.some(({ name }) => groups.includes(name)) &&
-    incident.begin <= (endedAt ?? Number.POSITIVE_INFINITY) + late &&
-    incident.end >= begin - 10 * SECOND_MS
-  );
-}
-
-const factsOf = ({
-  id,
-  kind,
-  subject,
-  node,
-  network,
-  begin,
-  rejoinedAt,
-  groups,
-}: Incident): NotifiedIncident => ({
-  id,
-  kind,
-  subject,
-  node,
-  network,
-  begin,
-  rejoinedAt,
-  groups: groups.map(({ name, from, to, outageMs }) => ({ name, from, to, outageMs })),
-});

@@ -8,7 +8,7 @@ import { type Message, withinBytes } from "@/features/notifications/channels/cha
 import type { NotificationRule } from "@/features/notifications/protocol";
 import type { Alert, NotifiedIncident, Telling } from "@/features/notifications/server/alert";
 import { FLAPPING_WITHIN } from "@/features/notifications/server/conclude-alerts";
-import { durationText } from "@/protocol/duration-text";
+import { durationText, paramTexts } from "@/protocol/duration-text";
 import type { Phrase } from "@/protocol/problem";
 
 type Rendered = Pick<Message, "title" | "text">;
@@ -18,11 +18,19 @@ const texts = { en: plainTexts(en), zh: plainTexts(zh) };
 /** A message that is sent so much later says that the console was off. */
 const LATE_MS = 5 * 60_000;
 const MOST_IN_TITLE = 2;
+/** How late the console may see that a group serves again. */
+const WATCHED_WITHIN_MS = 5000;
 const LINE_BYTES = 1000;
 const DETAILS_BYTES = 2500;
 
 /** Nodes' texts have any length, and a line break in one could pass as another message. */
 const oneLine = (text: string) => withinBytes(text, LINE_BYTES).replace(/[\p{Cc}\p{Cs}\p{Zl}\p{Zp}]+/gu, " ");
+
+/** The first sentences as one line, and the others one per line. */
+const withTitle = (sentences: readonly string[], count: number): string[] => [
+  sentences.slice(0, count).join(" "),
+  ...sentences.slice(count),
+];
 
 /** A message in the words and times of a channel. */
 export function renderMessage(telling: Telling, cluster: string, look: Look): Rendered {
@@ -33,7 +41,8 @@ export function renderMessage(telling: Telling, cluster: string, look: Look): Re
   const [first = "", ...rest] = lines;
   const causes = part === "end" ? [] : alert.causes.map(words.phrase);
   const isLate = part !== "end" && alert.refusedAt - alert.begin > LATE_MS && alert.incidents.length > 0;
-  const details = withinBytes([...rest, ...causes].filter(Boolean).map(oneLine).join("\n"), DETAILS_BYTES);
+  const distinct = new Set([...rest, ...causes].filter(Boolean).map(oneLine));
+  const details = withinBytes([...distinct].join("\n"), DETAILS_BYTES);
   return {
     title: oneLine(`[${cluster}] ${first}`),
     text: [details, words.happened(at), isLate ? words.t("late") : ""].filter(Boolean).join("\n"),
@@ -65,12 +74,16 @@ class Words {
   /** In the sender's English where there are no other words. */
   phrase = ({ code, params, fallback }: Phrase): string => {
     const key = phraseKey(code) as "phrases";
-    return this.#phrases.has(key) ? this.#phrases(key, params) : fallback;
+    return this.#phrases.has(key) ? this.#phrases(key, paramTexts(params, this.#tag)) : fallback;
   };
 
-  begin(alert: Alert): string[] {
-    if (alert.phrases.length > 0) return alert.phrases.map(this.phrase);
-    return alert.incidents.slice(-1).flatMap((incident) => this.#failure(incident));
+  begin({ phrases, incidents }: Alert): string[] {
+    const incident = incidents.at(-1);
+    const [first, ...others] = phrases;
+    if (!first) return incident ? this.#failure(incident) : [];
+    const isNamed = incident?.kind !== "node" || first.params.node === incident.subject;
+    const title = isNamed ? this.phrase(first) : `${this.#cause(incident)} ${this.phrase(first)}`;
+    return [title, ...others.map(this.phrase)];
   }
 
   /** What failed and the first groups in one line, as that may be all that a phone shows. */
@@ -84,7 +97,7 @@ class Words {
       return this.t(from === to ? "restarted" : "moved", { group, to, away });
     });
     if (went.length === 0) went.push(this.t("noService"));
-    return [[what, ...went.slice(0, MOST_IN_TITLE)].join(" "), ...went.slice(MOST_IN_TITLE)];
+    return withTitle([what, ...went], 1 + MOST_IN_TITLE);
   }
 
   #cause({ kind, subject, node, network }: NotifiedIncident): string {
@@ -93,17 +106,20 @@ class Words {
     return this.t("resourceFailed", { resource: subject, node: node ?? "?" });
   }
 
-  end({ alert, remaining, standby, at }: Telling): string[] {
-    const lines = alert.flapping ? this.#quiet(alert) : this.#recovery(alert, standby, at);
+  end(telling: Telling): string[] {
+    const { alert, remaining } = telling;
+    const lines = alert.flapping ? this.#quiet(alert) : this.#recovery(telling);
     if (remaining.length > 0) lines.push(this.t("remaining"), ...remaining.map(this.phrase));
     return lines;
   }
 
-  #recovery(alert: Alert, standby: string[], at: number): string[] {
-    if (alert.kind === "service-down" && alert.groups.length > 0)
-      return [alert.groups.map((group) => this.#served(group, alert, at)).join(" ")];
+  #recovery({ alert, standby, servingSince }: Telling): string[] {
+    if (servingSince) {
+      const served = Object.entries(servingSince).map(([group, since]) => this.#served(group, alert, since));
+      return withTitle(served, MOST_IN_TITLE);
+    }
     if (alert.phrases.length > 0)
-      return [this.t("solved", { what: alert.phrases.map(this.phrase).join(" ") })];
+      return alert.phrases.map((each) => this.t("solved", { what: this.phrase(each) }));
     const incident = alert.incidents.at(-1);
     const back =
       incident?.kind === "node"
@@ -113,16 +129,24 @@ class Words {
     return [`${back} ${again}`.trim()];
   }
 
-  #served(group: string, { incidents, begin }: Alert, at: number): string {
+  /** The nodes' records are more exact than the console's, but lack the time in which all nodes were off. */
+  #served(group: string, { incidents, items, begin }: Alert, since: number | null): string {
+    if (since === null) return this.t("notServed", { group });
+    // The console's own network may have failed, while clients were served.
+    if (incidents.length === 0 && items.every((id) => id.startsWith("cluster-silent:")))
+      return this.t("answers", { group, time: this.#duration(since - begin) });
     const told = incidents.flatMap(({ groups }) => groups).findLast(({ name }) => name === group);
-    const time = this.#duration(told?.outageMs ?? at - begin);
+    const [recorded, watched] = [told?.outageMs ?? null, since - begin];
+    const time = this.#duration(
+      recorded === null || watched > recorded + WATCHED_WITHIN_MS ? watched : recorded,
+    );
     return told?.to ? this.t("servedOn", { group, to: told.to, time }) : this.t("served", { group, time });
   }
 
   flapping = ({ count }: Alert) => this.t("again", { count, minutes: FLAPPING_WITHIN / 60_000 });
 
   #quiet({ phrases, incidents, count, begin, last }: Alert): string[] {
-    const what = phrases.length > 0 ? phrases.map(this.phrase).join(" ") : (incidents.at(-1)?.subject ?? "");
+    const what = phrases[0] ? this.phrase(phrases[0]) : (incidents.at(-1)?.subject ?? "");
     return [
       this.t("quiet", { what, minutes: FLAPPING_WITHIN / 60_000 }),
       this.t("happenedTimes", { count, from: this.#instant(begin), to: this.#instant(last) }),

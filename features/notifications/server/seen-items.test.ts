@@ -16,7 +16,7 @@ const untested: Attention = {
   phrase: { code: "attention.fence-device-untested", params: {}, fallback: "" },
 };
 const cluster = (state: ClusterState["state"], attention: Attention[]) =>
-  ({ state, attention, resources: {} }) as unknown as ClusterState;
+  ({ state, attention, resources: {}, applications: {} }) as unknown as ClusterState;
 
 it("knows nothing until agents are back after a start, then since when each item is there", () => {
   const seen = new SeenItems(T);
@@ -36,4 +36,16 @@ it("keeps items that ended a moment ago, and all items while no agent reports th
   expect(seen.look(cluster("up", []), T + 2000)).toMatchObject([{ lingers: true }]);
   expect(seen.look(cluster("unknown", []), T + 60_000)).toMatchObject([{ lingers: true }]);
   expect(seen.look(cluster("up", []), T + 61_000)).toEqual([]);
+});
+
+it("keeps a risk that turned into another problem of the same object, until that one ends", () => {
+  const seen = new SeenItems(T - 60_000);
+  const failed: Attention = { ...untested, id: "fence-device-failed:power", kind: "fence-device-failed" };
+  seen.look(cluster("up", [untested]), T);
+  seen.look(cluster("up", [failed]), T + 1000);
+  expect(seen.look(cluster("up", [failed]), T + 60_000)?.map(({ id }) => id)).toEqual([
+    untested.id,
+    failed.id,
+  ]);
+  expect(seen.look(cluster("up", []), T + 70_000)).toEqual([]);
 });

@@ -10,6 +10,7 @@ import { failedDrill } from "@/features/notifications/server/failed-drill";
 import { dueAt } from "@/features/notifications/server/quiet-hours";
 import { renderMessage } from "@/features/notifications/server/render-message";
 import { SeenItems } from "@/features/notifications/server/seen-items";
+import { serviceOf } from "@/protocol/application-service";
 import { attentionLevelSchema } from "@/protocol/attention-level";
 import type { ClusterState } from "@/protocol/console-state";
 import type { Incident } from "@/protocol/history";
@@ -94,7 +95,8 @@ export class ClusterWatch {
     const known = [...(alerts.get(cluster.id) ?? [])];
     const isFlood = known.filter(({ begin }) => begin > now - DAY_MS).length >= ALERTS_PER_DAY;
     const watched = await this.#read(cluster.id, now, { isDue, isFlood });
-    const up = Object.values(cluster.nodes).filter(({ state }) => state === "up");
+    const nodes = Object.values(cluster.nodes);
+    const up = nodes.filter(({ state }) => state === "up");
     const { changed, tellings } = concludeAlerts(known, {
       clusterId: cluster.id,
       now,
@@ -102,6 +104,12 @@ export class ClusterWatch {
       items: watched.items.look(cluster, now),
       incidents: isFlood ? [] : watched.incidents.slice(0, INCIDENTS_AT_ONCE),
       nodesUp: new Set(up.map(({ name }) => name)),
+      silentNodes: nodes.filter(({ agent }) => agent !== "connected").map(({ name }) => name),
+      isMonitored: cluster.quorum?.quorate === true && !cluster.maintenance,
+      serviceOf: (group) => ({
+        service: serviceOf(cluster, group),
+        since: cluster.groups[group]?.since ?? null,
+      }),
       standby: new Set((cluster.survives ?? 0) > 0 ? Object.keys(cluster.groups) : []),
       changing: this.parts.operations.changeOf(cluster.id) !== null,
       windows: this.windowsOf(cluster.id),
@@ -136,11 +144,14 @@ export class ClusterWatch {
       clusterId: CONSOLE,
       now,
       newId: randomUUID,
-      items: this.#ofConsole.look({ state: "up", attention, resources: {} }, now),
+      items: this.#ofConsole.look({ state: "up", attention, resources: {}, applications: {} }, now),
       incidents: [],
       drills: [],
       windows: [],
       nodesUp: new Set(),
+      silentNodes: [],
+      isMonitored: true,
+      serviceOf: () => ({ service: "off", since: null }),
       standby: new Set(),
       changing: false,
     });
@@ -248,7 +259,9 @@ function isFor({ rule }: Ruled, { alert, part }: Telling, gotBegin: boolean): bo
   return (
     (rule.clusters === null || rule.clusters.includes(alert.clusterId)) &&
     levels.indexOf(alert.level) <= levels.indexOf(rule.level) &&
-    (alert.kind === "emergency" || rule.kinds.includes(alert.kind))
+    (alert.kind === "emergency" ||
+      rule.kinds.includes(alert.kind) ||
+      (alert.level === "down" && rule.kinds.includes("service-down")))
   );
 }
 
