@@ -1,17 +1,12 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { DatabaseClient } from "@/features/database-replication/testing/database-client";
 import { answeredBy } from "@/features/load-balancing/testing/clients";
-import { installOffered } from "@/lab/install-offered";
 import type { LabHost } from "@/lab/lab";
-import { makeCluster, openStand, type Stand } from "@/lab/stand/stand";
+import { openStand, type Stand } from "@/lab/stand/stand";
+import { makeThreeApplications, threeAddresses, UPLOADS } from "@/lab/stand/three-applications";
 import { until } from "@/lab/stand/until";
-import { groupAddress, webGroup } from "@/lab/stand/web-cluster";
 
-// One crash serves all three tests, to keep `npm test` short. The features' long tests cover the rest.
-
-const NODES = ["alpha", "bravo"];
-const UPLOADS = "/var/www/html/uploads";
-const patient = { seconds: 240 };
+// One crash serves all tests, to keep `npm test` short. The features' long tests cover the rest.
 
 let stand: Stand;
 let clusterId: string;
@@ -19,52 +14,12 @@ let alpha: LabHost;
 let bravo: LabHost;
 let shop: DatabaseClient;
 
-const filesAddress = () => groupAddress(stand.lab, 0);
-const farm = () => ({ host: groupAddress(stand.lab, 3), port: 80 });
+const filesAddress = () => threeAddresses(stand).Web;
+const farm = () => ({ host: threeAddresses(stand).Site, port: 80 });
 const runsOn = (resource: string, { name }: LabHost) =>
   until(`${resource} runs on ${name}`, 90, async () =>
     (await bravo.run(["crm_resource", "--resource", resource, "--locate"])).includes(`running on: ${name}`),
   );
-
-async function makeDatabase(): Promise<void> {
-  shop = new DatabaseClient("postgresql", "Shop", groupAddress(stand.lab, 1), "", bravo);
-  await shop.seed(alpha);
-  const { engine, name, address } = shop;
-  await stand.client.operate(
-    { type: "database.create", clusterId, name, engine, address, source: "alpha", network: "private" },
-    patient,
-  );
-}
-
-/** The agents install Unison by themselves. */
-async function makeFolder(): Promise<void> {
-  await alpha.run(["mkdir", UPLOADS]);
-  await stand.client.operate(
-    { type: "folder.synchronise", clusterId, group: "Web", settings: { directory: UPLOADS } },
-    patient,
-  );
-  await runsOn("Web-Sync", alpha);
-  await alpha.writeFile(`${UPLOADS}/order.txt`, "written on alpha");
-}
-
-async function makeFarm(): Promise<void> {
-  await stand.client.operate(
-    {
-      type: "farm.create",
-      clusterId,
-      name: "Site",
-      address: farm().host,
-      mechanism: "shares",
-      settings: {
-        servers: NODES,
-        rules: [{ protocol: "tcp", from: 80, to: 80 }],
-        check: { kind: "http", port: 80 },
-      },
-    },
-    patient,
-  );
-  await answeredBy(farm(), NODES);
-}
 
 async function crashAlphaUnderWriter(): Promise<void> {
   await until("bravo has the file", 60, () => bravo.run(["cat", `${UPLOADS}/order.txt`]));
@@ -88,20 +43,11 @@ async function crashAlphaUnderWriter(): Promise<void> {
 beforeAll(async () => {
   stand = await openStand({ name: `failovers-${process.pid}`, servers: 2 });
   [alpha, bravo] = [stand.lab.host("alpha"), stand.lab.host("bravo")];
-  await Promise.all(
-    stand.lab.hosts.map(async (host) => {
-      await installOffered(host, ["postgresql", "openssh-server"]);
-      await host.run(["systemctl", "disable", "postgresql"]);
-      await host.run(["systemctl", "start", "postgresql", "ssh", "nginx"], { timeoutMs: 60_000 });
-    }),
-  );
-  // nginx runs on both nodes for the farm, so the folder's group has only an address.
-  const web = webGroup(filesAddress());
-  const groups = [{ ...web, preferredOwners: NODES, resources: web.resources.slice(0, 1) }];
-  clusterId = (await makeCluster(stand, { name: "failovers", hosts: NODES, groups })).id;
-  await makeDatabase();
-  await makeFolder();
-  await makeFarm();
+  shop = new DatabaseClient("postgresql", "Shop", threeAddresses(stand).Shop, "", bravo);
+  clusterId = await makeThreeApplications(stand, "failovers", () => shop.seed(alpha));
+  await runsOn("Web-Sync", alpha);
+  await alpha.writeFile(`${UPLOADS}/order.txt`, "written on alpha");
+  await answeredBy(farm(), ["alpha", "bravo"]);
   await crashAlphaUnderWriter();
 });
 afterAll(() => stand?.close());
@@ -126,4 +72,24 @@ it("a synchronised folder is served by the survivor, with the file that the cras
 it("the survivor of a farm answers the crashed node's clients too", async () => {
   await runsOn("Site-Balancer", bravo);
   await answeredBy(farm(), ["bravo"]);
+});
+
+it("the incident names the applications that moved, and not the farm that kept serving", async () => {
+  const notice = await stand.client.waitForState("the failover is listed", 60, ({ clusters }) =>
+    clusters[clusterId]?.attention.find(({ kind }) => kind === "failover"),
+  );
+  expect(notice.causes.map(({ fallback }) => fallback.replace(/, down for .*/, "")).sort()).toEqual([
+    "Shop moved to bravo",
+    "Web moved to bravo",
+  ]);
+});
+
+it("the crashed node explains every warning about the applications", async () => {
+  const causes = async () => {
+    const { attention = [] } = (await stand.client.state()).clusters[clusterId] ?? {};
+    return [
+      ...new Set(attention.filter((each) => each.applications).map(({ id, causedBy }) => causedBy ?? id)),
+    ];
+  };
+  await expect.poll(causes, { timeout: 60_000, interval: 500 }).toEqual(["node-down:alpha"]);
 });
