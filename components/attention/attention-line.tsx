@@ -4,7 +4,7 @@ import { useTranslations } from "use-intl";
 import { AcknowledgeButton } from "@/components/attention/acknowledge-buttons";
 import type { AttentionRow } from "@/components/attention/attention-rows";
 import { AttentionSteps } from "@/components/attention/attention-steps";
-import { Consequences } from "@/components/attention/consequences";
+import { AffectedApplications, Consequences } from "@/components/attention/consequences";
 import { RemedyButtons } from "@/components/attention/remedy-buttons";
 import { Age } from "@/components/console/age";
 import { useInstant } from "@/components/i18n/use-instant";
@@ -28,6 +28,8 @@ export function AttentionLine({ row, named }: { row: AttentionRow; named: boolea
   const phrase = usePhrase();
   const instant = useInstant();
   const { acknowledged, steps } = item;
+  // A failover under way needs no help, so its consequences and their buttons are left out.
+  const folded = steps ? [] : consequences;
   const { icon: Icon, text, line } = steps ? underWay : looks[item.level];
   return (
     <li
@@ -53,9 +55,7 @@ export function AttentionLine({ row, named }: { row: AttentionRow; named: boolea
           </p>
         ))}
         {steps ? <AttentionSteps steps={steps} /> : null}
-        {cluster && !steps && consequences.length > 0 ? (
-          <Consequences cluster={cluster} cause={item} consequences={consequences} />
-        ) : null}
+        {folded.length > 0 ? <AffectedApplications cause={item} consequences={folded} /> : null}
         {acknowledged ? (
           <p className="text-ink-soft text-xs">
             {acknowledged.until === null
@@ -72,6 +72,9 @@ export function AttentionLine({ row, named }: { row: AttentionRow; named: boolea
         <RemedyButtons cluster={cluster} remedies={item.remedies} />
         {cluster && !steps ? <AcknowledgeButton clusterId={cluster.id} item={item} /> : null}
       </div>
+      {cluster && folded.length > 0 ? (
+        <Consequences cluster={cluster} cause={item} consequences={folded} />
+      ) : null}
     </li>
   );
 }

@@ -9,46 +9,51 @@ const MOST_NAMES = 6;
 const MOST_LISTED = 50;
 
 interface Props {
-  cluster: ClusterState;
   cause: Attention;
   consequences: readonly Attention[];
 }
 
-/** The items that a row explains, folded. Applications that are down or at risk are named outside the fold. */
-export function Consequences({ cluster, cause, consequences }: Props) {
-  const t = useTranslations("attention");
-  const phrase = usePhrase();
-  const namedByCause =
-    cause.about.kind === "group" || cause.about.kind === "resource" ? cause.applications : [];
-  const down = namesOf([cause, ...consequences], "down", namedByCause);
+/** The applications that are down or at risk, as far as the cause's own sentence does not name them. */
+export function AffectedApplications({ cause, consequences }: Props) {
+  const t = useTranslations("attention.consequences");
+  const named = cause.about.kind === "group" || cause.about.kind === "resource" ? cause.applications : [];
+  const down = namesOf([cause, ...consequences], "down", named);
   const atRisk = namesOf(consequences, "at-risk", [...down, ...(cause.applications ?? [])]);
-  const offered = new Set(cause.remedies.map((remedy) => JSON.stringify(remedy)));
   return (
     <>
       {down.length > 0 ? (
-        <p className="font-medium text-bad">{t("consequences.down", { names: shortened(down) })}</p>
+        <p className="font-medium text-bad">{t("down", { names: shortened(down) })}</p>
       ) : null}
-      {atRisk.length > 0 ? <p>{t("consequences.atRisk", { names: shortened(atRisk) })}</p> : null}
-      <details data-consequences={consequences.length}>
-        <summary className="w-fit cursor-pointer text-ink-soft max-md:py-2.5">
-          {t("consequences.folded", { count: consequences.length })}
-        </summary>
-        <ul className="mt-1 flex flex-col gap-1.5 border-line-strong border-l pl-3">
-          {consequences.slice(0, MOST_LISTED).map(({ id, phrase: sentence, causes, remedies }) => (
-            <li key={id} data-consequence={id} className="flex flex-wrap items-center gap-x-3 gap-y-1">
-              <p className="min-w-0 flex-1 basis-60 break-words">
-                {phrase(sentence)}
-                {causes[0] ? <span className="block text-ink-soft">{phrase(causes[0])}</span> : null}
-              </p>
-              <RemedyButtons
-                cluster={cluster}
-                remedies={remedies.filter((remedy) => !offered.has(JSON.stringify(remedy)))}
-              />
-            </li>
-          ))}
-        </ul>
-      </details>
+      {atRisk.length > 0 ? <p>{t("atRisk", { names: shortened(atRisk) })}</p> : null}
     </>
+  );
+}
+
+/** The items that a row explains, folded, with the buttons that the row lacks. */
+export function Consequences({ cluster, cause, consequences }: Props & { cluster: ClusterState }) {
+  const t = useTranslations("attention");
+  const phrase = usePhrase();
+  const offered = new Set(cause.remedies.map((remedy) => JSON.stringify(remedy)));
+  return (
+    <details data-consequences={consequences.length} className="-mt-2 w-full sm:pl-[30px]">
+      <summary className="w-fit cursor-pointer text-ink-soft max-md:py-2.5">
+        {t("consequences.folded", { count: consequences.length })}
+      </summary>
+      <ul className="mt-1 flex flex-col gap-1.5 border-line-strong border-l pl-3">
+        {consequences.slice(0, MOST_LISTED).map(({ id, phrase: sentence, causes, remedies }) => (
+          <li key={id} data-consequence={id} className="flex flex-wrap items-center gap-x-3 gap-y-1">
+            <p className="min-w-0 flex-1 basis-60 break-words">
+              {phrase(sentence)}
+              {causes[0] ? <span className="block text-ink-soft">{phrase(causes[0])}</span> : null}
+            </p>
+            <RemedyButtons
+              cluster={cluster}
+              remedies={remedies.filter((remedy) => !offered.has(JSON.stringify(remedy)))}
+            />
+          </li>
+        ))}
+      </ul>
+    </details>
   );
 }
 
