@@ -1,20 +1,20 @@
+import { groupsOf } from "@/compiler/editing/cluster-objects";
 import type { ServiceWatch } from "@/features/availability/server/service-watch";
-import { serviceOf } from "@/protocol/application-service";
 import { phrase } from "@/protocol/phrase";
 import type { FindTrouble } from "@/server/attention/situation";
 
 /** Agents need some seconds to reconnect after a start of the console. */
 const SILENT_FOR_MS = 5000;
 
-/** No agent and no measured service answers. */
+/** No agent and no measured service that should be online answers. */
 export const clusterSilent =
   (watch: Pick<ServiceWatch, "describe" | "spans">): FindTrouble =>
-  ({ cluster, now }) => {
+  ({ cluster, definition, now }) => {
     if (Object.values(cluster.nodes).some(({ agent }) => agent !== "silent")) return [];
-    const measured = Object.keys(cluster.groups).flatMap((group) => {
+    const measured = groupsOf(definition).flatMap(({ name: group, online }) => {
       const service = { clusterId: cluster.id, group };
       const { status } = watch.describe(service);
-      const isMeasured = (status === "up" || status === "down") && serviceOf(cluster, group) !== "off";
+      const isMeasured = online && (status === "up" || status === "down");
       return (isMeasured && watch.spans.last(service)) || [];
     });
     if (measured.length === 0 || measured.some(({ up }) => up)) return [];
