@@ -27,14 +27,15 @@ describe("acknowledging what needs attention", { timeout: 60_000 }, () => {
   const acknowledge = (as: string, body: object) =>
     tested.call("POST", `/api/v1/clusters/${clusterId}/acknowledgements`, as, body);
 
-  it("is for operators, moves the item to the end, and is taken back", async () => {
+  it("is for operators, covers the item and its consequences, and is taken back", async () => {
     const [first] = await list();
     const item = first?.id ?? "";
     expect(first?.kind).toBe("cluster-unknown");
     expect((await acknowledge(viewer, { item, reason: "x" })).status).toBe(403);
     const { status, body } = await acknowledge(operator, { item, reason: "Known until Monday" });
     expect([status, body.acknowledged]).toMatchObject([200, { by: "olga", reason: "Known until Monday" }]);
-    expect((await list()).at(-1)).toMatchObject({ id: item, acknowledged: { by: "olga", until: null } });
+    const covered = (await list()).filter(({ acknowledged }) => acknowledged?.by === "olga");
+    expect(covered.map(({ id }) => id)).toEqual([item, "agent-silent:alpha", "agent-silent:beta"]);
     const withdrawn = await tested.call(
       ...(["POST", `/api/v1/clusters/${clusterId}/acknowledgements/withdrawal`, operator, { item }] as const),
     );

@@ -25,7 +25,7 @@ export const clusterStopped: FindTrouble = ({ cluster }) => {
       level: "at-risk",
       about,
       since,
-      remedies: [{ do: "show-help", topic: "node-unknown" }],
+      remedies: [],
       isClusterWide: true,
       phrase: phrase("attention.cluster-unknown", { cluster: name }),
       causes: reason ? [reason] : [],
