@@ -60,14 +60,13 @@ it("with only the outdated node left, the warning names the other, and no copy i
     }),
   ).rejects.toThrow(/only current copy/);
   for (const [index] of engines.entries()) {
-    await until(
-      "the next warning",
-      60,
+    await until("the next warning", 60, async () => {
       // The second database is folded below the first.
-      async () =>
-        (await screen.page.getByRole("button", { name: /Force Promotion/, includeHidden: true }).count()) ===
-        engines.length - index,
-    );
+      const folded = screen.page.locator("[data-consequences]:not([open]) > summary");
+      if ((await folded.count()) > 0) await folded.first().click({ timeout: 2000 });
+      const buttons = screen.page.getByRole("button", { name: /Force Promotion/ });
+      return (await buttons.count()) === engines.length - index;
+    });
     await pressInWarning(/Force Promotion/);
     await screen.dialog.getByRole("button", { name: "Switch On alpha" }).waitFor();
     expect(await screen.dialog.locator("[data-copy=alpha]").textContent()).toMatch(/newest.*Served last/);
