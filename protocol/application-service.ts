@@ -9,7 +9,9 @@ export type Service = "serving" | "down" | "off";
 export function serviceOf({ groups, resources, nodes }: Parts, name: string): Service {
   const group = Object.hasOwn(groups, name) ? groups[name] : undefined;
   if (!group || group.resources.length === 0 || group.reason?.code === TAKEN_OFFLINE) return "off";
-  const isThere = (node: string) => nodes[node]?.state !== "fencing" && nodes[node]?.state !== "down";
+  // A node whose agent is silent still serves while its peers vouch for the group.
+  const away = group.state === "unknown" ? ["fencing", "down", "unknown"] : ["fencing", "down"];
+  const isThere = (node: string) => !away.includes(nodes[node]?.state ?? "down");
   const runs = (member: string) => {
     const resource = resources[member];
     return (
