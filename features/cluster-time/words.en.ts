@@ -82,6 +82,7 @@ export const timePhrases = {
     "The clock of {node} is {seconds} s ahead of the others. Certificates may fail, and logs are out of order.",
   "attention.clock-behind":
     "The clock of {node} is {seconds} s behind the others. Certificates may fail, and logs are out of order.",
+  // Recorded states of the past have these two.
   "reason.clock-ahead":
     "The clock of {node} is {seconds} s ahead of the others. Certificates may fail, and logs are out of order.",
   "reason.clock-behind":

@@ -4,22 +4,16 @@ import { chronySettings } from "@/features/cluster-time/server/chrony-settings";
 import type { ClusterState } from "@/protocol/console-state";
 import type { Definition } from "@/protocol/definition";
 import type { HostReport } from "@/protocol/host-report";
-import { phrase } from "@/protocol/phrase";
 import type { Evidence } from "@/server/clusters/evidence";
 import type { StatePart } from "@/server/clusters/state-parts";
 
 type Clock = ClusterState["clock"];
 
-export const clockPart: StatePart<Clock> = (definition, evidence) => {
-  const state = clockState(definition, evidence);
-  const { wrong } = state;
-  if (!wrong) return { state, degraded: null };
-  const params = { node: wrong.node, seconds: Math.round(Math.abs(wrong.aheadMs) / 100) / 10 };
-  return {
-    state,
-    degraded: phrase(wrong.aheadMs > 0 ? "reason.clock-ahead" : "reason.clock-behind", params),
-  };
-};
+/** A wrong clock has its own warning. It does not affect failover, so it must not hold up what waits for a healthy cluster. */
+export const clockPart: StatePart<Clock> = (definition, evidence) => ({
+  state: clockState(definition, evidence),
+  degraded: null,
+});
 
 type Measured = { name: string; offsetMs: number; roundTripMs: number; host: HostReport };
 
