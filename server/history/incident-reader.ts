@@ -71,10 +71,21 @@ export async function readRecentFailovers(
 ): Promise<RecentFailovers> {
   const { events, incidents, measured: all } = await readPast(sources, cluster, { from: 0 }, RECENT_EVENTS);
   const served = asClientsSee(events, incidentCluster(cluster.definition));
-  const found = groupsOf(cluster.definition)
+  const groups = groupsOf(cluster.definition);
+  const resourcesOf = new Map(
+    groups.map(({ name, resources }) => [name, resources.map((each) => each.name)]),
+  );
+  const relatedOf = new Map(
+    applicationsOf(cluster.definition).map(({ name, groups: [, ...parts] }) => [
+      name,
+      parts.flatMap((part) => resourcesOf.get(part) ?? []),
+    ]),
+  );
+  const found = groups
     .filter(({ kind }) => kind !== "clone" && kind !== "bundle")
-    .flatMap(({ name, resources }) => {
-      const last = lastFailover(served, { name, resources: resources.map((each) => each.name) }, incidents);
+    .flatMap(({ name }) => {
+      const group = { name, resources: resourcesOf.get(name) ?? [], related: relatedOf.get(name) };
+      const last = lastFailover(served, group, incidents);
       if (!last) return [];
       const measured = last.kind === "move" && measuredOutage(all, name, last.at, last.at);
       return [[name, { ...last, ...measured }] as const];

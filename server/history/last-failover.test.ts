@@ -44,6 +44,21 @@ describe("the last failover of a group", () => {
       outageMs: 400,
       kind: "move",
     }));
+  it("is a move also if its disk takes long to change its primary", () => {
+    const promoted = { ...started(120_000, "beta", "Disk"), durationMs: 29_000 };
+    const events = [
+      ...boot,
+      ...offline,
+      promoted,
+      started(121_000, "beta", "A"),
+      started(121_100, "beta", "B"),
+    ];
+    expect(lastFailover(events, { ...web, related: ["Disk"] }, [])).toMatchObject({
+      to: "beta",
+      kind: "move",
+    });
+    expect(lastFailover(events, web, [])).toBeNull();
+  });
   it("stays as it was when the group is taken offline and online again, there or elsewhere", () => {
     const before = of([...boot, ...crash, ...back]);
     const again = (node: string) => [started(270_000, node, "A"), started(270_400, node, "B")];

@@ -2,8 +2,15 @@ import type { Incident } from "@/protocol/history";
 import type { LastFailover } from "@/server/clusters/merge";
 import { outageSince, type TimedEvent } from "@/server/clusters/outage";
 
-/** A group that starts on another node later than this after its stop was offline, not moving. */
+/** If nothing of its application started or stopped for this long, a group was offline, not moving. */
 const ON_THE_WAY_MS = 10_000;
+
+interface Group {
+  name: string;
+  resources: readonly string[];
+  /** Of the other groups of its application. A disk or database changes its primary between the group's stop and start. */
+  related?: readonly string[];
+}
 
 /**
  * The last time that a group changed its node, with the outage: a failover with the figures of its incident, or a planned
@@ -11,12 +18,13 @@ const ON_THE_WAY_MS = 10_000;
  */
 export function lastFailover(
   events: readonly TimedEvent[],
-  group: { name: string; resources: readonly string[] },
+  group: Group,
   incidents: readonly Incident[],
 ): LastFailover | null {
   const own = events
     .filter(({ resource }) => group.resources.includes(resource ?? ""))
     .sort((a, b) => a.at - b.at);
+  const related = events.filter(({ resource }) => group.related?.includes(resource ?? ""));
   let owner: { node: string; since: number } | null = null;
   const changes: [TimedEvent, { node: string; to: string; since: number }][] = [];
   for (const event of own) {
@@ -26,15 +34,15 @@ export function lastFailover(
     owner = { node, since: at };
   }
   for (const [event, change] of changes.reverse()) {
-    const last = changeOf(own, group, incidents, event, change);
+    const last = changeOf({ own, related }, group, incidents, event, change);
     if (last) return last;
   }
   return null;
 }
 
 function changeOf(
-  own: readonly TimedEvent[],
-  { name, resources }: { name: string; resources: readonly string[] },
+  { own, related }: Record<"own" | "related", readonly TimedEvent[]>,
+  { name, resources }: Group,
   incidents: readonly Incident[],
   { at, durationMs, params }: TimedEvent,
   { node: from, to, since }: { node: string; to: string; since: number },
@@ -52,7 +60,13 @@ function changeOf(
     if (params?.task === "migrate_from") return { at, from, to, outageMs: 0, moreMs: 0, kind: "move" };
     return { at, from, to, outageMs: null, moreMs: 0, kind: "failover" };
   }
-  if (at - (durationMs ?? 0) - stopped.at > ON_THE_WAY_MS) return null;
+  const between = related
+    .filter((event) => event.at > stopped.at && event.at < at)
+    .sort((a, b) => a.at - b.at);
+  const steps = [...between, { at, durationMs }];
+  const isIdle = (step: (typeof steps)[number], index: number) =>
+    step.at - (step.durationMs ?? 0) - (steps[index - 1] ?? stopped).at > ON_THE_WAY_MS;
+  if (steps.some(isIdle)) return null;
   const outage = outageSince(own, resources, from, since + 1);
   return { at, from, to, outageMs: outage?.outageMs ?? null, moreMs: 0, kind: "move" };
 }
