@@ -73,7 +73,13 @@ const serviceAvailabilitySchema = z.strictObject({
   total: tallySchema,
   parts: z.array(tallySchema.extend({ period: z.string() })).describe("months of a year, or days of a month"),
   /** Newest first. `countedMs`: its part outside maintenance. */
-  outages: z.array(intervalSchema.extend({ countedMs: z.number(), incident: z.number().int().nullable() })),
+  outages: z.array(
+    intervalSchema.extend({
+      countedMs: z.number(),
+      incident: z.number().int().nullable(),
+      operation: idSchema.optional().describe("it ran when an outage without an incident began"),
+    }),
+  ),
   outageCount: z.number().int(),
   gaps: z.array(intervalSchema),
   gapCount: z.number().int(),

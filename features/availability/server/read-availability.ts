@@ -20,6 +20,9 @@ const NEAR_MS = 2000;
 /** An outage at the start of a period may belong to an earlier incident. */
 const EARLIER_MS = 7 * DAY_MS;
 
+/** Outages before the newest of these are shown without their operation. */
+const MOST_OPERATIONS = 5000;
+
 export async function readAvailability(
   { clusters, database, watch, maintenanceOf, keptFrom }: Sources & { keptFrom: ReadKeptFrom },
   clusterId: string,
@@ -37,6 +40,16 @@ export async function readAvailability(
     to: Math.min(to, at),
   });
   const incidents = await clusters.readIncidents(cluster, { from: from - EARLIER_MS, to: to + NEAR_MS });
+  const operations = await database.prisma.operation.findMany({
+    where: {
+      clusterId,
+      requestedAt: { gte: new Date(from - EARLIER_MS), lte: new Date(to) },
+      endedAt: { not: null },
+    },
+    select: { id: true, startedAt: true, endedAt: true },
+    orderBy: { requestedAt: "desc" },
+    take: MOST_OPERATIONS,
+  });
   const kept = await keptFrom();
   const inPeriod = (instant: number | null) => (instant !== null && instant > from ? instant : null);
   const deleted = { measurementsBefore: inPeriod(kept.availability), eventsBefore: inPeriod(kept.events) };
@@ -70,7 +83,11 @@ export async function readAvailability(
       gapCount: gaps.count,
       outageCount: outages.count,
       parts: ledger.parts.map(({ period, tally }) => ({ period, ...tally })),
-      outages: outages.items.map((outage) => ({ ...outage, incident: incidentOf(outage, own) })),
+      outages: outages.items.map((outage) => {
+        const incident = incidentOf(outage, own);
+        const operation = incident === null && operations.find((each) => ranAt(outage.from, each))?.id;
+        return { ...outage, incident, ...(operation && { operation }) };
+      }),
     });
   }
   return { at, period, timeZone, maintenance, services, deleted };
@@ -82,3 +99,6 @@ function incidentOf({ from, to }: Interval, newestFirst: readonly Incident[]): n
     begin <= to + NEAR_MS && Math.max(begin, ...phases.map(({ at }) => at ?? 0)) >= from - NEAR_MS;
   return newestFirst.findLast(overlaps)?.id ?? null;
 }
+
+const ranAt = (at: number, { startedAt, endedAt }: Record<"startedAt" | "endedAt", Date | null>): boolean =>
+  startedAt !== null && endedAt !== null && +startedAt - NEAR_MS <= at && at <= +endedAt + NEAR_MS;

@@ -24,19 +24,21 @@ export function Interruptions({ clusterId, service }: { clusterId: string; servi
         <details data-outages open={outageCount <= OPEN_UP_TO}>
           <summary className="cursor-pointer font-medium">{t("outages", { count: outageCount })}</summary>
           <PlainTable headings={[...headings, t("column.counted"), t("column.cause")]}>
-            {outages.map(({ from, to, countedMs, incident }) => (
+            {outages.map(({ from, to, countedMs, incident, operation }) => (
               <Row key={from} from={from} to={to}>
                 <td>{countedMs === 0 ? t("planned") : secondsText(countedMs, locale)}</td>
                 <td>
                   <Link
                     className="underline underline-offset-2"
-                    href={addressOf({
-                      kind: "history",
-                      clusterId,
-                      ...(incident === null ? { about } : { incident }),
-                    })}
+                    href={addressOf(
+                      operation
+                        ? { kind: "operation", id: operation }
+                        : { kind: "history", clusterId, ...(incident === null ? { about } : { incident }) },
+                    )}
                   >
-                    {incident === null ? t("noIncident") : t("incident", { id: String(incident) })}
+                    {incident === null
+                      ? t(operation ? "duringOperation" : "noIncident")
+                      : t("incident", { id: String(incident) })}
                   </Link>
                 </td>
               </Row>
