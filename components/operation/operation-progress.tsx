@@ -37,7 +37,13 @@ export function OperationProgress({ operation }: { operation: Operation }) {
           </p>
         ) : null}
         {operation.state === "succeeded" ? (
-          <p className="font-medium text-good">
+          <p
+            className={
+              operation.steps.some(({ state }) => state === "warning")
+                ? "font-medium"
+                : "font-medium text-good"
+            }
+          >
             {operation.outageMs !== null
               ? operation.outageMs === 0
                 ? t("neverAway")

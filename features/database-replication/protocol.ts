@@ -13,6 +13,8 @@ import {
 import { operationEntry } from "@/protocol/operation-entry";
 import { parameterWord, sh } from "@/protocol/shell-line";
 
+/** On each node. `ENGINE.json` has the folder `data`, and for MariaDB `pidFile`. */
+export const RECORDS_FOLDER = "/var/lib/understudy-databases";
 export const DATABASE_AGENT = "ocf:understudy:database";
 /** Asynchronous commits wait once a standby is 5 s behind. The rest is time for the monitor to notice. */
 export const ASYNCHRONOUS_LOSS_SECONDS = 15;

@@ -1,9 +1,12 @@
 import { readFile } from "node:fs/promises";
 import { z } from "zod";
 import { ifMissing } from "@/common/if-missing";
-import { type CopyRecord, type Engine, engineSchema } from "@/features/database-replication/protocol";
-
-const FOLDER = "/var/lib/understudy-databases";
+import {
+  type CopyRecord,
+  type Engine,
+  engineSchema,
+  RECORDS_FOLDER,
+} from "@/features/database-replication/protocol";
 
 /** Without the password, which is in the same file. */
 const settingsSchema = z.object({
@@ -26,11 +29,11 @@ const historySchema = z.object({
 const readJson = async (file: string): Promise<unknown> => JSON.parse(await readFile(file, "utf8"));
 
 /** null: this node has no copy. */
-export const readSettings = (engine: Engine, folder = FOLDER): Promise<StoredSettings | null> =>
+export const readSettings = (engine: Engine, folder = RECORDS_FOLDER): Promise<StoredSettings | null> =>
   readJson(`${folder}/${engine}.json`).then(settingsSchema.parse, ifMissing(null));
 
 /** What the resource agent keeps on disk, so it is known while the database is stopped. undefined: unreadable. */
-export const readDatabaseRecords = (folder = FOLDER): Promise<CopyRecord[] | undefined> =>
+export const readDatabaseRecords = (folder = RECORDS_FOLDER): Promise<CopyRecord[] | undefined> =>
   Promise.all(engineSchema.options.map((engine) => readRecord(engine, folder))).then(
     (records) => records.flatMap((record) => record ?? []),
     () => undefined,

@@ -2,6 +2,8 @@ import { readdir, readFile } from "node:fs/promises";
 import { readParsedCib } from "@/agent/pacemaker/live";
 import { processSource, readPid } from "@/agent/process-watch/process-source";
 import { resourceNamed } from "@/agent/process-watch/watched-resources";
+import { DATABASE_AGENT } from "@/features/database-replication/protocol";
+import { databaseSource } from "@/features/drills/agent/database-source";
 import { problemError } from "@/protocol/phrase";
 
 export interface FoundProcess {
@@ -44,7 +46,8 @@ async function allProcesses(): Promise<FoundProcess[]> {
  */
 export async function processesOf(resource: string): Promise<FoundProcess[]> {
   const described = resourceNamed(await readParsedCib(), resource);
-  const source = described && (await processSource(described));
+  const source =
+    described && (await (described.type === DATABASE_AGENT ? databaseSource : processSource)(described));
   const main = source && (await readPid(source));
   const found = main ? treeOf(await allProcesses(), main) : [];
   if (found.length > 0) return found;

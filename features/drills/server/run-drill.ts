@@ -1,5 +1,5 @@
 import { poll } from "@/common/poll";
-import { type DrillPlan, worstOutage } from "@/features/drills/protocol";
+import { type DrillPlan, verdictOf, worstOutage } from "@/features/drills/protocol";
 import { LEDGER_SINCE } from "@/features/drills/protocol-faults";
 import { checkDrill } from "@/features/drills/server/check-drill";
 import type { PlannedFault } from "@/features/drills/server/drill-fault";
@@ -75,6 +75,12 @@ export async function runDrill(
       await ledgers.end(),
     ),
   );
+  const verdict = verdictOf({ state: "ended", plan: request.plan, measure });
+  if (verdict === "exceeded" || verdict === "not-back" || verdict === "untrusted" || verdict === "data-lost")
+    await run.check(phrase("step.drill-verdict"), {}, async () => ({
+      state: "warning",
+      finding: phrase(`drill.verdict-${verdict}`),
+    }));
   return { outageMs: worstOutage({ measure }) };
 }
 
