@@ -9,6 +9,9 @@ import type { FindTrouble, Situation, Trouble } from "@/server/attention/situati
 
 /** Share of the primary's free space above which its log is worth a warning. */
 const LARGE_LOG = 0.2;
+/** How psql and MariaDB's client report a broken network (110 and 113 are its errno). A new copy would not help. */
+const UNREACHABLE =
+  /No route to host|Network is unreachable|Connection timed out|timeout expired|Can't connect to .*\((101|110|113)\b/;
 
 export const databaseNotProtected: FindTrouble = (situation) =>
   situation.cluster.databases.flatMap((each) => {
@@ -75,7 +78,7 @@ function withoutStandby(each: ReplicatedDatabase, situation: Situation): Advice 
     : [];
   const standbys = copies.filter(({ node, record }) => node !== primary && record !== null);
   const waitsFor = copies.find(({ node }) => node === primary)?.report?.waitsFor ?? [];
-  const hasFailed = standbys.some(({ report }) => report?.error);
+  const hasFailed = standbys.some(({ report }) => report?.error && !UNREACHABLE.test(report.error));
   // A setting that could lose data is a cause of its own.
   const isWeakened = hazardsOf(copies).some(({ effect }) => effect !== "notice");
   const lacking = isWeakened ? [] : standbys.filter(({ canTakeOver }) => !canTakeOver);
