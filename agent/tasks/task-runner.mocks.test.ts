@@ -50,6 +50,7 @@ const freeTexts: Record<string, string> = {
   "folder.check excludes.*": "compared with the names of files",
   "folder.digest excludes.*": "compared with the names of files",
   "folder.list excludes.*": "compared with the names of files",
+  "snapshot.list-files search": "stdin, compared with the names of files",
   "folder.versions search": "compared with the names of files",
   "folder.connect settings.excludes.*": "a regular expression, behind the option that takes it",
   "use.measure groups.*.name": "returned with the result",

@@ -168,6 +168,9 @@ export const endpointRules: Readonly<Record<EndpointName, Rule>> = {
   readNewestSiteFiles: administrator,
   compareFolder: operator,
   listFolderVersions: operator,
+  // The contents of users' files. An administrator can already run any program on the nodes.
+  listSnapshotFiles: administrator,
+  downloadSnapshotFile: administrator,
   listFarms: viewer,
   checkFarm: administrator,
   listFailoverCosts: viewer,

@@ -26,11 +26,13 @@ export interface Request<N extends EndpointName> {
 /** One handler per endpoint of protocol/api.ts: does not compile while one is missing. */
 export type Handlers = { [N in EndpointName]: (request: Request<N>) => Promise<AnswerOf<N>> };
 
-/** The answer of endpoints marked `file`. Archives are bytes. */
+/** The answer of endpoints marked `file`. Archives are bytes, and a file from a node is a stream. */
 interface FileAnswer {
   name: string;
   type: string;
-  text: string | Uint8Array<ArrayBuffer>;
+  text: string | Uint8Array<ArrayBuffer> | ReadableStream<Uint8Array>;
+  /** Of a stream, so that a client notices a download that broke off. */
+  size?: number;
 }
 
 type AnyHandler = (request: {
@@ -86,6 +88,8 @@ export function createApiRoutes(
         else if (endpointRules[name] !== "anyone") throw new Error(`${name} is open in one table only`);
         if (!reads) asked.body = await readJson(context.req.raw);
         const body = endpoint.body.parse(asked.body);
+        // The audit names the file.
+        if ("file" in endpoint) asked.body = query;
         asked.isHandled = true;
         return handler({ params, query, body, by }).catch(notOfTheRequest);
       };
@@ -96,10 +100,11 @@ export function createApiRoutes(
       await audit.done(asked, answer);
       context.header("cache-control", "no-store");
       if ("file" in endpoint) {
-        const { name: file, type, text } = checkedAnswer<FileAnswer>(endpoint.answer, answer);
+        const { name: file, type, text, size } = checkedAnswer<FileAnswer>(endpoint.answer, answer);
         return context.body(text, 200, {
           "content-type": type,
-          "content-disposition": `attachment; filename="${file}"`,
+          "content-disposition": attachment(file),
+          ...(size !== undefined && { "content-length": `${size}` }),
         });
       }
       const said = checkedAnswer<unknown>(endpoint.answer, answer) as Record<string, unknown>;
@@ -113,6 +118,14 @@ export function createApiRoutes(
     return context.json(described);
   });
   return app;
+}
+
+/** RFC 6266: a name with other characters is also given encoded. */
+function attachment(name: string): string {
+  const plain = name.replace(/[^\w .-]/g, "_");
+  if (plain === name) return `attachment; filename="${name}"`;
+  const encoded = Buffer.from(name).toString("hex").replace(/../g, "%$&");
+  return `attachment; filename="${plain}"; filename*=UTF-8''${encoded}`;
 }
 
 /** The request has its form by now: what does not have its own is what was stored, and that is ours. */

@@ -33,6 +33,7 @@ export function openApiDocument(version: string) {
                   "application/json": {},
                   "text/plain": {},
                   "application/zip": {},
+                  "application/octet-stream": {},
                 },
               }
             : { description: "done", content: json(endpoint.answer) },

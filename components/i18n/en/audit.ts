@@ -57,6 +57,7 @@ export const audit = {
     "run/instance-lookup": "Read a server's cloud metadata",
     "run/update-check": "Check the nodes for updates",
     "run/support-bundle": "Download a support bundle",
+    "run/snapshot-file": "Download a file of a snapshot",
     "run/read": "Read from the nodes (recorded once an hour)",
     "run/approve-maintenance": "Approve the cloud provider's maintenance of a node",
     "schedule/drop": "Remove schedules of a user without the role",

@@ -54,6 +54,7 @@ export const audit: typeof en = {
     "run/instance-lookup": "读取服务器的云元数据",
     "run/update-check": "检查节点的更新",
     "run/support-bundle": "下载支持包",
+    "run/snapshot-file": "下载快照中的文件",
     "run/read": "从节点读取（每小时记录一次）",
     "run/approve-maintenance": "批准云厂商对节点的维护",
     "schedule/drop": "移除已无权限用户的计划任务",

@@ -1,4 +1,9 @@
 import { z } from "zod";
+import {
+  snapshotFileApi,
+  snapshotFileTasks,
+  snapshotNameSchema,
+} from "@/features/storage/snapshots/protocol-files";
 import { mountPointSchema } from "@/protocol/disk-paths";
 import type { FeatureProtocol } from "@/protocol/feature-protocol";
 import { cibIdSchema, idSchema, ipAddressSchema, nodeNameSchema, textSchema } from "@/protocol/names";
@@ -27,7 +32,6 @@ export const RSYNC_EXACT_TIMES = "--modify-window=-1";
 export const RESUMES_SINCE = 14;
 export const snapshotPackages = ["rsync", "openssh-client"] as const;
 
-const snapshotNameSchema = z.string().regex(/^[\w+][\w+.-]{0,126}$/, { error: "name.invalid" });
 const keep = z.number().int().min(0).max(KEEP_MAX);
 export const everyMinutesSchema = z.number().int().min(EVERY_MINUTES.min).max(EVERY_MINUTES.max);
 
@@ -284,7 +288,8 @@ export const causesOf = ({ problem }: LastRun): Phrase[] => (problem ? [asPhrase
 
 export const snapshotProtocol = {
   operations: snapshotOperations,
-  tasks: snapshotTasks,
+  api: snapshotFileApi,
+  tasks: { ...snapshotTasks, ...snapshotFileTasks },
   packages: snapshotPackages,
   report: snapshotReport,
   state: { snapshotDisks: z.array(snapshotDiskSchema).default([]) },

@@ -270,7 +270,9 @@ it("a LUN is not rolled back under its initiator, and keeps its serial number in
   await client.run(["systemctl", "restart", "iscsid"]);
   await client.run(["iscsiadm", "--mode=discovery", "--type=sendtargets", `--portal=${address}`, "--login"]);
   await expect(operate(rollBack)).rejects.toThrow(/logged in to Bare-Target: .*client/);
+  await screen.openTab("Connections");
   await screen.shows(`from ${client.addresses.public}`, "rollback-session");
+  await screen.openTab("Disks, Databases and Folders");
   await screen.press("Roll Back…", "Snapshots of Bare-Files");
   await screen.shows(/log out first/, "rollback-under-initiator");
   await screen.dialog.getByRole("button", { name: "Cancel" }).click();

@@ -1,4 +1,5 @@
 // Long test: its hosts boot a kernel of their own.
+import { readFile } from "node:fs/promises";
 import { describe, expect, it } from "vitest";
 import { setDiskScene } from "@/e2e/disk-scene";
 import type { StorageScreen } from "@/e2e/storage-screen";
@@ -76,6 +77,17 @@ describe.each([
     const old = (await owner.run(["find", `${placeOf(group)}/.snapshots`, "-name", "letter"])).trim();
     expect(await owner.run(["cat", old])).toBe("first");
     await expect(owner.run(["touch", old])).rejects.toThrow(/Read-only/);
+    await screen.press("Get Files…", `Snapshots of ${group}-Files`);
+    const [download] = await Promise.all([
+      screen.page.waitForEvent("download"),
+      screen.dialog.getByRole("link", { name: "letter" }).click(),
+    ]);
+    expect([download.suggestedFilename(), await readFile(await download.path(), "utf8")]).toEqual([
+      "letter",
+      "first",
+    ]);
+    await screen.shows("Click a file to download it", `snapshot-files-${group}`);
+    await screen.dialog.getByRole("button", { name: "Close" }).last().click();
 
     await act("Roll Back");
     expect(await owner.run(["cat", file])).toBe("first");

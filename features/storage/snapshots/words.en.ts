@@ -95,7 +95,21 @@ export const snapshots = {
   },
   mount: {
     action: "Mount",
-    text: "The files of this snapshot appear read-only on {node}, where root can copy them. The list then shows the folder.",
+    text: "The files of this snapshot appear read-only on {node}. You can then download them here, or copy them as root on the node.",
+  },
+  files: {
+    action: "Get Files",
+    folder: "Folder",
+    top: "Top folder",
+    search: "Search this folder",
+    name: "Name",
+    size: "Size",
+    changed: "Changed",
+    empty: "This folder is empty.",
+    noMatch: "No name in this folder matches.",
+    other: "Links and devices cannot be downloaded.",
+    hint: "Click a file to download it. Copy folders, and files above {max} MiB, as root on {node}.",
+    cut: "The first {shown, number} of {count, number} entries are shown. Search to find the others.",
   },
   unmount: {
     action: "Unmount",
@@ -161,6 +175,12 @@ export const snapshotPhrases = {
     "This server cannot take snapshots of {disk}. The disk must be online here, and on an LVM volume or created with btrfs.",
   "snapshot.unknown": "This disk has no snapshot {snapshot}. Nothing was changed.",
   "snapshot.full": "The snapshot {snapshot} is full and cannot be used.",
+  "snapshot.not-mounted": "The snapshot is not mounted, or its group has moved. Mount it, then retry.",
+  "snapshot-file.unknown": "The snapshot has no such file or folder. Links are not followed.",
+  "snapshot-file.too-large":
+    "The file is larger than {max} MiB. Copy it from the mounted snapshot as root on {node}.",
+  "snapshot.services-late":
+    "{disk} was rolled back and is mounted, but not all its services run yet. Do not roll back again. Check their log.",
   "snapshot.merging": "This disk is still being rolled back. Nothing was changed. Retry later.",
   "snapshot.no-room":
     "This needs {needed} MiB, but only {free} MiB are available for snapshots. Choose a smaller size, or delete snapshots.",
@@ -181,7 +201,7 @@ export const snapshotPhrases = {
     "{disk} mounts {device}, and that name disappears during a rollback. Nothing was changed. In its properties, change the device to the volume or the DRBD device, such as /dev/GROUP/VOLUME.",
   "snapshot.cannot-resume":
     "The agent on {node} cannot continue an interrupted rollback, which would leave the disk unusable. Nothing was changed. Update the agent first.",
-  "snapshot.agent-too-old": "The agent on {node} cannot enlarge snapshots. Update it first.",
+  "snapshot.agent-too-old": "The agent on {node} is too old for this. Update it first.",
   "snapshot.cannot-enlarge":
     "This snapshot needs no more space, or its volume group has none left. Nothing was changed.",
   "snapshot.mount-offline":

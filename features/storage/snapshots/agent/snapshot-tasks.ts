@@ -5,6 +5,7 @@ import type { Executor } from "@/agent/tasks/task-context";
 import { openLvmStore } from "@/features/storage/snapshots/agent/lvm-store";
 import { mountSnapshot, unmountSnapshot } from "@/features/storage/snapshots/agent/mount-snapshot";
 import { openStore, requireStore } from "@/features/storage/snapshots/agent/open-store";
+import { listFiles, readChunk } from "@/features/storage/snapshots/agent/read-files";
 import { expectJob } from "@/features/storage/snapshots/agent/read-rollback";
 import { publicKeyFor } from "@/features/storage/snapshots/agent/remote-shell";
 import { removeSnapshots } from "@/features/storage/snapshots/agent/remove-snapshots";
@@ -21,6 +22,7 @@ import {
   sizeForRollback,
 } from "@/features/storage/snapshots/model/room";
 import type { snapshotTasks } from "@/features/storage/snapshots/protocol";
+import type { snapshotFileTasks } from "@/features/storage/snapshots/protocol-files";
 import { problemError } from "@/protocol/phrase";
 
 /** udev removes such a link when a rollback replaces the superblock with its record. */
@@ -58,7 +60,27 @@ async function requireOffline(resource: string): Promise<void> {
     throw problemError({ code: "disk.is-used", params: { device: disk.device } });
 }
 
-export const snapshotExecutors: { [Type in keyof typeof snapshotTasks]: Executor<Type> } = {
+/** Asking LVM takes longer than reading a chunk. The reader itself checks that the snapshot is still mounted. */
+let lastMount: (Named & { mountPoint: string }) | undefined;
+
+async function requireMountPoint(named: Named): Promise<string> {
+  const { mountPoint } = (await findUsable(named)).snapshot;
+  if (!mountPoint) throw problemError({ code: "snapshot.not-mounted" });
+  lastMount = { ...named, mountPoint };
+  return mountPoint;
+}
+
+type TaskType = keyof typeof snapshotTasks | keyof typeof snapshotFileTasks;
+
+export const snapshotExecutors: { [Type in TaskType]: Executor<Type> } = {
+  "snapshot.list-files": async ({ path, search, ...named }) =>
+    listFiles(await requireMountPoint(named), path, search),
+  async "snapshot.read-file"({ path, offset, ...named }) {
+    const isSame =
+      offset > 0 && lastMount?.resource === named.resource && lastMount.snapshot === named.snapshot;
+    const mountPoint = (isSame && lastMount?.mountPoint) || (await requireMountPoint(named));
+    return readChunk(mountPoint, path, offset);
+  },
   async "snapshot.take"({ resource, purpose }) {
     const disk = await requireClusterDisk(resource);
     // First, because the reserve has room for only one of them.

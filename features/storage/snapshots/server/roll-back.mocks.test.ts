@@ -3,18 +3,21 @@ import { rollBack } from "@/features/storage/snapshots/server/roll-back";
 import { problemError } from "@/protocol/phrase";
 import { ALPHA, sampleDefinition } from "@/server/clusters/sample-reports";
 import { turnResources } from "@/server/operations/steps/turn-resources";
+import { waitOnline } from "@/server/operations/steps/wait-resources";
 
+vi.mock("@/server/operations/steps/wait-resources");
 vi.mock("@/server/operations/steps/turn-resources");
 vi.mock("@/server/operations/steps/find-disk", () => ({
   findDisk: async () => ({
     definition: sampleDefinition,
-    disk: { resource: "Files", device: "/dev/Data/data", meta: {} },
+    disk: { resource: "Files", group: "Data", device: "/dev/Data/data", meta: {} },
   }),
 }));
 
 /** Returns what happened, in order. */
 async function play({ isRefused = false, isHalfRestored = false, startFails = false }) {
   const events: string[] = [];
+  vi.mocked(waitOnline).mockResolvedValue();
   vi.mocked(turnResources).mockImplementation(async (_run, _parts, _cluster, _resources, to) => {
     events.push(to);
     if (to === "online" && startFails) throw new Error("a service does not start");
@@ -29,7 +32,12 @@ async function play({ isRefused = false, isHalfRestored = false, startFails = fa
     },
   };
   const stores = isHalfRestored ? [{ rollback: { snapshot: "s" }, snapshots: [] }] : [];
-  const state = { resources: {}, groups: {}, snapshotDisks: [{ resource: "Files", stores }] };
+  const resources = {
+    Database: { name: "Database", group: "Data", state: "online" },
+    Stopped: { name: "Stopped", group: "Data", state: "offline" },
+    Other: { name: "Other", group: "Web", state: "online" },
+  };
+  const state = { resources, groups: {}, snapshotDisks: [{ resource: "Files", stores }] };
   const { execute } = rollBack({} as never, () => {}, {
     requireAllowed() {
       if (isRefused) throw problemError({ code: "snapshot.not-on-owner" });
@@ -42,7 +50,7 @@ async function play({ isRefused = false, isHalfRestored = false, startFails = fa
   await execute(
     run as never,
     { clusterId: ALPHA, resource: "Files", node: "alpha", snapshot: "s" } as never,
-    { commandNode: async () => {}, stateOf: () => state } as never,
+    { commandNode: async () => {}, stateOf: () => state, definitions: { load: async () => ({}) } } as never,
   ).catch(() => events.push("error"));
   return events;
 }
@@ -57,4 +65,9 @@ it("another feature's records on the disk outlast a rollback, also if a service 
 it("another feature can refuse a rollback, but not the end of one that has begun", async () => {
   expect(await play({ isRefused: true })).toEqual(["save", "error"]);
   expect(await play({ isRefused: true, isHalfRestored: true })).toEqual(whole);
+});
+
+it("a rollback ends only when the services that ran on the disk run again", async () => {
+  await play({});
+  expect(vi.mocked(waitOnline).mock.lastCall?.[2]).toEqual(["Database"]);
 });

@@ -17,6 +17,7 @@ import { movePromoted } from "@/server/operations/executors/move-promoted";
 import { requireNode } from "@/server/operations/executors/node-operations";
 import { findDisk } from "@/server/operations/steps/find-disk";
 import { turnResources } from "@/server/operations/steps/turn-resources";
+import { waitOnline } from "@/server/operations/steps/wait-resources";
 
 type Request = RequestOf<"snapshot.roll-back">;
 
@@ -64,6 +65,9 @@ export const rollBack = (
     const on = requireNode(definition, node);
     const named = { resource, snapshot };
     const restoreRecords = await records.save(run, parts, clusterId, disk);
+    const running = Object.values(parts.stateOf(clusterId)?.resources ?? {})
+      .filter(({ name, group, state }) => group === disk.group && name !== resource && state === "online")
+      .map(({ name }) => name);
     const startsAgain = await run.once("stop", () =>
       checkAndStop(run, request, parts, requireNoClients, records),
     );
@@ -89,6 +93,14 @@ export const rollBack = (
       throw thrown;
     }
     await restoreRecords();
+    // A database recovers from the snapshot as from a crash, which can take long.
+    const stored = await parts.definitions.load(clusterId);
+    await waitOnline(run, on, running, { name: disk.group, stored, stateOf: parts.stateOf }).catch(
+      (thrown) => {
+        if (stateAfter(toProblem(thrown)) === "unknown") throw thrown;
+        throw problemError({ code: "snapshot.services-late", params: { disk: resource } });
+      },
+    );
   },
 });
 

@@ -65,6 +65,17 @@ export const snapshotCases = {
     "finish-rollback": "features/storage/snapshots/rollback.uml.test.ts › a rollback gives way",
     "enlarge-snapshot": "features/storage/snapshots/rollback.uml.test.ts › a snapshot that is too small",
   },
+  badInAddress: {
+    "query.snapshot": ["", "..", "--all", "a/b"],
+    "query.path": ["letter", "/..", "/a/../b", "/%2E%2E", "/a%2Fb", "/a%00", "//a", "/a b"],
+  },
+  goodInAddress: {
+    "query.resource": "Data-Files",
+    "query.node": "alpha",
+    "query.snapshot": "data-1",
+    "query.path": "/letter",
+  },
+  excusedEndpoints: { "they return users' files as they are": ["listSnapshotFiles", "downloadSnapshotFile"] },
   secondMonth: {
     "snapshot.delete": "advice",
     "snapshot.take": excuses.ownTests,

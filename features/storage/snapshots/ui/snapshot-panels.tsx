@@ -1,5 +1,6 @@
 "use client";
 import { useLocale, useTranslations } from "use-intl";
+import type { DataPanelProps } from "@/components/data-sets/data-kind";
 import { OperationForm } from "@/components/dialogs/operation-form";
 import { useInstant } from "@/components/i18n/use-instant";
 import { usePhrase } from "@/components/i18n/use-phrase";
@@ -16,8 +17,8 @@ import { SnapshotSettings } from "@/features/storage/snapshots/ui/snapshot-setti
 import { SnapshotTable } from "@/features/storage/snapshots/ui/snapshot-table";
 import type { ClusterState } from "@/protocol/console-state";
 
-/** On the Storage page: the snapshots of each cluster disk. */
-export function SnapshotPanels({ cluster }: { cluster: ClusterState }) {
+/** The snapshots of each cluster disk. */
+export function SnapshotPanels({ cluster, resources }: DataPanelProps) {
   const { id: clusterId, snapshotDisks } = cluster;
   const t = useTranslations("snapshots");
   const confirmed = (name: "take" | "export", resource: string) => (
@@ -36,36 +37,38 @@ export function SnapshotPanels({ cluster }: { cluster: ClusterState }) {
       {t(`${name}.action`)}
     </DialogButton>
   );
-  return snapshotDisks.map((disk) => (
-    <Panel key={disk.resource} title={t("title", { disk: disk.resource })}>
-      <RollbackState cluster={cluster} resource={disk.resource} />
-      {disk.silent.length > 0 ? (
-        <p className="text-ink-soft">{t("silent", { nodes: disk.silent.join(", ") })}</p>
-      ) : null}
-      {disk.stores.length === 0 ? (
-        <p className="text-ink-soft">{t("impossible")}</p>
-      ) : (
-        <>
-          <Facts disk={disk} />
-          <ResyncWarning stores={disk.stores} settings={disk.settings} />
-          <div className="flex flex-wrap gap-2">
-            {confirmed("take", disk.resource)}
-            <DialogButton kind="snapshot" element={<SnapshotSettings clusterId={clusterId} disk={disk} />}>
-              {t("settings.open")}
-            </DialogButton>
-            <DialogButton
-              kind="export-snapshot"
-              element={<ExportSettings clusterId={clusterId} disk={disk} />}
-            >
-              {t("export.open")}
-            </DialogButton>
-            {disk.export ? confirmed("export", disk.resource) : null}
-          </div>
-          <SnapshotTable clusterId={clusterId} disk={disk} />
-        </>
-      )}
-    </Panel>
-  ));
+  return snapshotDisks
+    .filter(({ resource }) => resources.includes(resource))
+    .map((disk) => (
+      <Panel key={disk.resource} title={t("title", { disk: disk.resource })}>
+        <RollbackState cluster={cluster} resource={disk.resource} />
+        {disk.silent.length > 0 ? (
+          <p className="text-ink-soft">{t("silent", { nodes: disk.silent.join(", ") })}</p>
+        ) : null}
+        {disk.stores.length === 0 ? (
+          <p className="text-ink-soft">{t("impossible")}</p>
+        ) : (
+          <>
+            <Facts disk={disk} />
+            <ResyncWarning stores={disk.stores} settings={disk.settings} />
+            <div className="flex flex-wrap gap-2">
+              {confirmed("take", disk.resource)}
+              <DialogButton kind="snapshot" element={<SnapshotSettings clusterId={clusterId} disk={disk} />}>
+                {t("settings.open")}
+              </DialogButton>
+              <DialogButton
+                kind="export-snapshot"
+                element={<ExportSettings clusterId={clusterId} disk={disk} />}
+              >
+                {t("export.open")}
+              </DialogButton>
+              {disk.export ? confirmed("export", disk.resource) : null}
+            </div>
+            <SnapshotTable clusterId={clusterId} disk={disk} />
+          </>
+        )}
+      </Panel>
+    ));
 }
 
 function RollbackState({ cluster, resource }: { cluster: ClusterState; resource: string }) {

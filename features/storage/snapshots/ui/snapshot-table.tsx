@@ -10,8 +10,9 @@ import { enlargedSize } from "@/features/storage/snapshots/model/room";
 import type { Snapshot, SnapshotDisk, StoreFacts } from "@/features/storage/snapshots/protocol";
 import { EnlargeSnapshot } from "@/features/storage/snapshots/ui/enlarge-snapshot";
 import { RollBack } from "@/features/storage/snapshots/ui/roll-back";
+import { SnapshotFiles } from "@/features/storage/snapshots/ui/snapshot-files";
 
-type Action = "mount" | "unmount" | "enlarge" | "rollBack" | "delete";
+type Action = "files" | "mount" | "unmount" | "enlarge" | "rollBack" | "delete";
 const columns = ["at", "node", "purpose", "used", "state"] as const;
 const helpTopics: Partial<Record<Action, string>> = { enlarge: "enlarge-snapshot", rollBack: "roll-back" };
 
@@ -21,7 +22,12 @@ function actionsOf(store: StoreFacts, snapshot: Snapshot): Action[] {
   const enlarge: Action[] = enlargedSize(store, snapshot) ? ["enlarge"] : [];
   if (state === "full" || purpose === "transfer") return [...enlarge, "delete"];
   if (isPinned(store, name)) return enlarge;
-  return [...enlarge, mountPoint ? "unmount" : "mount", "rollBack", "delete"];
+  return [
+    ...enlarge,
+    ...(mountPoint ? (["files", "unmount"] as const) : (["mount"] as const)),
+    "rollBack",
+    "delete",
+  ];
 }
 
 /** The snapshots of a disk on all nodes, the newest first. */
@@ -43,6 +49,8 @@ export function SnapshotTable({
     if (action === "enlarge") return <EnlargeSnapshot {...named} />;
     if (action === "rollBack") return <RollBack named={named} store={store} at={instant(at)} />;
     const values = { disk: resource, node, at: instant(at) };
+    const files = <SnapshotFiles named={named} title={t("one", values)} />;
+    if (action === "files") return files;
     const form = {
       title: t("one", values),
       action: t(`${action}.action`),
@@ -51,7 +59,17 @@ export function SnapshotTable({
     if (action === "delete")
       return <OperationForm {...form} danger draft={{ type: "snapshot.delete", ...named }} />;
     return (
-      <OperationForm {...form} draft={{ type: "snapshot.mount", ...named, mounted: action === "mount" }} />
+      <OperationForm
+        {...form}
+        draft={{ type: "snapshot.mount", ...named, mounted: action === "mount" }}
+        next={() =>
+          action === "mount" && (
+            <DialogButton kind="snapshot" element={files}>
+              {t("files.action")}
+            </DialogButton>
+          )
+        }
+      />
     );
   };
   if (rows.length === 0) return <p className="text-ink-soft">{t("none")}</p>;
