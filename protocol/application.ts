@@ -33,6 +33,7 @@ export const dataSetSchema = z.strictObject({
     .string()
     .describe("database, replicated-disk, shared-disk, folder, remote-site, promotable; more may follow"),
   resource: z.string().describe("the resource that manages it"),
+  mounts: z.array(z.string()).optional().describe("the resources that mount it"),
   places: z.enum(["nodes", "sites"]),
   isShared: z.literal(true).optional().describe("the nodes reach one store: their copies are the same data"),
   copies: z.array(dataCopySchema),
@@ -40,6 +41,11 @@ export const dataSetSchema = z.strictObject({
     .boolean()
     .optional()
     .describe("its application is known to run; missing: its kind does not report this"),
+  isProtected: z
+    .boolean()
+    .nullable()
+    .optional()
+    .describe("its replication works as promised; null: unknown; missing: only its copies tell"),
   needsChoice: z.boolean().describe("the cluster cannot decide by itself which copy to use"),
   canErase: z.boolean().describe("deleting the application can also erase this data"),
 });
@@ -65,6 +71,10 @@ export const applicationSchema = z.strictObject({
   rules: z.array(z.string()).describe("ids of the constraints that tie its groups together"),
   endpoints: z.array(endpointSchema),
   dataSets: z.array(dataSetSchema),
+  otherMounts: z
+    .array(z.string())
+    .optional()
+    .describe("resources that mount a device which is none of its data sets"),
 });
 export type Application = z.infer<typeof applicationSchema>;
 

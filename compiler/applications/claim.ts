@@ -11,6 +11,8 @@ export interface Claim {
   groups: string[];
   /** The resource that manages its data set. Missing: it has none. */
   data?: string;
+  /** The resources that mount its data set. */
+  mounts?: string[];
   product?: string;
   /** The port of its groups' addresses. */
   port?: number;

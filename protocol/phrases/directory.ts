@@ -1,7 +1,7 @@
 /** Problems of signing in with LDAP or Active Directory. */
 export const directory = {
   "directory.unavailable":
-    "The directory cannot be asked now, so the password was not checked. Local accounts still work. Owners see the cause under View ▸ People.",
+    "The directory cannot be asked now, so the password was not checked. Local accounts still work. Owners see the cause under View ▸ Settings ▸ People.",
   "directory.host-not-allowed": "UNDERSTUDY_DIRECTORY_HOSTS does not allow {host}.",
   "directory.no-such-host":
     "The console cannot resolve the name of {server}. Check the name and its DNS servers.",

@@ -37,7 +37,7 @@ export const problems = {
   "approval.asker-may-not":
     "{user} requested this but no longer has the right to do it: the account was disabled, the token was revoked, or the role was changed. Nothing was done. Refuse the request, or request it yourself.",
   "approval.nobody-else":
-    "This needs the approval of a second person with the same role, and no such person can sign in. Nothing was done. An owner can give someone the role under View ▸ People. In an emergency, root can use the cluster's own commands on a node.",
+    "This needs the approval of a second person with the same role, and no such person can sign in. Nothing was done. An owner can give someone the role under View ▸ Settings ▸ People. In an emergency, root can use the cluster's own commands on a node.",
   "approval.not-released":
     "Dangerous actions on this cluster need a second person's approval, and releasing the cluster would remove this protection. Nothing was changed. Switch off the approval first; a second person must approve that.",
   "approval.no-secrets":

@@ -66,6 +66,7 @@ export function dataSetOf(database: ReplicatedDatabase, present: readonly string
     resource: name,
     places: "nodes",
     copies: copies.map(describe),
+    isProtected: state === "unknown" || state === "offline" ? null : state === "protected",
     needsChoice: state === "no-primary",
     canErase: true,
   };

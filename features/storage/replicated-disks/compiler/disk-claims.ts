@@ -6,6 +6,13 @@ import { DRBD_AGENT } from "@/features/storage/replicated-disks/protocol";
 const mountsDrbd = ({ type, parameters }: ResourceObject) =>
   type === "ocf:heartbeat:Filesystem" && /^\/dev\/drbd/.test(parameters.device ?? "");
 
+/** A device such as /dev/drbd0 does not tell which disk it is, so it counts for each disk of its group. */
+const mountsOf = (drbd: string, resources: readonly ResourceObject[]): string[] =>
+  resources
+    .filter(mountsDrbd)
+    .filter(({ parameters: { device = "" } }) => (/\/by-res\/([^/]+)/.exec(device)?.[1] ?? drbd) === drbd)
+    .map(({ name }) => name);
+
 /** DRBD's clone, and the group that mounts the disk. Also of disks that other tools set up. */
 export const replicatedDiskClaims: FindClaims = (definition) =>
   groupsOf(definition).flatMap((clone) =>
@@ -25,6 +32,7 @@ export const replicatedDiskClaims: FindClaims = (definition) =>
           id: drbd,
           groups,
           data: name,
+          mounts: mountsOf(drbd, user?.group.resources ?? []),
           notedUnder,
           needsFencing: true,
           essentials: { ...essentials, ...mounted, disk: name },

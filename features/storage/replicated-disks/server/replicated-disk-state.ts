@@ -57,6 +57,7 @@ export const replicatedDisksPart: StatePart<ClusterState["replicatedDisks"]> = (
         copies: copies.map((copy) =>
           sources.includes(copy.place) ? { ...copy, isRollbackSource: true } : copy,
         ),
+        isProtected: disk.state === "unknown" ? null : disk.state === "protected",
         needsChoice: undecidedStates.includes(disk.state),
         canErase: places.some(({ setup }) => setup),
       };

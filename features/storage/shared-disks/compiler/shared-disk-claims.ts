@@ -19,13 +19,31 @@ function storeOf({ type, parameters }: ResourceObject): string | null {
   return type === "ocf:heartbeat:Filesystem" && isLun ? `disk ${id}` : null;
 }
 
+function mountsOf(store: ResourceObject, resources: readonly ResourceObject[]): string[] {
+  const volumeGroup = volumeGroupOf(store);
+  if (!volumeGroup) return [store.name];
+  // The device mapper doubles the hyphens of a name.
+  const folders = [`/dev/${volumeGroup}/`, `/dev/mapper/${volumeGroup.replaceAll("-", "--")}-`];
+  return resources
+    .filter(({ parameters: { device } }) => folders.some((folder) => device?.startsWith(folder)))
+    .map(({ name }) => name);
+}
+
 export const sharedDiskClaims: FindClaims = (definition) =>
   groupsOf(definition).flatMap(({ name: group, resources }) =>
     resources.flatMap((resource): Claim[] => {
       const id = storeOf(resource);
       if (!id) return [];
       return [
-        { kind: "shared-disk", id, groups: [group], data: resource.name, needsFencing: true, essentials: {} },
+        {
+          kind: "shared-disk",
+          id,
+          groups: [group],
+          data: resource.name,
+          mounts: mountsOf(resource, resources),
+          needsFencing: true,
+          essentials: {},
+        },
       ];
     }),
   );

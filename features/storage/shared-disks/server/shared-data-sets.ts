@@ -43,7 +43,11 @@ export const sharedDataSets = (
     const first = able.find(({ name }) => owners?.includes(name)) ?? able[0];
     // Otherwise it may be one server's own disk.
     const isShared = able.length > 1 || able.length === places.filter(({ live }) => live).length;
+    const reaching = disk?.nodes.filter(({ reaches }) => reaches).length ?? 0;
+    // A standby that only counts as current because its disk may appear later.
+    const isAssumed = owners !== undefined && able.length > 1 && reaching < 2;
     return {
+      ...(isAssumed && { isProtected: null }),
       kind: "shared-disk",
       resource,
       places: "nodes",
