@@ -1,9 +1,27 @@
-/** Texts of Configure Application. What a template says of itself is in its own file. */
+/** Texts of New Application. What a template says of itself is in its own file. */
 export const application = {
-  title: "Configure an application on {name}",
+  title: "New application on {name}",
   create: "Create",
   search: "Search applications",
   noneFound: "No application matches. Any systemd service and any script can be configured too.",
+  categories: {
+    web: "Web",
+    databases: "Databases",
+    files: "File servers",
+    network: "Network services",
+    machines: "Containers and virtual machines",
+    other: "Anything else",
+  },
+  protection: {
+    question: "How is its data protected?",
+    replication: "Replicate the database",
+    replicationHint:
+      "Each node keeps a running copy. It needs no extra disk, and the console copies existing data.",
+    disk: "Keep it on a cluster disk",
+    diskHint:
+      "A replicated or shared disk moves with the database. You copy existing data to that disk yourself.",
+    missing: "Choose how its data is protected.",
+  },
   name: "Name of its group",
   address: "Address for its clients",
   order: "Start order",
@@ -107,7 +125,6 @@ export const application = {
   copyData: "The disk must contain the data already. The wizard does not copy it from {directory}.",
   dataElsewhere:
     "By default it keeps its data in {directory}, which is not on this disk. Configure it to use {mountPoint} on every node. The wizard cannot check that.",
-  replicateHint: "Use this instead of the wizard to keep a copy of the database on each node.",
 };
 
 /** Sentences about what a node lacks. */

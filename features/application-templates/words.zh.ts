@@ -4,12 +4,28 @@ import type {
   applicationPhrases as enPhrases,
 } from "@/features/application-templates/words.en";
 
-/** Chinese texts of Configure Application. */
+/** Chinese texts of New Application. */
 const application: typeof en = {
-  title: "在 {name} 上配置应用程序",
+  title: "在 {name} 上新建应用程序",
   create: "创建",
   search: "搜索应用程序",
   noneFound: "没有匹配的应用程序。也可以配置任意 systemd 服务或脚本。",
+  categories: {
+    web: "Web",
+    databases: "数据库",
+    files: "文件服务器",
+    network: "网络服务",
+    machines: "容器和虚拟机",
+    other: "其他",
+  },
+  protection: {
+    question: "如何保护它的数据？",
+    replication: "复制数据库",
+    replicationHint: "每个节点都保留一份运行中的副本。无需额外磁盘，现有数据由控制台复制。",
+    disk: "存放在群集磁盘上",
+    diskHint: "复制磁盘或共享磁盘随数据库一起移动。现有数据需要您自行复制到该磁盘。",
+    missing: "请选择数据的保护方式。",
+  },
   name: "组的名称",
   address: "供客户端使用的地址",
   order: "启动顺序",
@@ -101,7 +117,6 @@ const application: typeof en = {
   copyData: "磁盘上必须已有数据。向导不会从 {directory} 复制数据。",
   dataElsewhere:
     "它默认将数据存放在 {directory}，该目录不在此磁盘上。请在每个节点上将其配置为使用 {mountPoint}。向导无法检查这一点。",
-  replicateHint: "如需在每个节点上保留一份数据库副本，请改用此功能。",
 };
 
 /** Sentences about what a node lacks. */

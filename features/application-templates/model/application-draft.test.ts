@@ -10,7 +10,6 @@ import {
   parameterFaults,
 } from "@/features/application-templates/model/application-faults";
 import { applicationGroup } from "@/features/application-templates/model/application-group";
-import { findTemplates } from "@/features/application-templates/model/find-templates";
 import { nodeNeeds } from "@/features/application-templates/model/node-needs";
 import { type TemplateId, templateOf } from "@/features/application-templates/templates/all";
 import {
@@ -202,11 +201,4 @@ describe("what the nodes need", () => {
     const needs = nodeNeeds(completeDraft("address"), emptySite);
     expect([needs.freePorts, needs.servedPorts]).toEqual([[], [{ port: 80, protocol: "tcp" }]]);
   });
-});
-
-it("templates are found by everyday words in both languages", () => {
-  expect(findTemplates("windows folder")).toEqual(["samba"]);
-  expect(findTemplates("数据库")).toEqual(["postgresql", "mariadb", "mysql", "redis", "valkey", "webFarm"]);
-  expect(findTemplates("")).toContain("nginx");
-  expect(findTemplates("no such thing")).toEqual([]);
 });

@@ -102,17 +102,21 @@ export interface ApplicationSite {
 /** The answers with defaults where nothing was entered. */
 export function draftOf(
   entered: Entered,
-  site: Pick<ApplicationSite, "inUse">,
+  site: Pick<ApplicationSite, "inUse"> & Partial<Pick<ApplicationSite, "disks">>,
   release: Release | undefined,
 ): ApplicationDraft {
   const template = templateOf(entered.template);
   const check = askedCheck(template);
+  // The name of a group that has a disk means that the application joins it.
+  const joins =
+    template.data && entered.data === null && site.disks?.some(({ group }) => group === entered.name);
   return {
     ...entered,
     parameters: entered.parameters ?? usualParameters(template, entered.name, site, release),
     port: entered.port ?? String(check?.port ?? ""),
     data: entered.data ?? (template.data && !template.data.isOptional ? "" : "nowhere"),
     directory: entered.directory ?? (template.data ?? template.farm)?.mountPoint ?? "",
+    ...(joins && { data: "group", diskGroup: entered.name }),
   };
 }
 

@@ -49,7 +49,8 @@ export function applicationFaults(draft: ApplicationDraft, site: ApplicationSite
   const groups = plannedGroups(plan);
   const members = groups.flatMap(({ resources }) => resources);
   const created = [...groups.filter(({ name }) => name !== plan.joins?.group), ...members];
-  const names = draft.name === "" ? [] : [draft.name, ...created.map(({ name }) => name)];
+  const own = draft.name === plan.joins?.group ? [] : [draft.name];
+  const names = draft.name === "" ? [] : [...own, ...created.map(({ name }) => name)];
   if (!objectNameSchema.safeParse(draft.name).success || names.some((name) => name.length > 63))
     faults.name = { what: "name" };
   else if (names.some((name) => site.names.includes(name))) faults.name = { what: "taken" };

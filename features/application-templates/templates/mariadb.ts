@@ -4,8 +4,8 @@ import type { Template } from "@/features/application-templates/templates/templa
 export const mariadb: Template = {
   name: { en: "MariaDB", zh: "MariaDB" },
   about: {
-    en: "A database that MySQL clients can use, on a disk that moves with it.",
-    zh: "兼容 MySQL 客户端的数据库，其磁盘随之移动。",
+    en: "A database that MySQL clients can use, replicated or on a cluster disk.",
+    zh: "兼容 MySQL 客户端的数据库，可复制或存放在群集磁盘上。",
   },
   advice: {
     en: "Debian's MariaDB accepts only local clients. On every node, set bind-address = 0.0.0.0.",

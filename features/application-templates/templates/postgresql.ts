@@ -46,8 +46,8 @@ const START_OPTIONS = `-c data_directory=$PGDATA -p \${OCF_RESKEY_pgport:-5432}`
 export const postgresql: Template = {
   name: { en: "PostgreSQL", zh: "PostgreSQL" },
   about: {
-    en: "A database on a disk that moves with it.",
-    zh: "PostgreSQL 数据库，其磁盘随之移动。",
+    en: "A database, replicated or on a cluster disk.",
+    zh: "PostgreSQL 数据库，可复制或存放在群集磁盘上。",
   },
   advice: {
     en: "Debian's PostgreSQL accepts only local clients. On every node, set listen_addresses = '*' and allow your clients in pg_hba.conf.",

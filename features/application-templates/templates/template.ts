@@ -56,7 +56,7 @@ export const AGENT_PACKAGE = "understudy-agent";
 /** systemd unit → Debian package that has it. */
 type Units = Readonly<Record<string, string>>;
 
-/** One application that *Configure Application* offers. */
+/** One application that *New Application* offers. */
 export interface Template {
   name: Texts;
   /** One sentence: what it is for. */

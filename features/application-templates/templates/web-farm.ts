@@ -3,14 +3,14 @@ import { type Template, webCheck } from "@/features/application-templates/templa
 
 export const webFarm: Template = {
   ...apache,
-  name: { en: "Web farm", zh: "Web 服务器场" },
+  name: { en: "Apache with shared data", zh: "共用数据的 Apache" },
   about: {
     en: "Apache on every node, over one database and one file server.",
     zh: "每个节点都运行 Apache，共用一个数据库和一个文件服务器。",
   },
   advice: {
-    en: "The address is on one working server at a time. To spread requests, use New Web Farm afterwards.",
-    zh: "该地址同一时间只位于一台正常的服务器上。如需分担请求，请随后使用“新建 Web 服务器场”。",
+    en: "The address is on one working server at a time. To spread requests, create a web farm afterwards.",
+    zh: "该地址同一时间只位于一台正常的服务器上。如需分担请求，请随后新建 Web 服务器场。",
   },
   farm: { mountPoint: "/var/www/html" },
   // Its pages wait while the file server fails over and lets clients reclaim their locks.

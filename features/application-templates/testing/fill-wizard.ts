@@ -18,7 +18,7 @@ async function fill(dialog: Locator, fields: Fields): Promise<void> {
   }
 }
 
-/** Opens Configure Application and answers up to its page Settings. */
+/** Opens New Application and answers up to its page Settings. */
 export async function fillWizard(
   { screen: { page, dialog } }: DiskScene,
   {
@@ -28,8 +28,10 @@ export async function fillWizard(
     settings,
   }: { template: TemplateId; name: string; addresses: Fields; settings: Fields },
 ): Promise<void> {
-  await chooseCommand(page, "File", /Configure Application/);
+  await chooseCommand(page, "File", /New Application/);
   await dialog.getByRole("radio", { name: templateOf(template).about.en }).check();
+  if (templateOf(template).data?.canReplicate)
+    await dialog.getByRole("radio", { name: "Keep it on a cluster disk" }).check();
   for (const fields of [{ "Name of its group": name }, addresses]) {
     await fill(dialog, fields);
     await dialog.getByRole("button", { name: "Next" }).click();

@@ -1,5 +1,6 @@
 "use client";
 import { useTranslations } from "use-intl";
+import type { useFreeAddress } from "@/components/forms/use-free-address";
 import { ProblemView } from "@/components/operation/problem-view";
 import { Field, Input, Select } from "@/components/ui/field";
 import { Spinner } from "@/components/ui/spinner";
@@ -8,7 +9,6 @@ import type { ApplicationFaults } from "@/features/application-templates/model/a
 import { type TemplateId, templateOf } from "@/features/application-templates/templates/all";
 import { clientNetworksOf } from "@/features/application-templates/ui/application-site";
 import { useFaultText } from "@/features/application-templates/ui/use-fault-text";
-import type { useFreeAddress } from "@/features/application-templates/ui/use-free-address";
 import type { ClusterState } from "@/protocol/console-state";
 import { toProblem } from "@/protocol/problem";
 

@@ -1,3 +1,4 @@
+import { PackagePlus } from "lucide-react";
 import { clusterReady } from "@/components/verbs/availability";
 import { inCluster, type Verb } from "@/components/verbs/verb";
 import { clusterDialog } from "@/components/verbs/verb-actions";
@@ -5,6 +6,7 @@ import { clusterDialog } from "@/components/verbs/verb-actions";
 export const applicationVerbs: readonly Verb[] = [
   {
     id: "new-application",
+    icon: PackagePlus,
     asks: "group.create",
     on: inCluster,
     section: "make",

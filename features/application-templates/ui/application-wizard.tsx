@@ -3,10 +3,12 @@ import { useState } from "react";
 import { useTranslations } from "use-intl";
 import { useCluster, useConsole } from "@/components/console/use-console";
 import { useRequestOperation } from "@/components/console/use-request-operation";
+import { useFreeAddress } from "@/components/forms/use-free-address";
 import { isMade } from "@/components/operation/is-made";
 import { OperationProgress } from "@/components/operation/operation-progress";
 import { Button } from "@/components/ui/button";
 import { closeDialog } from "@/components/verbs/dialog-request";
+import { useRunVerb } from "@/components/verbs/use-run-verb";
 import { WizardFrame, type WizardPage } from "@/components/wizard/wizard-frame";
 import {
   type ApplicationDraft,
@@ -25,12 +27,12 @@ import { ReviewPage } from "@/features/application-templates/ui/review-page";
 import { SettingsPage } from "@/features/application-templates/ui/settings-page";
 import { TemplatePage } from "@/features/application-templates/ui/template-page";
 import { useFaultText } from "@/features/application-templates/ui/use-fault-text";
-import { useFreeAddress } from "@/features/application-templates/ui/use-free-address";
+import { useGalleryChoice } from "@/features/application-templates/ui/use-gallery-choice";
 import { useNodeCheck } from "@/features/application-templates/ui/use-node-check";
 import { usePartParameters } from "@/features/application-templates/ui/use-part-parameters";
 import type { ClusterState } from "@/protocol/console-state";
 
-/** Configure Application: a whole group with its address and what runs there, from a few questions. */
+/** New Application: a whole group with its address and what runs there, from a few questions. */
 export function ApplicationWizard({ clusterId }: { clusterId: string }) {
   const cluster = useCluster(clusterId);
   return cluster ? <Wizard cluster={cluster} /> : null;
@@ -49,6 +51,14 @@ function Wizard({ cluster }: { cluster: ClusterState }) {
   const [node] = Object.values(cluster.nodes);
   const release = useConsole((state) => state.servers?.[node?.serverId ?? ""]?.report?.os) ?? undefined;
   const { request, reset, operation, problem, sending } = useRequestOperation();
+
+  const choice = useGalleryChoice(entered.template, (template) => enter(withTemplate(entered, template)));
+  const run = useRunVerb();
+  const goTo = (next: number) => {
+    if (!choice.otherDialog) return go(next);
+    const place = { kind: "cluster", clusterId: cluster.id } as const;
+    run({ do: "verb", id: choice.otherDialog, place, answers: { product: choice.entry } });
+  };
 
   const site = siteOf(cluster, entered.network);
   const draft = draftOf(entered, site, release);
@@ -87,13 +97,12 @@ function Wizard({ cluster }: { cluster: ClusterState }) {
   const pages: WizardPage[] = [
     page(
       "kind",
-      <TemplatePage
-        draft={draft}
-        faults={told}
-        onTemplate={(template) => enter(withTemplate(entered, template))}
-        onName={(name) => change({ name })}
-      />,
-      blockedBy("template", "name"),
+      <TemplatePage draft={draft} choice={choice} faults={told} onName={(name) => change({ name })} />,
+      choice.asksProtection && choice.protection === null
+        ? t("protection.missing")
+        : choice.otherDialog
+          ? null
+          : blockedBy("template", "name"),
     ),
     page(
       "address",
@@ -133,7 +142,7 @@ function Wizard({ cluster }: { cluster: ClusterState }) {
       title={t("title", { name: cluster.name })}
       pages={pages}
       at={at}
-      onGo={go}
+      onGo={goTo}
       finish={t("create")}
       onFinish={() => request({ ...requestFor(plan), clusterId: cluster.id })}
       closing={

@@ -39,7 +39,7 @@ interface Props {
   onChange: (change: Partial<ApplicationDraft>) => void;
 }
 
-/** The application's own questions, where its data is, and whether the nodes are ready for it. */
+/** Where the application's data is, its own questions, and whether the nodes are ready for it. */
 export function SettingsPage({ cluster, draft, site, faults, part, nodeCheck, onChange }: Props) {
   const t = useTranslations("application");
   const faultText = useFaultText();
@@ -54,6 +54,13 @@ export function SettingsPage({ cluster, draft, site, faults, part, nodeCheck, on
   return (
     <>
       {template.advice ? <p className="select-text">{textOf(template.advice)}</p> : null}
+      {template.data ? <DataFields draft={draft} site={site} faults={faults} onChange={onChange} /> : null}
+      {template.data && draft.data === "" ? (
+        <p className="flex flex-wrap items-center gap-2 text-ink-soft text-xs">
+          <VerbButton id="new-cluster-disk" on={{ kind: "cluster", clusterId: cluster.id }} />
+          {t("newDiskHint")}
+        </p>
+      ) : null}
       {first?.type === null ? (
         <ServiceField cluster={cluster} draft={draft} error={faultText(faults.service)} onChange={onChange} />
       ) : null}
@@ -84,13 +91,6 @@ export function SettingsPage({ cluster, draft, site, faults, part, nodeCheck, on
           <Input value={draft.hostName} onChange={(event) => onChange({ hostName: event.target.value })} />
         </Field>
       ) : null}
-      {template.data ? <DataFields draft={draft} site={site} faults={faults} onChange={onChange} /> : null}
-      {template.data && draft.data === "" ? (
-        <p className="flex flex-wrap items-center gap-2 text-ink-soft text-xs">
-          <VerbButton id="new-cluster-disk" on={{ kind: "cluster", clusterId: cluster.id }} />
-          {t("newDiskHint")}
-        </p>
-      ) : null}
       {canRunEverywhere(draft) ? (
         <div>
           <Checkbox
@@ -108,12 +108,6 @@ export function SettingsPage({ cluster, draft, site, faults, part, nodeCheck, on
         <FarmFields cluster={cluster} draft={draft} site={site} faults={faults} onChange={onChange} />
       ) : null}
       {mountPoint && template.data ? <DiskAdvice data={template.data} mountPoint={mountPoint} /> : null}
-      {template.data?.canReplicate && !mountPoint ? (
-        <p className="flex flex-wrap items-center gap-2 text-ink-soft text-xs">
-          <VerbButton id="new-database" on={{ kind: "cluster", clusterId: cluster.id }} />
-          {t("replicateHint")}
-        </p>
-      ) : null}
       <NodeCheck check={nodeCheck} />
       {isComplete && nodeCheck.state === "ready" ? (
         <AgentCheck

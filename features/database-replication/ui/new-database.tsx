@@ -1,26 +1,41 @@
 "use client";
 import { useState } from "react";
 import { useTranslations } from "use-intl";
+import { Queries } from "@/components/console/queries";
 import { useCluster, useConsole } from "@/components/console/use-console";
 import { OperationForm } from "@/components/dialogs/operation-form";
 import { TextField } from "@/components/forms/text-field";
 import { useNameError } from "@/components/forms/use-name-error";
+import { Button } from "@/components/ui/button";
 import { Choice } from "@/components/ui/choice";
 import { Checkbox } from "@/components/ui/field";
-import { VerbButton } from "@/components/verbs/verb-button";
+import { useRunVerb } from "@/components/verbs/use-run-verb";
 import { type Engine, engineNames, engineSchema, type Mode } from "@/features/database-replication/protocol";
 import { ModeChoice } from "@/features/database-replication/ui/database-fields";
-import { ipAddressSchema } from "@/protocol/names";
+import { useAddressError } from "@/features/database-replication/ui/use-address-error";
 
-export function NewDatabase({ clusterId }: { clusterId: string }) {
+interface Props {
+  clusterId: string;
+  /** The engine that was chosen in New Application. */
+  product?: string;
+}
+
+export const NewDatabase = (props: Props) => (
+  <Queries>
+    <Form {...props} />
+  </Queries>
+);
+
+function Form({ clusterId, product }: Props) {
   const t = useTranslations("databases.create");
   const cluster = useCluster(clusterId);
+  const run = useRunVerb();
   const nodes = Object.keys(cluster?.nodes ?? {});
   const networks = Object.values(cluster?.networks ?? {})
     .sort((a, b) => a.priority - b.priority)
     .map(({ name }) => name);
   const [name, setName] = useState("SQL");
-  const [engine, setEngine] = useState<Engine>("postgresql");
+  const [engine, setEngine] = useState<Engine>(engineSchema.safeParse(product).data ?? "postgresql");
   const [mode, setMode] = useState<Mode>("synchronous");
   const [source, setSource] = useState(nodes[0] ?? "");
   const [network, setNetwork] = useState(networks[0] ?? "");
@@ -39,15 +54,15 @@ export function NewDatabase({ clusterId }: { clusterId: string }) {
     return found ? t("instanceText", { ...found, port: String(found.port) }) : t("chooseInstance");
   };
   const nameError = useNameError()(name, Object.keys({ ...cluster?.groups, ...cluster?.resources }));
-  const errorOf = (text: string) =>
-    text === "" || ipAddressSchema.safeParse(text).success ? undefined : t("addressInvalid");
+  const addressError = useAddressError(cluster, address);
+  const readAddressError = useAddressError(cluster, readAddress);
   const isComplete =
     (instance || instances.length === 0) &&
     name &&
     address &&
     !nameError &&
-    !errorOf(address) &&
-    !errorOf(readAddress);
+    !addressError &&
+    !readAddressError;
   const answers = {
     name,
     engine,
@@ -63,7 +78,11 @@ export function NewDatabase({ clusterId }: { clusterId: string }) {
     <OperationForm
       title={t("title")}
       action={t("action")}
-      next={() => <VerbButton id="storage" on={{ kind: "cluster", clusterId }} />}
+      next={() => (
+        <Button onClick={() => run({ do: "go", place: { kind: "group", clusterId, name } })}>
+          {t("open", { name })}
+        </Button>
+      )}
       draft={isComplete ? { type: "database.create", clusterId, ...answers } : null}
     >
       <p>{t("text")}</p>
@@ -96,7 +115,7 @@ export function NewDatabase({ clusterId }: { clusterId: string }) {
           label={t("address")}
           field="address"
           value={address}
-          error={errorOf(address)}
+          error={addressError}
           onChange={(text) => setAddress(text.trim())}
           required
         />
@@ -104,7 +123,7 @@ export function NewDatabase({ clusterId }: { clusterId: string }) {
           label={t("readAddress")}
           field="readAddress"
           value={readAddress}
-          error={errorOf(readAddress)}
+          error={readAddressError}
           onChange={(text) => setReadAddress(text.trim())}
         />
       </div>

@@ -1,15 +1,13 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
 import { callApi } from "@/components/console/api-client";
-import type { ApplicationDraft } from "@/features/application-templates/model/application-draft";
-import type { ApplicationFault } from "@/features/application-templates/model/application-faults";
 import type { ClusterState } from "@/protocol/console-state";
 
-/** Whether the address is free, asked from every node on the network. */
+/** Whether the address is free, asked from every node on the network. Not while the address has a `fault`. */
 export function useFreeAddress(
   cluster: ClusterState | null,
-  { network, address }: Pick<ApplicationDraft, "network" | "address">,
-  fault: ApplicationFault | undefined,
+  { network, address }: { network: string; address: string },
+  fault: unknown,
 ) {
   const adapters = Object.fromEntries(
     Object.values(cluster?.interfaces ?? {})
