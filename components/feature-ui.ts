@@ -1,8 +1,10 @@
 import type { LucideIcon } from "lucide-react";
 import type { ComponentType } from "react";
 import type { FeaturePage } from "@/components/place/place";
+import type { StateOf } from "@/components/state/state-looks";
 import type { Verb } from "@/components/verbs/verb";
 import type { WizardHosting } from "@/components/wizard/wizard-hosting";
+import type { Application } from "@/protocol/application";
 import type { ClusterState } from "@/protocol/console-state";
 import type { HostReport } from "@/protocol/host-report";
 
@@ -11,8 +13,19 @@ export type FeaturePages = {
   [Kind in FeaturePage["kind"]]: () => Promise<ComponentType<Extract<FeaturePage, { kind: Kind }>>>;
 };
 
+export interface NamedApplication {
+  clusterId: string;
+  name: string;
+}
+
+export interface ApplicationProps {
+  cluster: ClusterState;
+  application: Application;
+}
+
 type OfCluster = ComponentType<{ cluster: ClusterState }>;
 type OfClusterId = ComponentType<{ clusterId: string }>;
+type OfApplication = ComponentType<ApplicationProps>;
 type Loaded<What> = Readonly<Record<string, () => Promise<What>>>;
 
 /**
@@ -29,10 +42,29 @@ export interface FeatureUi {
   dashboardHints?: Loaded<ComponentType>;
   /** Hints below the tokens of programs. */
   tokenHints?: Loaded<ComponentType>;
-  /** A line below the name of a cluster. */
+  /** A line below the picture of a cluster. */
   clusterLine?: OfCluster;
-  /** A panel below the groups on a cluster's page. */
-  clusterPanel?: OfClusterId;
+  /** A line in the box of a node in that picture. */
+  nodeLine?: ComponentType<{ serverId: string }>;
+  /** How an application that runs on several nodes stands on one of them; null: it is not this feature's. */
+  instanceState?: (
+    cluster: ClusterState,
+    application: Application,
+    node: string,
+  ) => StateOf["instance"] | null;
+  /** Cells in the list of applications, by the columns in features/pages.ts. */
+  applicationCells?: Loaded<ComponentType<NamedApplication>>;
+  /** Cards on the page of an application. */
+  applicationCards?: Loaded<OfApplication>;
+  /** A tab there. */
+  applicationTab?: {
+    id: string;
+    Label: ComponentType;
+    /** The page opens with it. */
+    isFirst: boolean;
+    concerns(application: Application): boolean;
+    load(): Promise<OfApplication>;
+  };
   /** A notice on a cluster's page. It replaces the attention items of its kind. */
   clusterNotice?: { kind: string; Notice: OfCluster };
   /** Notices above every page of a cluster. */

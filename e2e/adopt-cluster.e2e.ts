@@ -105,7 +105,7 @@ test("a cluster made by hand is adopted without a change on its nodes, and one e
     await dialog.getByRole("button", { name: "Close" }).last().click();
     expect(await promoted()).toBe(to);
     expect(await first.run(["cibadmin", "--query", "--scope", "constraints"])).toBe(constraints);
-    await expect(page.locator("[data-details=c_db]")).toContainText(to, { timeout: 15_000 });
+    await expect(page.locator("[data-details=c_db] header")).toContainText(`on ${to}`, { timeout: 15_000 });
   });
 
   await test.step("asked to, it tells what it does, and its history has Pacemaker's own times", async () => {

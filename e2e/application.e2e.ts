@@ -29,7 +29,7 @@ test("the wizard makes a whole application of a service and its address, and cli
   }
   await stand.lab.host("bravo").run(["systemctl", "enable", "till"]);
   await page.goto(`${stand.console.url}/clusters/${webCluster.id}`);
-  await chooseCommand(page, "File", /Configure Application/);
+  await chooseCommand(page, "File", /New Application/);
 
   const back = dialog.getByRole("button", { name: "Back" });
   const choose = async (template: RegExp) => dialog.getByRole("radio", { name: template }).check();
@@ -91,6 +91,8 @@ test("the wizard makes a whole application of a service and its address, and cli
     await back.click();
     await back.click();
     await choose(/^PostgreSQL/);
+    await expect(next).toBeDisabled();
+    await choose(/^Keep it on a cluster disk/);
     await toSettings();
     const version = dialog.getByLabel("PostgreSQL version");
     const data = dialog.getByLabel("Data directory");

@@ -75,7 +75,7 @@ test("a bad value in a dialog is refused at its field, and nothing is applied", 
 
   await test.step("New Group", async () => {
     await at("/groups");
-    await page.getByRole("toolbar").getByRole("button", { name: "New Group" }).click();
+    await chooseCommand(page, "File", "New Group…");
     const name = dialog.getByLabel("Name");
     await name.fill("Fine");
     await refuses(dialog.getByLabel("Description"), "Create", control, tooLong);

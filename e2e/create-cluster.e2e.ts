@@ -119,7 +119,7 @@ test("the wizard makes a cluster of two joined servers, and it is destroyed agai
     const clusterId = /clusters\/([0-9a-f-]+)/.exec(page.url())?.[1] ?? "";
     const ofAddress = { group: "Cluster", resources: ["Cluster-Address"] };
     await stand.client.operate({ type: "group.delete", clusterId, ...ofAddress });
-    const offer = page.getByRole("main").getByRole("button", { name: "Configure Application…" });
+    const offer = page.getByRole("main").getByRole("button", { name: "New Application…" });
     await expect(offer).toBeVisible();
     await seen(page, "no-groups");
     await offer.click();

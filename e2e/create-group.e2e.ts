@@ -13,9 +13,8 @@ test("a group with an address and a web server is made through the dialogs, take
 }) => {
   const address = groupAddress(stand.lab, 1);
   const dialog = page.getByRole("dialog");
-  const toolbar = page.getByRole("toolbar");
   await page.goto(`${stand.console.url}/clusters/${webCluster.id}/groups`);
-  await toolbar.getByRole("button", { name: "New Group" }).click();
+  await chooseCommand(page, "File", "New Group…");
   await dialog.getByLabel("Name").fill("Shop");
   await dialog.getByLabel("Description").fill('网店 "><script>alert(1)</script>');
   await expect(dialog.getByLabel("Maximum failovers")).toHaveValue("10");

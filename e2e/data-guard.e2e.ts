@@ -74,8 +74,7 @@ test("no ordinary command takes an application from its only current copy", asyn
       .poll(standings, { timeout: 30_000 })
       .toEqual({ [primary]: "newest", [first]: "behind", [second]: "behind" });
     expect((await cluster())?.survives).toBe(0);
-    await open("groups");
-    await page.locator("[data-row=Ledger]").click();
+    await open("groups/Ledger");
     await expect(page.locator(`[data-copy=${first}]`)).toContainText("behind");
     await seen(page, "application-facts");
   });

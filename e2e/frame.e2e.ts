@@ -152,9 +152,7 @@ test("tree, menus and search offer what concerns the object", async ({
 
   await test.step("the help leads from servers to an application, and explains the terms", async () => {
     await chooseCommand(page, "Help", "First Steps");
-    await expect(
-      page.getByRole("main").getByRole("button", { name: "Configure Application…" }),
-    ).toBeEnabled();
+    await expect(page.getByRole("main").getByRole("button", { name: "New Application…" })).toBeEnabled();
     await seen(page, "first-steps");
     await chooseCommand(page, "Help", "Word List");
     await expect(page.getByRole("row", { name: /^Drain/ })).toContainText("Pause ▸ Drain Roles");

@@ -102,7 +102,10 @@ test("after a crash the incident is shown phase by phase, the slider shows the c
     await expect(past).toContainText("As it was at");
     await expect(past.locator("[data-group=Web]")).toHaveAttribute("data-owner", owner);
     await expect(past.locator(`[data-node=${owner}]`)).toHaveAttribute("data-state", "up");
-    await expect(page.locator("[data-verb=new-group]").first()).toHaveAttribute("aria-disabled", "true");
+    await expect(page.locator("[data-verb=new-application]").first()).toHaveAttribute(
+      "aria-disabled",
+      "true",
+    );
     await past.locator("[data-group=Web]").click({ button: "right" });
     const move = page.locator("[role=menu] [data-verb=move-group]");
     await expect(move).toHaveAttribute("aria-disabled", "true");
@@ -121,7 +124,10 @@ test("after a crash the incident is shown phase by phase, the slider shows the c
     await expect(past).toBeVisible();
     await expect(slider).toHaveAttribute("aria-valuetext", /\d/);
     await page.getByRole("button", { name: "Back to now" }).click();
-    await expect(page.locator("[data-verb=new-group]").first()).toHaveAttribute("aria-disabled", "false");
+    await expect(page.locator("[data-verb=new-application]").first()).toHaveAttribute(
+      "aria-disabled",
+      "false",
+    );
   });
 
   await test.step("the timeline, by keyboard", async () => {

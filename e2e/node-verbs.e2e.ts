@@ -79,7 +79,7 @@ test("drain moves everything away and keeps it away, resume ends it; a group goe
   await operationSucceeds(dialog);
   await close();
   expect(await locate(stand, "alpha", "Web-Server")).toEqual([]);
-  await expect(page.locator("[data-details=Web]")).toContainText("Offline");
+  await expect(page.locator("[data-details=Web] [data-state=offline]")).toBeVisible();
   await toolbar.getByRole("button", { name: "Bring Online" }).click();
   await operationSucceeds(dialog);
   expect((await locate(stand, "alpha", "Web-Server")).length).toBe(1);

@@ -37,7 +37,7 @@ test("a second web server runs beside the first, which goes on, and cannot have 
   });
 
   await page.goto(`${stand.console.url}/clusters/${webCluster.id}`);
-  await chooseCommand(page, "File", /Configure Application/);
+  await chooseCommand(page, "File", /New Application/);
   await dialog.getByLabel("Name of its group").fill("Shop");
   await next.click();
 

@@ -12,7 +12,7 @@ const looks = [
 const dialogs: Record<string, Record<"en" | "zh", string> | null> = {
   "network-properties": null,
   "new-network": { en: "New Network", zh: "新建网络" },
-  application: { en: "Configure Application", zh: "配置应用程序" },
+  application: { en: "New Application", zh: "新建应用程序" },
   validation: { en: "Validate Configuration", zh: "验证配置" },
   "what-if": { en: "What If", zh: "假设" },
   quorum: { en: "Configure Quorum", zh: "配置仲裁" },

@@ -10,6 +10,9 @@ export interface StorageScreen {
   dialog: Locator;
   /** `panel`: the title of the panel that has the button. */
   press(button: string, panel?: string): Promise<void>;
+  /** Chooses a command of the button New. */
+  create(command: string): Promise<void>;
+  openTab(name: "Disks, Databases and Folders" | "Devices" | "Connections"): Promise<void>;
   /** Gives a reason if one is needed, presses the dialog's button, waits until the operation has succeeded, and closes the dialog. */
   commit(button: string): Promise<void>;
   /** Waits for a text, and takes a screenshot. */
@@ -17,10 +20,17 @@ export interface StorageScreen {
   close(): Promise<void>;
 }
 
+export async function createStorage(page: Page, command: string): Promise<void> {
+  await page.getByRole("main").getByRole("button", { name: "New", exact: true }).click();
+  await page.getByRole("menuitem", { name: command }).click();
+}
+
 export async function openStorageScreen(stand: Stand, clusterId: string): Promise<StorageScreen> {
   const browser = await chromium.launch(config.use?.launchOptions);
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, reducedMotion: "reduce" });
   page.setDefaultTimeout(45_000);
+  // As after a click on Show all details.
+  await page.addInitScript(() => localStorage.setItem("understudy storage details", "true"));
   await signIn(page, stand);
   await page.goto(`${stand.console.url}/clusters/${clusterId}/storage`);
   const dialog = page.getByRole("dialog");
@@ -34,6 +44,11 @@ export async function openStorageScreen(stand: Stand, clusterId: string): Promis
         .getByRole("button", { name, exact: true })
         .first()
         .click(),
+    create: (command) => createStorage(page, command),
+    async openTab(name) {
+      await page.getByRole("tab", { name }).click();
+      await page.getByRole("tab", { name, selected: true }).waitFor();
+    },
     async commit(name) {
       const reason = dialog.getByLabel(/^Why/);
       await dialog.getByRole("button", { name, exact: true }).waitFor();

@@ -1,5 +1,6 @@
 import { availabilityPage } from "@/features/availability/page";
 import { drillPage } from "@/features/drills/page";
+import { costColumns, costColumnWidths } from "@/features/failover-cost/list";
 import { farmPage } from "@/features/load-balancing/page";
 import { logPage } from "@/features/logs/page";
 import { performancePage } from "@/features/performance/page";
@@ -26,5 +27,8 @@ export const consolePages = ["notifications", "backups", "retention"] as const;
 /** Columns of their lists of objects (components/list/list-columns.ts). */
 export const featureLists = { storage: diskList } as const;
 
-/** Widths of the columns that only these lists have, px. */
-export const featureColumnWidths = diskColumnWidths;
+/** Columns that features add to the list of applications. */
+export const applicationColumns = costColumns;
+
+/** Widths of the features' columns, px. */
+export const featureColumnWidths = { ...diskColumnWidths, ...costColumnWidths };

@@ -28,12 +28,13 @@ import { snapshotUi } from "@/features/storage/snapshots/ui";
 import { folderUi } from "@/features/storage/synced-folders/ui";
 import { mergedParts } from "@/protocol/feature-list";
 
-/** What features add to the screens (components/feature-ui.ts). Menus keep this order. */
+/** What features add to the screens (components/feature-ui.ts). Menus, cards and tabs keep this order. */
 export const uiFeatures = [
   applicationUi,
   consolePairUi,
   timeUi,
   definitionFileUi,
+  failoverCostUi,
   drillUi,
   storageUi,
   replicatedDiskUi,
@@ -42,6 +43,7 @@ export const uiFeatures = [
   maintenanceWindowUi,
   availabilityUi,
   performanceUi,
+  farmUi,
   logUi,
   notificationUi,
   backupUi,
@@ -52,17 +54,12 @@ export const uiFeatures = [
   folderUi,
   planningUi,
   databaseUi,
-  farmUi,
   cloudUi,
-  failoverCostUi,
   metricUi,
   diskWitnessUi,
 ] as const;
 
-export const featurePages: FeaturePages = {
-  ...mergedParts(uiFeatures, "pages"),
-  storage: () => import("@/features/ui-storage").then((m) => m.StorageWithPanels),
-};
+export const featurePages: FeaturePages = mergedParts(uiFeatures, "pages");
 
 /** Commands that the last page of the New Cluster wizard offers. */
 export const nextSteps = ["new-cluster-disk", "new-application"] as const;

@@ -2,23 +2,13 @@
 import { useLocale, useTranslations } from "use-intl";
 import { useInstant } from "@/components/i18n/use-instant";
 import { usePhrase } from "@/components/i18n/use-phrase";
-import { Badge, type Tone } from "@/components/ui/badge";
+import { StateBadge } from "@/components/state/state-badge";
 import { sizeText } from "@/components/ui/size-text";
 import type { DataCopy, Standing } from "@/protocol/application";
 
-const tones: Record<Standing, Tone> = {
-  newest: "good",
-  current: "good",
-  behind: "warn",
-  copying: "busy",
-  absent: "idle",
-  unknown: "unknown",
-};
-
-export function StandingBadge({ standing }: { standing: Standing }) {
-  const t = useTranslations("applicationData.standing");
-  return <Badge tone={tones[standing]}>{t(standing)}</Badge>;
-}
+export const StandingBadge = ({ standing }: { standing: Standing }) => (
+  <StateBadge kind="copy" state={standing} />
+);
 
 /** When a copy was last written, whether it served last, and how the console knows. */
 export function CopyHistory({ copy }: { copy: DataCopy }) {

@@ -2,12 +2,10 @@
 import type { ReactNode } from "react";
 import { useTranslations } from "use-intl";
 import { CopyList } from "@/components/applications/copy-list";
-import type { Application, Endpoint } from "@/protocol/application";
+import { endpointText } from "@/components/applications/endpoint-text";
+import type { Application } from "@/protocol/application";
 
 type Fact = readonly [ReactNode, ReactNode];
-
-const endpointText = ({ address, port }: Endpoint): string =>
-  port === null ? address : `${address.includes(":") ? `[${address}]` : address}:${port}`;
 
 /** An application's groups, addresses and copies, for a list of facts. */
 export function useApplicationFacts(): (application: Application) => Fact[] {

@@ -16,7 +16,7 @@ export function AttentionAbout({ place }: { place: Extract<Place, { clusterId: s
   );
   if (rows.length === 0) return null;
   return (
-    <ul className="mb-3 flex flex-col divide-y divide-line rounded-md border border-line">
+    <ul className="flex flex-col divide-y divide-line rounded-md border border-line">
       {rows.map((row) => (
         <AttentionLine key={row.item.id} row={row} named={false} />
       ))}

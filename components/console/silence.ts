@@ -46,6 +46,14 @@ function unknownCluster(cluster: ClusterState): ClusterState {
       since: null,
       path: entry.path && { ...entry.path, state: "unknown", reason: null, since: null },
     })),
+    applications: all(cluster.applications, (application) => ({
+      ...application,
+      dataSets: application.dataSets.map((dataSet) => ({
+        ...dataSet,
+        isProtected: null,
+        copies: dataSet.copies.map((copy) => ({ ...copy, standing: "unknown" })),
+      })),
+    })),
     groups: all(cluster.groups, (group) => ({ ...group, state: "unknown", reason: null, since: null })),
     resources: all(cluster.resources, (resource) => ({
       ...resource,

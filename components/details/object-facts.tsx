@@ -1,7 +1,6 @@
 "use client";
 import type { ReactNode } from "react";
 import { useTranslations } from "use-intl";
-import { useApplicationFacts } from "@/components/applications/use-application-facts";
 import { Age } from "@/components/console/age";
 import { HeardAge } from "@/components/console/heard-age";
 import { useConsole } from "@/components/console/use-console";
@@ -12,12 +11,13 @@ import { usePhrase } from "@/components/i18n/use-phrase";
 import { LastFailover } from "@/components/list/last-failover";
 import { LinkMatrix } from "@/components/networks/link-matrix";
 import { PathState } from "@/components/networks/path-state";
-import type { Place } from "@/components/place/place";
+import { addressOf, type Place } from "@/components/place/place";
 import { WatchLine } from "@/components/properties/detection-fields";
 import { placeState } from "@/components/state/place-state";
 import { StateBadge } from "@/components/state/state-badge";
 import { nameOf } from "@/components/tree/tree-items";
 import { FactList } from "@/components/ui/fact-list";
+import { Link } from "@/components/ui/link";
 import { Readiness } from "@/components/why/readiness";
 import { uiFeatures } from "@/features/ui";
 import { applicationWith } from "@/protocol/application";
@@ -66,9 +66,18 @@ function useFactsByKind() {
   const matrix = useTranslations("networks.matrix");
   const fencing = useTranslations("fencing");
   const phrase = usePhrase();
-  const ofApplication = useApplicationFacts();
   const dash = (text: string | null | undefined) => text || "–";
 
+  const ofApplication = (clusterId: string, name: string): Fact => [
+    t("columns.application"),
+    <Link
+      key="application"
+      className="underline underline-offset-2"
+      href={addressOf({ kind: "group", clusterId, name })}
+    >
+      {name}
+    </Link>,
+  ];
   const ofGroup = (clusterId: string, group: ClusterState["groups"][string]): Fact[] => [
     [t("columns.owner"), dash(group.nodes.join(", "))],
     [t("preferredOwners"), dash(group.preferredOwners.join(", "))],
@@ -188,11 +197,8 @@ function useFactsByKind() {
     }
     const group = place.kind === "group" && cluster.groups[name];
     if (group) {
-      const application = applicationWith(cluster.applications, name);
-      return [
-        ...(application?.kinds.length ? ofApplication(application) : []),
-        ...ofGroup(place.clusterId, group),
-      ];
+      const application = applicationWith(cluster.applications, name)?.name ?? name;
+      return [ofApplication(cluster.id, application), ...ofGroup(cluster.id, group)];
     }
     const resource = place.kind === "resource" && cluster.resources[name];
     if (resource) return ofResource(cluster.id, resource);

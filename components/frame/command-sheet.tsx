@@ -20,8 +20,7 @@ export function CommandSheet({ targets, close }: { targets: readonly Place[]; cl
   if (!first) return null;
   const clusterId = "clusterId" in first ? first.clusterId : null;
   const cluster = clusterId ? state?.clusters[clusterId] : undefined;
-  const creating = first.kind === "cluster" && Boolean(cluster?.creation);
-  const own = objectMenu(first, creating);
+  const own = objectMenu(first, state);
   const all = (own.length > 0 ? own : barMenu("file")).flat();
   const line = (id: string) => {
     const found = offered.find(({ verb }) => verb.id === id);

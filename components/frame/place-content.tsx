@@ -4,17 +4,21 @@ import { type ComponentType, useEffect } from "react";
 import { useTranslations } from "use-intl";
 import { useConsole } from "@/components/console/use-console";
 import type { BuiltListId } from "@/components/list/list-columns";
+import { isBranch } from "@/components/place/branches";
 import { addressOf, type FeaturePage, type Place } from "@/components/place/place";
 import { usePlace, useSelection } from "@/components/place/use-place";
 import { Spinner } from "@/components/ui/spinner";
 import { featurePages } from "@/features/ui";
+import { applicationNamed } from "@/protocol/application-health";
 
 /** Each kind of page in a script of its own: whoever opens the dashboard does not wait for the lists. */
 const scripts = {
   dashboard: () => import("@/components/picture/dashboard"),
   cluster: () => import("@/components/picture/cluster-page"),
+  application: () => import("@/components/applications/page/application-page"),
+  branch: () => import("@/components/frame/branch-page"),
   list: () => import("@/components/list/list-page"),
-  listWithDetails: () => import("@/components/frame/list-with-details"),
+  listWithDetails: () => import("@/components/details/list-with-details"),
   operation: () => import("@/components/operation/operation-view"),
   history: () => import("@/components/history/history-page"),
   audit: () => import("@/components/audit/audit-page"),
@@ -29,6 +33,8 @@ const scripts = {
 };
 const Dashboard = dynamic(() => scripts.dashboard().then((m) => m.Dashboard));
 const ClusterPage = dynamic(() => scripts.cluster().then((m) => m.ClusterPage));
+const ApplicationPage = dynamic(() => scripts.application().then((m) => m.ApplicationPage));
+const BranchPage = dynamic(() => scripts.branch().then((m) => m.BranchPage));
 const ListPage = dynamic(() => scripts.list().then((m) => m.ListPage));
 const ListWithDetails = dynamic(() => scripts.listWithDetails().then((m) => m.ListWithDetails));
 const HistoryPage = dynamic(() => scripts.history().then((m) => m.HistoryPage));
@@ -47,7 +53,7 @@ const isOfFeature = (place: Place): place is FeaturePage => place.kind in featur
 
 const listIn: Partial<Record<Place["kind"], BuiltListId>> = {
   server: "servers",
-  // A group's page lists its resources.
+  // The page of an application's part lists its resources.
   group: "resources",
   resource: "resources",
   network: "networks",
@@ -60,10 +66,12 @@ const listIn: Partial<Record<Place["kind"], BuiltListId>> = {
 
 function pageOf(place: Place): keyof typeof scripts {
   if (place.kind in scripts) return place.kind as keyof typeof scripts;
+  if (isBranch(place)) return "branch";
+  if (place.kind === "group") return "application";
   return place.kind === "events" ? "list" : "listWithDetails";
 }
 
-/** The page of an address. An object's page is the list that holds it, a group's its resources; details are beneath. */
+/** The page of an address. Except for an application, an object's page is the list that holds it, with details beneath. */
 export function PlaceContent() {
   const t = useTranslations("frame");
   const common = useTranslations("common");
@@ -72,6 +80,10 @@ export function PlaceContent() {
   const known = useConsole(
     (state) => place && (!("clusterId" in place) || place.clusterId in state.clusters),
   );
+  const isApplication = useConsole((state) => {
+    const cluster = place?.kind === "group" && state.clusters[place.clusterId];
+    return cluster && applicationNamed(cluster, place.name) !== null;
+  });
   const told = useConsole(() => true);
   const page = place && pageOf(place);
   // Asked for while the first snapshot is under way, not after it.
@@ -88,6 +100,9 @@ export function PlaceContent() {
   if (place.kind === "dashboard") return <Dashboard />;
   if (place.kind === "audit") return <AuditPage />;
   if (place.kind === "cluster") return <ClusterPage clusterId={place.clusterId} />;
+  if (place.kind === "group" && isApplication)
+    return <ApplicationPage key={addressOf(place)} clusterId={place.clusterId} name={place.name} />;
+  if (isBranch(place)) return <BranchPage branch={place} />;
   if (place.kind === "people") return <PeoplePage />;
   if (place.kind === "api-description") return <ApiPage />;
   if (place.kind === "past-clusters") return <PastClustersPage />;

@@ -10,7 +10,7 @@ const shown: readonly VerbId[] = [
   "dashboard",
   "refresh",
   "new-cluster",
-  "new-group",
+  "new-application",
   "bring-online",
   "take-offline",
   "move-group",

@@ -1,6 +1,6 @@
 import type { ColumnId } from "@/components/list/object-row";
 import type { SortBy } from "@/components/list/sort-rows";
-import { featureColumnWidths, featureLists } from "@/features/pages";
+import { applicationColumns, featureColumnWidths, featureLists } from "@/features/pages";
 
 interface ListShape {
   /** Columns from left to right. The first names the object and is always shown. */
@@ -58,13 +58,26 @@ const builtLists = {
   },
 } as const satisfies Record<string, ListShape>;
 export type BuiltListId = keyof typeof builtLists;
-export type ListId = BuiltListId | keyof typeof featureLists;
 
-export const listShapes: Record<ListId, ListShape> = { ...builtLists, ...featureLists };
+const applicationList = {
+  columns: ["application", "state", "owner", "product", "protection", ...applicationColumns, "failover"],
+  card: ["application", "state", "owner", "protection"],
+} as const satisfies ListShape;
+
+export type ListId = BuiltListId | "applications" | keyof typeof featureLists;
+
+export const listShapes: Record<ListId, ListShape> = {
+  ...builtLists,
+  applications: applicationList,
+  ...featureLists,
+};
 
 /** How wide a column is until someone changes it, px. */
 export const columnWidths: Record<ColumnId, number> = {
   name: 190,
+  application: 130,
+  product: 160,
+  protection: 140,
   state: 150,
   owner: 110,
   failures: 110,

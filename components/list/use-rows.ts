@@ -9,6 +9,7 @@ import type { BuiltListId } from "@/components/list/list-columns";
 import { keptRows, type ObjectRow } from "@/components/list/object-row";
 import { useRowBuilder } from "@/components/list/use-row-builder";
 import type { Place } from "@/components/place/place";
+import { applicationNamed } from "@/protocol/application-health";
 import type { ConsoleState } from "@/protocol/console-state";
 import type { Operation } from "@/protocol/operation";
 
@@ -37,18 +38,26 @@ export function useRows(
   const build = useRowBuilder(list, clusterId);
   const rowsOf = useMemo(() => keptRows(build), [build]);
   const table = told ?? asked;
-  const group = about?.kind === "group" ? about.name : null;
+  // As a text, so that a patch does not rebuild the rows.
+  const groups = useConsole((state) => (about?.kind === "group" ? groupsAt(state, about).join("\n") : null));
   const rows = useMemo(() => {
     const entries: object[] = Object.values(table);
-    if (list === "resources" && group !== null) return rowsOf(entries.filter(isIn(group)));
+    if (list === "resources" && groups !== null) return rowsOf(entries.filter(isIn(groups.split("\n"))));
     if (list !== "operations") return rowsOf(entries);
     const all = [...entries, ...older.filter(({ id }) => !(id in table))];
     return rowsOf(clusterId ? all.filter(isOf(clusterId)) : all);
-  }, [rowsOf, table, list, clusterId, older, group]);
+  }, [rowsOf, table, list, clusterId, older, groups]);
   return { rows, ...loading };
 }
 
-const isIn = (group: string) => (entry: object) => "group" in entry && entry.group === group;
+/** A main group stands for all groups of its application. */
+function groupsAt(state: ConsoleState, { clusterId, name }: { clusterId: string; name: string }): string[] {
+  const cluster = state.clusters[clusterId];
+  return (cluster && applicationNamed(cluster, name)?.groups) ?? [name];
+}
+
+const isIn = (groups: readonly unknown[]) => (entry: object) =>
+  "group" in entry && groups.includes(entry.group);
 const isOf = (clusterId: string) => (entry: object) => "clusterId" in entry && entry.clusterId === clusterId;
 
 /** The part of the state that a list shows; null: it is not in the state. */
@@ -117,7 +126,7 @@ function eventSubject(state: ConsoleState, place: Place): { node?: string; resou
     case "resource":
       return { resource: [place.name] };
     case "group": {
-      const resource = cluster?.groups[place.name]?.resources ?? [];
+      const resource = groupsAt(state, place).flatMap((group) => cluster?.groups[group]?.resources ?? []);
       return resource.length > 0 ? { resource } : null;
     }
     case "fence-device":

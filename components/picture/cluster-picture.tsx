@@ -4,7 +4,9 @@ import { useEffect, useRef, useState } from "react";
 import { useTranslations } from "use-intl";
 import { useAge, useDuration } from "@/components/console/use-age";
 import { useHeard } from "@/components/console/use-console";
-import { dragProps, dropGroup } from "@/components/picture/object-drag";
+import { ApplicationChip } from "@/components/picture/application-chip";
+import { dropGroup } from "@/components/picture/object-drag";
+import { chipsOf } from "@/components/picture/picture-chips";
 import { type Box, layOut, lineTo } from "@/components/picture/picture-layout";
 import { addressOf } from "@/components/place/place";
 import { StateBadge } from "@/components/state/state-badge";
@@ -12,10 +14,17 @@ import { StateDot } from "@/components/state/state-dot";
 import { classNames } from "@/components/ui/class-names";
 import { Link } from "@/components/ui/link";
 import { verbContextMenu } from "@/components/verbs/context-menu-request";
+import { uiFeatures } from "@/features/ui";
 import type { ClusterState, NodeState } from "@/protocol/console-state";
+import { partsOf } from "@/protocol/feature-list";
+
+const instanceStates = partsOf(uiFeatures, "instanceState");
+const nodeLines = partsOf(uiFeatures, "nodeLine");
+/** Narrower boxes show a node's state as an icon, so that its name fits. */
+const WIDE_BOX = 190;
 
 /**
- * Servers, networks and where each group runs, drawn from reports only. `asAt`: of that moment of the past, not now. Its links are not fetched ahead: all of them
+ * Servers, networks and where each application runs, drawn from reports only. `asAt`: of that moment of the past, not now. Its links are not fetched ahead: all of them
  * lead to the page that is here already, and 500 groups would be 500 requests.
  */
 export function ClusterPicture({ cluster, asAt = null }: { cluster: ClusterState; asAt?: number | null }) {
@@ -38,13 +47,9 @@ export function ClusterPicture({ cluster, asAt = null }: { cluster: ClusterState
   }, []);
   const nodes = Object.values(cluster.nodes).sort((a, b) => a.name.localeCompare(b.name));
   const networks = Object.values(cluster.networks).sort((a, b) => a.priority - b.priority);
-  const groups = Object.values(cluster.groups).sort((a, b) => a.name.localeCompare(b.name));
-  // One chip for each node a group is on: a clone is on several.
-  const chips = groups.flatMap((group) =>
-    (group.nodes.length > 1 ? group.nodes : [group.owner]).map((owner) => ({ group, owner })),
-  );
-  const owners = chips.map(({ owner }) => {
-    const index = nodes.findIndex((node) => node.name === owner);
+  const chips = chipsOf(cluster, instanceStates);
+  const owners = chips.map((chip) => {
+    const index = nodes.findIndex(({ name }) => name === chip.node);
     return index < 0 ? null : index;
   });
   const picture = layOut(nodes.length, networks.length, owners, width);
@@ -122,35 +127,9 @@ export function ClusterPicture({ cluster, asAt = null }: { cluster: ClusterState
       {nodes.map((node, index) => (
         <NodeBox key={node.name} node={node} cluster={cluster} box={picture.nodes[index]} asAt={asAt} />
       ))}
-      {chips.map(({ group, owner }, index) => {
+      {chips.map((chip, index) => {
         const box = picture.chips[index];
-        const place = { kind: "group", clusterId: cluster.id, name: group.name } as const;
-        return box ? (
-          <Link
-            key={group.nodes.length > 1 ? `${group.name} ${owner}` : group.name}
-            {...verbContextMenu(() => [place])}
-            {...dragProps(place)}
-            href={addressOf(place)}
-            data-group={group.name}
-            data-owner={owner ?? ""}
-            className={classNames(
-              "travels absolute top-0 left-0 flex flex-col justify-center overflow-hidden rounded border border-line-strong bg-surface px-2 shadow-sm hover:border-accent",
-              group.state === "unknown" && "hatched",
-            )}
-            style={{ transform: `translate(${box.x}px, ${box.y}px)`, width: box.width, height: box.height }}
-          >
-            <span className="flex items-center gap-1.5">
-              <StateDot kind="group" state={group.state} />
-              <span className="truncate font-medium">{group.name}</span>
-              {owner && group.promotedOn.includes(owner) ? (
-                <span className="text-ink-soft text-xs">{t("promoted")}</span>
-              ) : null}
-            </span>
-            <span className="truncate font-mono text-[11px] text-ink-soft">
-              {group.addresses.join(" ") || (owner ? "" : t("noOwner"))}
-            </span>
-          </Link>
-        ) : null;
+        return box ? <ApplicationChip key={chip.key} clusterId={cluster.id} chip={chip} box={box} /> : null;
       })}
     </section>
   );
@@ -193,7 +172,11 @@ function NodeBox({
     >
       <span className="flex items-center justify-between gap-1">
         <strong className="truncate">{node.name}</strong>
-        <StateBadge kind="node" state={node.state} />
+        {box.width < WIDE_BOX ? (
+          <StateDot kind="node" state={node.state} />
+        ) : (
+          <StateBadge kind="node" state={node.state} />
+        )}
       </span>
       <span className="block truncate text-[11px] text-ink-soft">
         {fencing ? (
@@ -206,6 +189,9 @@ function NodeBox({
           t("notHeard")
         )}
       </span>
+      {asAt === null && !dark
+        ? nodeLines.map((Line) => <Line key={Line.name} serverId={node.serverId} />)
+        : null}
     </Link>
   );
 }

@@ -20,7 +20,7 @@ export interface PictureLayout {
 
 const GAP = 16;
 const CHIP = 40;
-const HEAD = 44;
+const HEAD = 62;
 const PER_ROW = 8;
 const RAIL = 26;
 const LABEL = 84;

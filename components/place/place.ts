@@ -4,20 +4,24 @@ import { clusterPages, consolePages } from "@/features/pages";
 export type Place =
   | { kind: "dashboard" | "servers" | "operations" | "past-clusters" | SinglePage }
   | { kind: "server" | "operation" | "past-cluster"; id: string }
-  | { kind: "cluster" | ClusterList; clusterId: string }
+  | { kind: "cluster" | ClusterList | ClusterBranch; clusterId: string }
   | { kind: ClusterObject; clusterId: string; name: string }
   | { kind: "history"; clusterId: string; about?: HistorySubject; incident?: number }
   | ClusterPage;
 
 export const helpPages = ["first-steps", "manual", "word-list", "api-description"] as const;
 /** Pages with nothing beneath them in their address. */
-const singlePages = ["audit", "people", ...consolePages, ...helpPages] as const;
+const singlePages = ["settings", "audit", "people", ...consolePages, ...helpPages] as const;
 type SinglePage = (typeof singlePages)[number];
+
+/** Lines of a cluster's tree that hold other pages. */
+export const clusterBranches = ["configuration", "monitoring"] as const;
+export type ClusterBranch = (typeof clusterBranches)[number];
 
 /** A feature's page in a cluster. */
 interface PageAddress {
-  /** The list that it follows in the tree; null: it is not in the tree. */
-  listedAfter: ClusterList | null;
+  /** The line of the tree that it is below; null: it is not in the tree. */
+  branch: "cluster" | ClusterBranch | null;
   /** What follows the page's name in its address. */
   write(details: object): string;
   /** The details from the parts of the path after the page's name; null: there is no such page. */
@@ -36,9 +40,9 @@ const pageAddresses: Record<ClusterPageKind, PageAddress> = clusterPages;
 export const clusterPageKinds = Object.keys(clusterPages) as ClusterPageKind[];
 const isClusterPage = (place: Place): place is ClusterPage => place.kind in clusterPages;
 
-/** The pages of features that follow a list in the tree. */
-export const pagesAfter = (list: ClusterList): ClusterPageKind[] =>
-  clusterPageKinds.filter((kind) => pageAddresses[kind].listedAfter === list);
+/** The pages of features below a line of the tree. */
+export const pagesBelow = (branch: PageAddress["branch"]): ClusterPageKind[] =>
+  clusterPageKinds.filter((kind) => pageAddresses[kind].branch === branch);
 
 /** What a history is of, if not of the whole cluster. */
 export interface HistorySubject {
@@ -75,7 +79,7 @@ const listOf = {
   "resource-type": "resource-types",
   "fence-device": "fence-devices",
 } as const;
-const segmentOf = (list: ClusterList) => (list === "operations-of" ? "operations" : list);
+const segmentOf = (list: ClusterList | ClusterBranch) => (list === "operations-of" ? "operations" : list);
 
 /** The address of a place. */
 export function addressOf(place: Place): string {
@@ -121,6 +125,8 @@ export function placeOf(path: string): Place | null {
     return second === undefined ? { kind: first } : { kind: "past-cluster", id: second };
   if (first !== "clusters" || second === undefined) return null;
   if (third === undefined) return { kind: "cluster", clusterId: second };
+  const branch = clusterBranches.find((each) => each === third);
+  if (branch) return fourth === undefined ? { kind: branch, clusterId: second } : null;
   const list = clusterLists.find((each) => segmentOf(each) === third);
   if (list === undefined) return null;
   if (fourth === undefined) return { kind: list, clusterId: second };

@@ -12,7 +12,7 @@ import { MetadataForm } from "@/components/forms/metadata-form";
 import { TextField } from "@/components/forms/text-field";
 import { useNameError } from "@/components/forms/use-name-error";
 import { NetworkOrder } from "@/components/networks/network-order";
-import type { ClusterList, Place } from "@/components/place/place";
+import type { ClusterBranch, ClusterList, Place } from "@/components/place/place";
 import { QuorumFacts } from "@/components/quorum/quorum-facts";
 import { ClusterSecurity } from "@/components/security/cluster-security";
 import { NameField } from "@/components/shape/name-field";
@@ -22,7 +22,7 @@ import type { AnswerOf } from "@/protocol/api";
 import { optionFault, optionsSetElsewhere } from "@/protocol/cluster-options";
 import type { Edit, ClusterProperties as Properties } from "@/protocol/edit";
 
-type ClusterPlace = Extract<Place, { kind: "cluster" | ClusterList }>;
+type ClusterPlace = Extract<Place, { kind: "cluster" | ClusterList | ClusterBranch }>;
 type Stored = AnswerOf<"getClusterProperties"> & { metadata: AgentMetadata };
 
 /** Description, order of networks and options of a cluster; the options' form is Pacemaker's own description of them. */

@@ -1,5 +1,6 @@
 import type { Place } from "@/components/place/place";
 import type { StateKind } from "@/components/state/state-looks";
+import { applicationNamed, applicationState } from "@/protocol/application-health";
 import type { ConsoleState } from "@/protocol/console-state";
 
 export interface PlaceState {
@@ -23,6 +24,8 @@ export function placeState(state: ConsoleState | null, place: Place): PlaceState
     const device = cluster.fencing.devices[place.name];
     return device ? { kind: "resource", state: device.state } : null;
   }
+  const application = place.kind === "group" && applicationNamed(cluster, place.name);
+  if (application) return { kind: "application", state: applicationState(cluster, application) };
   const tables = {
     group: cluster.groups,
     resource: cluster.resources,

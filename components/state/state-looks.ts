@@ -8,6 +8,8 @@ import {
   Clock,
   type LucideIcon,
   Pause,
+  ShieldAlert,
+  ShieldCheck,
   Split,
   Square,
   Unlink,
@@ -17,10 +19,16 @@ import {
   Zap,
 } from "lucide-react";
 import type { Tone } from "@/components/ui/badge";
+import type { Standing } from "@/protocol/application";
+import type { ApplicationState, Protection } from "@/protocol/application-health";
 
 export type StateOf = {
   node: "up" | "down" | "paused" | "draining" | "joining" | "fencing" | "maintenance" | "unknown";
   group: "online" | "partially-online" | "pending" | "offline" | "failed" | "unmanaged" | "unknown";
+  application: ApplicationState;
+  protection: Protection;
+  copy: Standing | "away";
+  instance: "serving" | "converging" | "draining" | "drained" | "out" | "unknown";
   resource:
     | "online"
     | "offline"
@@ -53,28 +61,42 @@ const split: Look = { icon: Split, tone: "warn" };
 const cut: Look = { icon: Unlink, tone: "bad" };
 const waiting: Look = { icon: UserCheck, tone: "warn" };
 const gone: Look = { icon: Unplug, tone: "idle" };
+const paused: Look = { icon: Pause, tone: "pause" };
+const exposed: Look = { icon: ShieldAlert, tone: "warn" };
+const group: Record<StateOf["group"], Look> = {
+  online: good,
+  "partially-online": partly,
+  pending: busy,
+  offline: off,
+  failed: bad,
+  unmanaged: { icon: Wrench, tone: "pause" },
+  unknown,
+};
 
 /** How each state looks: icon and colour; the word comes from the messages. Unknown looks unlike everything else. */
 export const looks: { [K in StateKind]: Record<StateOf[K], Look> } = {
   node: {
     up: good,
     down: bad,
-    paused: { icon: Pause, tone: "pause" },
-    draining: { icon: Pause, tone: "pause" },
+    paused: paused,
+    draining: paused,
     joining: busy,
     fencing: { icon: Zap, tone: "bad" },
     maintenance: { icon: Wrench, tone: "pause" },
     unknown,
   },
-  group: {
-    online: good,
-    "partially-online": partly,
-    pending: busy,
-    offline: off,
-    failed: bad,
-    unmanaged: { icon: Wrench, tone: "pause" },
+  group,
+  application: { ...group, "at-risk": exposed },
+  protection: {
+    protected: { icon: ShieldCheck, tone: "good" },
+    shared: good,
+    promotable: { icon: CircleDot, tone: "idle" },
+    copying: busy,
+    unprotected: exposed,
     unknown,
   },
+  copy: { newest: good, away: unknown, current: good, behind: exposed, copying: busy, absent: off, unknown },
+  instance: { serving: good, converging: busy, draining: paused, drained: paused, out: bad, unknown },
   resource: {
     online: good,
     offline: off,

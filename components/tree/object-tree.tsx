@@ -7,13 +7,14 @@ import {
 } from "@headless-tree/core";
 import { useTree } from "@headless-tree/react";
 import { defaultRangeExtractor, useVirtualizer } from "@tanstack/react-virtual";
-import { useLayoutEffect, useMemo, useRef, useState } from "react";
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
 import { useTranslations } from "use-intl";
 import { useConsole } from "@/components/console/use-console";
 import { addressOf, type Place } from "@/components/place/place";
 import { useGo, usePlace } from "@/components/place/use-place";
 import { placeState } from "@/components/state/place-state";
 import {
+  branchesAbove,
   filterTree,
   nameOf,
   TREE_ROOT,
@@ -52,6 +53,12 @@ export function ObjectTree() {
     [whole, filter, filtered],
   );
   const [open, setOpen] = useFolds(items, filtered);
+  const isListed = whole.has(here);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: only on arrival, so that the user can close the branch again
+  useEffect(() => {
+    const closed = branchesAbove(whole, here).filter((id) => !open.includes(id));
+    if (closed.length > 0) setOpen([...open, ...closed]);
+  }, [here, isListed]);
 
   const scope = useRef<HTMLElement>(null);
   const scroller = useRef<HTMLDivElement>(null);

@@ -1,6 +1,8 @@
 import { expect, test } from "vitest";
 import { exampleState } from "@/components/console/testing/example-state";
+import { iconOf } from "@/components/tree/place-icons";
 import {
+  branchesAbove,
   filterTree,
   foldsAfter,
   nameOf,
@@ -48,4 +50,36 @@ test("folds come back as they were left, whatever comes and goes", () => {
     closed: [`/clusters/${clusterId}/groups`],
   });
   expect(new Set(openLines(tree, folds))).toEqual(new Set(open));
+});
+
+test("a new cluster has at most 14 lines", () => {
+  const tree = treeReader()(exampleState);
+  const open = [TREE_ROOT, ...openLines(tree, { opened: [], closed: [] })];
+  expect(open.flatMap((id) => tree.get(id)?.children ?? []).length).toBeLessThanOrEqual(14);
+});
+
+test("every kind of line has an icon of its own", () => {
+  const places = [...treeReader()(exampleState).values()].flatMap(({ place }) => place ?? []);
+  const kinds = new Set(places.map(({ kind }) => kind.replace("operations-of", "operations")));
+  expect(new Set(places.map(iconOf)).size).toBe(kinds.size);
+});
+
+test("an application is one line, with its parts below it", () => {
+  const groups = { ...cluster?.groups, "Web-Copies": { ...cluster?.groups.Web, name: "Web-Copies" } };
+  const applications = { Web: { name: "Web", groups: ["Web", "Web-Copies"] } };
+  const tree = treeReader()(withCluster({ groups, applications }));
+  const list = `/clusters/${clusterId}/groups`;
+  expect(tree.get(list)?.children).toEqual([`${list}/Web`]);
+  expect(tree.get(`${list}/Web`)?.children).toEqual([`${list}/Web-Copies`]);
+});
+
+test("the branches above a page are those that hide it", () => {
+  const tree = treeReader()(exampleState);
+  const home = `/clusters/${clusterId}`;
+  expect(branchesAbove(tree, "/backups")).toEqual(["/settings"]);
+  expect(branchesAbove(tree, `${home}/networks/public`)).toEqual([
+    `${home}/configuration`,
+    `${home}/networks`,
+  ]);
+  expect(branchesAbove(tree, `${home}/groups/Web`)).toEqual([]);
 });

@@ -1,6 +1,8 @@
 import type { lists } from "@/components/i18n/en/lists";
 import { labelsOf, MANY_CLUSTERS } from "@/components/picture/cluster-search";
-import { addressOf, type ClusterList, type Place, pagesAfter } from "@/components/place/place";
+import { type Branch, isBranch, pagesOf } from "@/components/place/branches";
+import { addressOf, type Place, pagesBelow } from "@/components/place/place";
+import { allApplications } from "@/protocol/application-health";
 import { type ConsoleState, serverName } from "@/protocol/console-state";
 
 /** One line of the tree; ids are addresses, so that a line stays itself while the state changes. */
@@ -19,7 +21,7 @@ const byName = (a: { name: string }, b: { name: string }) => names.compare(a.nam
 export type Tree = ReadonlyMap<string, TreeItem>;
 
 /**
- * Reads the classic tree out of the state: clusters with groups, resources, configuration and nodes; then servers.
+ * Reads the classic tree out of the state: clusters with applications, resources, configuration and nodes; then servers.
  * It is the same tree until an object comes or goes, so that 10,000 groups are not sorted at every patch.
  */
 export function treeReader(): (state: ConsoleState) => Tree {
@@ -44,6 +46,9 @@ function shapeOf(state: ConsoleState): string[] {
     "/",
     ...Object.keys(cluster.groups),
     "/",
+    ...Object.values(cluster.applications).flatMap(({ groups }) =>
+      groups.length > 1 ? [...groups, "/"] : [],
+    ),
     ...Object.keys(cluster.fencing.devices),
   ]);
 }
@@ -57,13 +62,23 @@ function treeOf(state: ConsoleState): Tree {
     items.set(id, { place, children, ...more });
     return id;
   };
+  const addBranch = (branch: Branch, objects: Partial<Record<Place["kind"], string[]>> = {}) =>
+    add(
+      branch,
+      pagesOf(branch).map((page) => add(page, objects[page.kind])),
+    );
   const tops = [add({ kind: "dashboard" })];
   const areMany = Object.keys(state.clusters).length > MANY_CLUSTERS;
   for (const cluster of Object.values(state.clusters).sort(byName)) {
     const clusterId = cluster.id;
-    const groups = Object.values(cluster.groups)
+    const groups = allApplications(cluster)
       .sort(byName)
-      .map(({ name }) => add({ kind: "group", clusterId, name }));
+      .map(({ name, groups: [, ...parts] }) =>
+        add(
+          { kind: "group", clusterId, name },
+          parts.map((part) => add({ kind: "group", clusterId, name: part })),
+        ),
+      );
     const networks = Object.values(cluster.networks)
       .sort((a, b) => a.priority - b.priority)
       .map(({ name }) => add({ kind: "network", clusterId, name }));
@@ -73,22 +88,17 @@ function treeOf(state: ConsoleState): Tree {
     const devices = Object.values(cluster.fencing.devices)
       .sort(byName)
       .map(({ name }) => add({ kind: "fence-device", clusterId, name }));
-    const listed = (kind: ClusterList, children: string[] = []) => [
-      add({ kind, clusterId }, children),
-      ...pagesAfter(kind).map((page) => add({ kind: page, clusterId })),
-    ];
+    const objects = { networks, "fence-devices": devices };
     tops.push(
       add(
         { kind: "cluster", clusterId },
         [
-          ...listed("groups", groups),
-          ...listed("resources"),
-          ...listed("resource-types"),
-          ...listed("networks", networks),
-          ...listed("interfaces"),
-          ...listed("nodes", nodes),
-          ...listed("fence-devices", devices),
-          ...listed("events"),
+          add({ kind: "groups", clusterId }, groups),
+          add({ kind: "resources", clusterId }),
+          ...pagesBelow("cluster").map((kind) => add({ kind, clusterId })),
+          addBranch({ kind: "configuration", clusterId }, objects),
+          add({ kind: "nodes", clusterId }, nodes),
+          addBranch({ kind: "monitoring", clusterId }),
         ],
         { isFolded: areMany, labels: labelsOf(cluster.description) },
       ),
@@ -100,7 +110,7 @@ function treeOf(state: ConsoleState): Tree {
     0,
     add({ kind: "servers" }),
     add({ kind: "operations" }),
-    add({ kind: "audit" }),
+    addBranch({ kind: "settings" }),
   );
   items.set(TREE_ROOT, { place: null, children: tops });
   return items;
@@ -158,6 +168,17 @@ export function foldsAfter(tree: Tree, folds: Folds, open: readonly string[]): F
     opened: [...folds.opened.filter(gone), ...changed(true)],
     closed: [...folds.closed.filter(gone), ...changed(false)],
   };
+}
+
+/** The branch, and the list in it, that must be open to show a line. Other folds are left as the user made them. */
+export function branchesAbove(tree: Tree, line: string): string[] {
+  for (const [id, { place, children }] of tree) {
+    if (!place || !isBranch(place)) continue;
+    if (children.includes(line)) return [id];
+    const list = children.find((child) => tree.get(child)?.children.includes(line));
+    if (list) return [id, list];
+  }
+  return [];
 }
 
 /** What a place is called. `title` gives the words of lists. */

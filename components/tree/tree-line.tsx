@@ -1,44 +1,18 @@
 "use client";
 import type { ItemInstance } from "@headless-tree/core";
-import {
-  Boxes,
-  ChevronDown,
-  ChevronRight,
-  Cog,
-  Diamond,
-  LayoutDashboard,
-  List,
-  type LucideIcon,
-  Network,
-  PlugZap,
-  ScrollText,
-  Server,
-} from "lucide-react";
+import { ChevronDown, ChevronRight } from "lucide-react";
 import type { MouseEvent } from "react";
 import { dragProps, dropGroup, dropResource } from "@/components/picture/object-drag";
 import type { Place } from "@/components/place/place";
 import type { PlaceState } from "@/components/state/place-state";
 import { StateDot } from "@/components/state/state-dot";
+import { iconOf } from "@/components/tree/place-icons";
 import type { TreeItem } from "@/components/tree/tree-items";
 import { classNames } from "@/components/ui/class-names";
-import { uiFeatures } from "@/features/ui";
-import { mergedParts } from "@/protocol/feature-list";
 
 export const LINE_HEIGHT = 24;
 /** For touch screens. */
 export const TOUCH_LINE_HEIGHT = 44;
-
-const icons: Partial<Record<Place["kind"], LucideIcon>> = {
-  dashboard: LayoutDashboard,
-  cluster: Boxes,
-  group: Diamond,
-  network: Network,
-  node: Server,
-  "fence-device": PlugZap,
-  "resource-types": Cog,
-  audit: ScrollText,
-  ...mergedParts(uiFeatures, "pageIcons"),
-};
 
 /** One line of the tree, at its height among all lines. A click selects it; the arrow or a double click folds it. */
 export function TreeLine({
@@ -59,7 +33,7 @@ export function TreeLine({
   top: number;
   height: number;
 }) {
-  const Icon = icons[place.kind] ?? List;
+  const Icon = iconOf(place);
   const Arrow = item.isExpanded() ? ChevronDown : ChevronRight;
   const fold = () => (item.isExpanded() ? item.collapse() : item.expand());
   const clicked = ({ target, detail }: MouseEvent) => {

@@ -4,9 +4,8 @@ import { useRef, useState } from "react";
 import { useTranslations } from "use-intl";
 import { Button } from "@/components/ui/button";
 
-/** A line to copy, selectable as a whole, with its button. Where the clipboard is closed to us (plain http) it is selected instead. */
-export function CopyText({ text }: { text: string }) {
-  const t = useTranslations("common");
+/** Where the clipboard is closed to us (plain http), the text in `code` is selected and copied from there. */
+function useCopy(text: string) {
   const [copied, setCopied] = useState(false);
   const code = useRef<HTMLElement>(null);
   const copy = async () => {
@@ -18,15 +17,45 @@ export function CopyText({ text }: { text: string }) {
       setCopied(document.execCommand("copy"));
     }
   };
+  return { code, copy, copied, Icon: copied ? Check : Copy };
+}
+
+/** A line to copy, selectable as a whole, with its button. */
+export function CopyText({ text }: { text: string }) {
+  const t = useTranslations("common");
+  const { code, copy, copied, Icon } = useCopy(text);
   return (
     <div className="flex items-start gap-2 rounded border border-line bg-raised p-2">
       <code ref={code} className="min-w-0 flex-1 select-all break-all font-mono text-xs">
         {text}
       </code>
       <Button onClick={copy}>
-        {copied ? <Check size={14} aria-hidden /> : <Copy size={14} aria-hidden />}
+        <Icon size={14} aria-hidden />
         {copied ? t("copied") : t("copy")}
       </Button>
     </div>
+  );
+}
+
+/** The same for a short value within a line. */
+export function CopyValue({ text }: { text: string }) {
+  const t = useTranslations("common");
+  const { code, copy, copied, Icon } = useCopy(text);
+  const label = `${copied ? t("copied") : t("copy")} ${text}`;
+  return (
+    <span className="inline-flex items-center gap-1">
+      <code ref={code} className="select-all break-all font-mono">
+        {text}
+      </code>
+      <button
+        type="button"
+        onClick={copy}
+        aria-label={label}
+        title={label}
+        className="rounded p-1.5 hover:bg-hover"
+      >
+        <Icon size={14} aria-hidden />
+      </button>
+    </span>
   );
 }

@@ -1,8 +1,15 @@
 "use client";
 import { Tabs as Base } from "@base-ui/react/tabs";
 import { type ReactNode, useState } from "react";
+import { classNames } from "@/components/ui/class-names";
 
-export type TabPage = { id: string; label: ReactNode; content: ReactNode };
+export interface TabPage {
+  id: string;
+  label: ReactNode;
+  content: ReactNode;
+  /** The content has its own margins. */
+  isFlush?: boolean;
+}
 
 /** Pages behind tabs. Uncontrolled unless `value` and `onChange` are given. */
 export function TabPane({
@@ -37,7 +44,11 @@ export function TabPane({
         ))}
       </Base.List>
       {pages.map((page) => (
-        <Base.Panel key={page.id} value={page.id} className="min-h-0 flex-1 overflow-auto p-3">
+        <Base.Panel
+          key={page.id}
+          value={page.id}
+          className={classNames("min-h-0 flex-1 overflow-auto", !page.isFlush && "p-3")}
+        >
           {/* The previous panel stays for some frames. Without its content, Tab cannot reach its fields. */}
           {page.id === shown ? page.content : null}
         </Base.Panel>

@@ -1,4 +1,4 @@
-import { FolderPlus, Play, SquarePlus } from "lucide-react";
+import { Play, SquarePlus } from "lucide-react";
 import { adoptClusterDialog } from "@/components/adopt/adopt-cluster-dialog";
 import { foundClusters } from "@/components/adopt/found-clusters";
 import { changeable, clusterReady, freeServers } from "@/components/verbs/availability";
@@ -55,7 +55,6 @@ export const creationVerbs: readonly Verb[] = [
   },
   {
     id: "new-group",
-    icon: FolderPlus,
     asks: "group.create",
     on: inCluster,
     section: "make",

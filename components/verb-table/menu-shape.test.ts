@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { exampleState } from "@/components/console/testing/example-state";
 import type { Place } from "@/components/place/place";
 import {
   barMenu,
@@ -10,6 +11,10 @@ import {
 import { verbTable } from "@/components/verb-table/verbs";
 import type { BarMenu, MenuName } from "@/components/verbs/menu-names";
 
+const [clusterId = "", cluster] = Object.entries(exampleState.clusters)[0] ?? [];
+const stateWith = (change: object) =>
+  ({ ...exampleState, clusters: { [clusterId]: { ...cluster, ...change } } }) as typeof exampleState;
+const unfinished = stateWith({ creation: { operationId: "o" } });
 const named = { clusterId: "c", name: "x" };
 const objects: Place[] = [
   { kind: "cluster", clusterId: "c" },
@@ -19,6 +24,7 @@ const objects: Place[] = [
   { kind: "server", id: "s" },
   { kind: "planning", clusterId: "c" },
   { kind: "storage", clusterId: "c" },
+  { kind: "farms", clusterId: "c" },
 ];
 const bars: BarMenu[] = ["file", "view", "drill", "help"];
 const verbsOf = (line: MenuLine) => (typeof line === "string" ? [line] : line.verbs);
@@ -35,7 +41,7 @@ test("no menu and no submenu is longer than what people read", () => {
 });
 
 const menuOf = (name: MenuName): MenuShape => {
-  if (name === "unfinished-cluster") return objectMenu({ kind: "cluster", clusterId: "c" }, true);
+  if (name === "unfinished-cluster") return objectMenu({ kind: "cluster", clusterId }, unfinished);
   const bar = bars.find((each) => each === name);
   return bar ? barMenu(bar) : objectMenu({ kind: name, ...named } as Place);
 };
@@ -59,7 +65,7 @@ test.each(placed)("$id is where its feature places it in the menu $menu", ({ id,
 
 test("every command stands in some menu, and in none twice", () => {
   const shapes = [
-    objectMenu({ kind: "cluster", clusterId: "c" }, true),
+    objectMenu({ kind: "cluster", clusterId }, unfinished),
     ...objects.map((place) => objectMenu(place)),
     ...bars.map(barMenu),
   ];
@@ -77,6 +83,18 @@ test("a group's menu holds what concerns the group", () => {
 });
 
 test("a cluster whose creation did not end offers to resume or undo it", () => {
-  const [first] = objectMenu({ kind: "cluster", clusterId: "c" }, true);
+  const [first] = objectMenu({ kind: "cluster", clusterId }, unfinished);
   expect(first).toEqual(["resume-creation", "undo-creation"]);
+});
+
+test("only a database has the commands of databases", () => {
+  const web = { kind: "group", clusterId, name: "Web" } as const;
+  expect(all(objectMenu(web, exampleState)).join()).not.toMatch(/database|standby|disk|folder/);
+  const databases = [{ name: "Web-Database", groups: ["Web"] }];
+  expect(all(objectMenu(web, stateWith({ databases })))).toContain("switch-database");
+});
+
+test("a cluster's menu has nothing that concerns its storage, or only opens a page", () => {
+  const own = all(objectMenu({ kind: "cluster", clusterId }, exampleState));
+  expect(own.join()).not.toMatch(/disk|iscsi|folder|database|drill|events|availability|site/);
 });

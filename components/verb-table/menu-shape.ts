@@ -1,9 +1,9 @@
 import type { Place } from "@/components/place/place";
-import { clusterPageKinds } from "@/components/place/place";
 import { verbTable } from "@/components/verb-table/verbs";
 import type { BarMenu, MenuName, SubmenuId } from "@/components/verbs/menu-names";
 import { applies, inCluster, type MenuSpot, type Verb, type VerbId } from "@/components/verbs/verb";
-import { clusterPages } from "@/features/pages";
+import { targetOf } from "@/components/verbs/verb-target";
+import type { ConsoleState } from "@/protocol/console-state";
 
 /** Lines in a menu at most, so that people read them all. The rest is in submenus. */
 export const MOST_LINES = 12;
@@ -14,25 +14,39 @@ export type MenuLine = VerbId | { submenu: SubmenuId; verbs: readonly VerbId[] }
 export type MenuShape = readonly (readonly MenuLine[])[];
 
 const submenu = (id: SubmenuId, ...verbs: VerbId[]) => ({ submenu: id, verbs });
-const settings = submenu(
-  "settings",
-  ...(["configure-quorum", "detection-timing", "switch-fencing"] as const),
-  ...(["approval", "replace-key", "update-agents"] as const),
-);
 const maintenance = ["begin-maintenance", "end-maintenance"] as const;
 
-/** The menu of an object, by its kind. A verb for this kind that is not named here goes into the submenu of its section. */
+/**
+ * The menu of an object, by its kind. A verb for this kind that is not named here goes into the submenu of its section. The
+ * cluster's menu has only those that are named, because almost every verb can act on a cluster.
+ */
 const objectMenus: Partial<Record<Place["kind"], MenuShape>> = {
   cluster: [
-    [submenu("new", "new-application", "new-group", "new-resource")],
+    [
+      submenu(
+        "new",
+        "new-application",
+        "new-group",
+        "new-resource",
+        "add-node",
+        "new-network",
+        "new-fence-device",
+      ),
+    ],
     ["start-cluster", "stop-cluster", ...maintenance],
     [
       "validate",
-      settings,
-
-      submenu("drill"),
-      submenu("show"),
-      submenu("more", "clean-all"),
+      submenu(
+        "settings",
+        "configure-quorum",
+        "detection-timing",
+        "switch-fencing",
+        "approval",
+        "replace-key",
+      ),
+      submenu("updates", "update-agents"),
+      submenu("definition", "revisions", "what-if", "configuration"),
+      submenu("more", "clean-all", "rename", "release-cluster", "destroy-cluster"),
     ],
     ["properties"],
   ],
@@ -66,9 +80,8 @@ const objectMenus: Partial<Record<Place["kind"], MenuShape>> = {
   "resource-types": [["new-resource"]],
 };
 /** Little else can be done with a cluster whose creation did not end. */
-const ofCreation: readonly VerbId[] = ["resume-creation", "undo-creation"];
 const unfinishedCluster: MenuShape = [
-  ofCreation,
+  ["resume-creation", "undo-creation"],
   [submenu("more", "destroy-cluster", "events", "history", "validate")],
   ["properties"],
 ];
@@ -82,9 +95,9 @@ const barMenus = {
     [submenu("more")],
   ],
   view: [
-    ["dashboard", "operations", "approvals", "audit", "people"],
+    ["dashboard", "operations", "approvals"],
     ["events", "history", "why"],
-    [submenu("planning"), submenu("more")],
+    [submenu("planning"), submenu("settings", "people", "audit", "past-clusters"), submenu("more")],
     ["palette"],
   ],
   drill: [[submenu("more")]],
@@ -100,37 +113,36 @@ const sectionOf: Record<BarMenu, Verb["section"]> = {
 /** Submenus for the verbs of a section: the first of them that the menu has. */
 const homes: Record<Verb["section"], readonly SubmenuId[]> = {
   make: ["new", "more"],
-  state: ["settings", "more"],
+  state: ["more"],
   look: ["show", "more"],
-  drill: ["drill", "more"],
+  drill: ["more"],
   end: ["more"],
   help: ["more"],
 };
 
-export const barMenu = (menu: BarMenu): MenuShape =>
-  filled(
-    withPlaced(menu, barMenus[menu]),
-    verbTable.filter(
-      ({ section, menus }) => section === sectionOf[menu] && (menu === "file" || !menus?.file),
-    ),
-  );
-
-/** The cluster's menu is full, so a page can keep the commands of its own menu out of it. */
-const pagesWithOwnCommands = clusterPageKinds.filter((kind) => "keepsCommands" in clusterPages[kind]);
+/** File has only the verbs that are named for it. The others that create something are on the page of what they create. */
+export function barMenu(menu: BarMenu): MenuShape {
+  const unnamed = verbTable.filter(({ section, menus }) => section === sectionOf[menu] && !menus?.file);
+  return filled(withPlaced(menu, barMenus[menu]), menu === "file" ? [] : unnamed);
+}
 
 /** The verbs that act on an object. Those that act on its whole cluster are in the cluster's own menu. */
-export function objectMenu(place: Place, creating = false): MenuShape {
-  if (creating) return withPlaced("unfinished-cluster", unfinishedCluster);
+export function objectMenu(place: Place, state: ConsoleState | null = null): MenuShape {
+  const target = state && targetOf(state, true, place);
+  if (place.kind === "cluster" && target?.cluster?.creation)
+    return withPlaced("unfinished-cluster", unfinishedCluster);
   const own = verbTable.filter(
-    (verb) => verb.on !== "any" && applies(verb, place) && !ofCreation.includes(verb.id),
+    (verb) => verb.on !== "any" && applies(verb, place) && (!target || (verb.concerns?.(target) ?? true)),
   );
   const shape = withPlaced(place.kind, objectMenus[place.kind] ?? otherObjects);
-  const meant =
-    place.kind === "cluster"
-      ? own.filter(({ menus }) => !pagesWithOwnCommands.some((page) => menus?.[page]))
-      : own.filter(({ on }) => on !== inCluster);
-  return filled(onlyOf(shape, own), meant);
+  return filled(onlyOf(shape, own), place.kind === "cluster" ? [] : own.filter(({ on }) => on !== inCluster));
 }
+
+/** The verbs in one submenu of an object. */
+export const submenuOf = (place: Place, id: SubmenuId): readonly VerbId[] =>
+  objectMenu(place)
+    .flat()
+    .flatMap((line) => (typeof line !== "string" && line.submenu === id ? line.verbs : []));
 
 /** The menu with the verbs that features place in it. */
 const withPlaced = (menu: MenuName, shape: MenuShape): MenuShape =>

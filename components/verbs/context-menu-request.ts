@@ -18,6 +18,12 @@ function show(next: ContextMenuRequest | null): void {
 }
 export const closeContextMenu = (): void => show(null);
 
+/** The same menu for a button. */
+export function openMenuBelow(button: Element, places: readonly Place[]): void {
+  const { left, bottom } = button.getBoundingClientRect();
+  show({ places, x: left, y: bottom });
+}
+
 function subscribe(listener: () => void): () => void {
   listeners.add(listener);
   return () => listeners.delete(listener);

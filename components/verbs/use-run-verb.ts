@@ -27,7 +27,8 @@ export function useRunVerb(): (action: VerbAction) => void {
         case "verb": {
           const { shown } = consoleStore.get();
           const verb = verbs.find(({ id }) => id === action.id);
-          const next = shown && verb?.run(targetOf(shown, true, action.place));
+          const next =
+            shown && verb?.run({ ...targetOf(shown, true, action.place), answers: action.answers });
           if (next) run(next);
           break;
         }

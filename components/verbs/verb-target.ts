@@ -12,6 +12,8 @@ export interface Target {
   /** Who would do it; null: it is not asked. */
   you: You | null;
   cluster: ClusterState | null;
+  /** What the dialog that leads to this verb has asked already. */
+  answers?: Readonly<Record<string, string>>;
 }
 
 export function targetOf(

@@ -1,7 +1,7 @@
 import type { LucideIcon } from "lucide-react";
 import type { RequestDraft } from "@/components/console/request-operation";
 import type { verbs as texts } from "@/components/i18n/en/verbs";
-import { clusterPageKinds, type Place } from "@/components/place/place";
+import { clusterBranches, clusterPageKinds, type Place } from "@/components/place/place";
 import type { DialogRequest } from "@/components/verbs/dialog-request";
 import type { MenuName, SubmenuId } from "@/components/verbs/menu-names";
 import { type Asked, roleReason } from "@/components/verbs/role-reason";
@@ -27,7 +27,7 @@ export type VerbAction =
   | { do: "request"; draft: RequestDraft }
   | { do: "dialog"; dialog: DialogRequest }
   /** Runs another verb on `place`. For dialogs, which cannot import the verbs that open them. */
-  | { do: "verb"; id: VerbId; place: Place | null }
+  | { do: "verb"; id: VerbId; place: Place | null; answers?: Target["answers"] }
   | { do: "resync" }
   | { do: "palette" };
 
@@ -44,6 +44,8 @@ export type Verb = VerbName & {
   on: "any" | readonly Place["kind"][];
   /** Why it cannot act now; null: it can. Asked only for a place of a kind in `on`. */
   unavailable: (target: Target) => Why | null;
+  /** Whether the object's menu has it at all: a database's commands concern only databases. Missing: it does. */
+  concerns?: (target: Target) => boolean;
   run: (target: Target) => VerbAction | null;
   shortcut?: string;
   /** It can be asked for several objects at once: one operation for each. */
@@ -67,6 +69,7 @@ export const inCluster = [
   "nodes",
   "events",
   "history",
+  ...clusterBranches,
   ...clusterPageKinds,
   "operations-of",
   "group",

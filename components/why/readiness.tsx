@@ -27,7 +27,7 @@ export function Readiness({ clusterId, group }: { clusterId: string; group: Grou
   if (maintained)
     return (
       <span data-readiness="no" className="inline-flex items-center gap-1 text-bad">
-        <CircleX size={14} aria-hidden /> {t(`inMaintenance.${maintained}`)}
+        <CircleX size={14} className="shrink-0" aria-hidden /> {t(`inMaintenance.${maintained}`)}
       </span>
     );
   return (
@@ -63,14 +63,14 @@ function Asked({ clusterId, group, owner }: { clusterId: string; group: Group; o
   if (next === undefined || dataGap)
     return (
       <span data-readiness="no" className="inline-flex items-center gap-1 text-bad">
-        <CircleX size={14} aria-hidden />{" "}
+        <CircleX size={14} className="shrink-0" aria-hidden />{" "}
         {dataGap ? text(dataGap) : t("notTaken", { owner, resources: (data.stopped ?? []).join(", ") })}
       </span>
     );
   return (
     <span data-readiness="yes" className="flex flex-col">
       <span className="inline-flex items-center gap-1 text-good">
-        <CircleCheck size={14} aria-hidden /> {t("taken", { node: next, owner })}
+        <CircleCheck size={14} className="shrink-0" aria-hidden /> {t("taken", { node: next, owner })}
       </span>
       <span className="text-ink-soft" data-failures-left={data.successors.length}>
         {t(data.stopped === null ? "outlivesAtLeast" : "outlives", {

@@ -22,7 +22,11 @@ test("a service is measured as its clients see it", async ({ signedIn: page, sta
 
   await test.step("measuring needs no set-up", async () => {
     await page.goto(home);
-    await page.getByRole("treeitem", { name: "Availability" }).click();
+    await page.getByRole("treeitem", { name: "Monitoring" }).click();
+    await page
+      .getByRole("main")
+      .getByRole("link", { name: /^Availability/ })
+      .click();
     await expect(card.getByText("Answers now")).toBeVisible();
     await expect(card.locator("[data-percent]")).toHaveText("100 %");
   });

@@ -2,6 +2,8 @@
 export const availability = {
   verbs: { availability: "Availability" },
   title: "Availability of {name}",
+  measuredFor: "Measured for only {time} of them.",
+  lastDays: "Availability, {days} days",
   unit: { day: "Day", month: "Month", year: "Year" },
   earlier: "Previous period",
   later: "Next period",
@@ -39,6 +41,7 @@ export const availability = {
   column: { from: "From", to: "To", duration: "Duration", counted: "Counted", cause: "Cause" },
   planned: "no, maintenance",
   incident: "Incident {id}",
+  duringOperation: "During an operation; show it",
   noIncident: "No incident; show history",
   report: {
     print: "Print Report",
@@ -80,6 +83,8 @@ export const availabilityPhrases = {
   "field.url-path.invalid": "must be a percent-encoded path of at most 500 characters, such as /health",
 } as const;
 
+const purposes = { availability: "How long each service answered its clients." };
+
 export const availabilityPages = { availability: "Availability" };
 
 export const availabilityRemedies = { availability: "Show Availability" };
@@ -91,5 +96,6 @@ export const availabilityWords = {
   phrases: availabilityPhrases,
   remedies: availabilityRemedies,
   pages: availabilityPages,
+  purposes,
   audit: availabilityActions,
 } as const;

@@ -4,6 +4,8 @@ import type * as en from "@/features/availability/words.en";
 const availability: typeof en.availability = {
   verbs: { availability: "可用性" },
   title: "{name} 的可用性",
+  measuredFor: "其中仅测量了 {time}。",
+  lastDays: "最近 {days} 天的可用性",
   unit: { day: "日", month: "月", year: "年" },
   earlier: "上一时段",
   later: "下一时段",
@@ -37,6 +39,7 @@ const availability: typeof en.availability = {
   column: { from: "开始", to: "结束", duration: "时长", counted: "计入时长", cause: "原因" },
   planned: "维护，不计入",
   incident: "故障记录 {id}",
+  duringOperation: "发生在操作期间，查看该操作",
   noIncident: "无故障记录，查看历史",
   report: {
     print: "打印报告",
@@ -87,5 +90,6 @@ export const availabilityWords = {
   phrases: availabilityPhrases,
   remedies: availabilityRemedies,
   pages: availabilityPages,
+  purposes: { availability: "各服务对客户端的可用时长。" },
   audit: availabilityActions,
 };

@@ -98,6 +98,8 @@ export const backupPhrases = {
 } as const;
 
 /** Title of the page. */
+const purposes = { backups: "Backups of the console's own data." };
+
 export const backupPages = { backups: "Backups" };
 
 /** Button of the attention item. */
@@ -114,5 +116,6 @@ export const backupWords = {
   phrases: backupPhrases,
   settings: backupSettings,
   pages: backupPages,
+  purposes,
   audit: backupActions,
 } as const;

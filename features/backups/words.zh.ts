@@ -102,5 +102,6 @@ export const backupWords = {
   phrases: backupPhrases,
   settings: backupSettings,
   pages: backupPages,
+  purposes: { backups: "控制台自身数据的备份。" },
   audit: backupActions,
 };

@@ -159,7 +159,7 @@ it("an application gets an address that moves through the route table", async ()
   await expect(
     stand.client.operate({ type: "group.create", clusterId, group: webGroup(routedAddress(stand.lab, 99)) }),
   ).rejects.toThrow(/Choose an address from this range/);
-  await chooseCommand(page, "File", /Configure Application/);
+  await chooseCommand(page, "File", /New Application/);
   await dialog
     .getByRole("radio", { name: /^nginx/ })
     .first()

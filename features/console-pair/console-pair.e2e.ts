@@ -66,7 +66,7 @@ test("the console runs on a cluster that it manages, and survives the crash of i
     await chooseCommand(page, "File", "Move Console Here…");
     await expect(dialog.getByRole("button", { name: "Move Console" })).toBeDisabled();
     await seen(page, "console-pair-first");
-    await dialog.getByRole("button", { name: "Configure Application…" }).click();
+    await dialog.getByRole("button", { name: "New Application…" }).click();
     const next = () => dialog.getByRole("button", { name: "Next" }).click({ timeout: 60_000 });
     await dialog.getByRole("radio", { name: /^Understudy console/ }).check();
     await dialog.getByLabel("Name of its group").fill("Console");

@@ -19,7 +19,8 @@ export const consolePair = {
     control:
       "These administrators and tokens can run programs as root on the nodes, so they gain control of the console and all its servers: {names}",
     stop: "These operators and tokens can stop the console: {names}",
-    review: "If you do not want that, change their roles or revoke the tokens under View ▸ People first.",
+    review:
+      "If you do not want that, change their roles or revoke the tokens under View ▸ Settings ▸ People first.",
     nobody:
       "Only owners can administer or operate this cluster. Any administrator that you add later can control the console.",
   },

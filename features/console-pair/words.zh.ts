@@ -8,7 +8,7 @@ const consolePair: typeof en.consolePair = {
   first: {
     install: "在每个节点上安装控制台的 Debian 软件包。",
     disk: "准备一块共享磁盘，或新建一块挂载到 {directory} 的复制磁盘。",
-    application: "配置应用程序“Understudy 控制台”，然后再次打开此对话框。",
+    application: "新建应用程序“Understudy 控制台”，然后再次打开此对话框。",
   },
   effect: {
     data: "本控制台的数据将替换组 {group} 中控制台的数据。复制期间无法进行任何更改，服务不受影响。",
@@ -19,7 +19,7 @@ const consolePair: typeof en.consolePair = {
   gains: {
     control: "以下管理员和令牌可以在节点上以 root 身份运行程序，因此将能控制本控制台及其所有服务器：{names}",
     stop: "以下操作员和令牌将能停止控制台：{names}",
-    review: "如果不希望如此，请先在“查看 ▸ 用户”中更改其角色或吊销令牌。",
+    review: "如果不希望如此，请先在“查看 ▸ 设置 ▸ 用户”中更改其角色或吊销令牌。",
     nobody: "目前只有所有者能管理或操作此群集。以后添加的任何管理员都将能控制本控制台。",
   },
   open: "打开 {url}",
@@ -31,7 +31,7 @@ const consolePairPhrases: Record<keyof typeof en.consolePairPhrases, string> = {
   "step.send-console": "将数据复制到群集磁盘",
   "step.restore-console": "校验并恢复数据",
   "step.start-console": "在 {url} 启动控制台，并停止本控制台",
-  "console-pair.no-group": "此群集中没有运行控制台的组。请先配置应用程序“Understudy 控制台”。",
+  "console-pair.no-group": "此群集中没有运行控制台的组。请先新建应用程序“Understudy 控制台”。",
   "console-pair.already-there": "本控制台已在组 {group} 中运行。",
   "console-pair.not-online": "组 {group} 未联机。请先将其联机。",
   "console-pair.left-behind":

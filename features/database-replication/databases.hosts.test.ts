@@ -66,7 +66,7 @@ it.each(badInputs.filter(({ engine }) => engines.includes(engine)))(
 
 it("an existing database is replicated, with a read-only address on the standby", async () => {
   for (const client of scene.clients) {
-    await screen.press("New Replicated Database…");
+    await screen.create("New Replicated Database…");
     await screen.dialog.getByLabel("Group name").fill(client.name);
     await screen.dialog.getByLabel("Engine").selectOption(client.engine);
     await screen.dialog.getByLabel("Address for clients").fill(client.address);
@@ -183,8 +183,8 @@ it("a stale standby is promoted only by a person who accepts the loss", async ()
   await screen.shows("No running node is known to have all data.", "databases-no-primary");
   for (const { name } of scene.clients)
     await screen.page
-      .getByRole("treeitem", { name: `${name}-Replicas` })
-      .getByTitle("Partially Online")
+      .getByRole("treeitem", { name, exact: true })
+      .getByTitle(/^(Failed|Offline)$/)
       .waitFor();
   await scene.each((client) =>
     expect(client.ask("insert into orders values (-1)", standby.addresses.public)).rejects.toThrow(

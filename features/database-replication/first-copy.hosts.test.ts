@@ -73,7 +73,7 @@ const slowLink = (port: number) =>
 
 withPostgreSQL("with a second instance, the dialog preselects none", async () => {
   await sh(alpha, "postgresql", "pg_createcluster $version library -- --no-sync");
-  await screen.press("New Replicated Database…");
+  await screen.create("New Replicated Database…");
   await screen.dialog.getByLabel("Address for clients").fill(scene.clientOf("postgresql").address);
   await screen.dialog
     .getByRole("option", { name: /library, port 5433/ })

@@ -41,6 +41,9 @@ export const databases = {
     role: "Role",
     data: "Data",
     lag: "Lag",
+    postgresqlTerms:
+      "The primary holds its write-ahead log (WAL) until the standby has it. The timeline counts the promotions.",
+    mariadbTerms: "The GTID position names the last transaction that a node has.",
     postgresqlLog: "WAL held by its slot",
     mariadbLog: "Binary log on the primary",
     postgresqlTimeline: "Timeline",
@@ -71,6 +74,9 @@ export const databases = {
       "Commits are faster. A failover loses up to {seconds} s of writes. So can a move just after the replication has broken.",
   },
   create: {
+    open: "Open {name}",
+    addressElsewhere: "Enter an address in one of the cluster's networks: {subnets}.",
+    addressTaken: "Another machine uses this address.",
     title: "New Replicated Database",
     action: "Set Up Replication",
     text: "Each node keeps its own copy, so no shared disk is needed. Install the same version of the database on every node first. The database restarts during set-up.",

@@ -42,6 +42,8 @@ const databases: typeof en.databases = {
     role: "角色",
     data: "数据",
     lag: "复制延迟",
+    postgresqlTerms: "主库会保留预写日志（WAL），直到备库收到为止。每提升一次主库，时间线加一。",
+    mariadbTerms: "GTID 位置表示节点已有的最后一个事务。",
     postgresqlLog: "复制槽保留的 WAL",
     mariadbLog: "主库上的二进制日志",
     postgresqlTimeline: "时间线",
@@ -70,6 +72,9 @@ const databases: typeof en.databases = {
     asynchronousHint: "提交更快。故障转移最多丢失 {seconds} 秒的写入。复制刚中断时进行移动，也可能如此。",
   },
   create: {
+    open: "打开 {name}",
+    addressElsewhere: "请输入群集网络中的地址：{subnets}。",
+    addressTaken: "其他机器正在使用此地址。",
     title: "新建复制数据库",
     action: "配置复制",
     text: "每个节点各保存一份数据，无需共享磁盘。请先在所有节点上安装相同版本的数据库。配置期间数据库会重启。",

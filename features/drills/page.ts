@@ -1,6 +1,6 @@
 /** The page with a cluster's drills, or with one of them. */
 export const drillPage = {
-  listedAfter: "events",
+  branch: "monitoring",
   write: ({ drill }: { drill?: string }): string =>
     drill === undefined ? "" : `/${encodeURIComponent(drill)}`,
   read: ([drill, ...rest]: readonly string[]): { drill?: string } | null => {

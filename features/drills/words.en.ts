@@ -1,5 +1,11 @@
 export const drills = {
   title: "Drills of {name}",
+  proof: {
+    title: "Last failover drill",
+    none: "No recent drill has proven a failover.",
+    unknown: "The drills cannot be read at the moment.",
+    test: "Test Failover…",
+  },
   verbs: {
     "start-drill": "Start Drill…",
     "schedule-drill": "Schedule Drill…",
@@ -222,6 +228,11 @@ export const drillPhrases = {
   "step.drill-undo": "Undo the fault on {node}",
   "step.drill-recover": "Wait until the cluster has recovered",
   "step.drill-forget": "Clear the failures that the drill caused",
+  "step.drill-verdict": "Result of the drill",
+  "drill.verdict-exceeded": "The outage was longer than the limit.",
+  "drill.verdict-not-back": "The cluster did not fully return to its previous state.",
+  "drill.verdict-untrusted": "Inconclusive: the console's machine paused during the measurement.",
+  "drill.verdict-data-lost": "Acknowledged writes were lost.",
   "step.drill-keep": "Save the measurements",
   "drill.refused": "The cluster is not ready for this drill. Nothing was done. The steps show the reasons.",
   "drill.not-reached":
@@ -267,6 +278,8 @@ export const drillPhrases = {
 
 export const drillOperationTypes = { "drill/run": "Run drill" };
 
+const purposes = { drills: "Rehearsed failures and their reports." };
+
 export const drillPages = { drills: "Drills" };
 
 /** What people do, in the audit. */
@@ -285,6 +298,7 @@ export const drillWords = {
   phrases: drillPhrases,
   operations: drillOperationTypes,
   pages: drillPages,
+  purposes,
   audit: drillActions,
   notCancellable: drillNotCancellable,
 } as const;

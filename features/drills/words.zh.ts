@@ -2,6 +2,12 @@ import type { drillPhrases as phrases } from "@/features/drills/words.en";
 
 const drills = {
   title: "{name} 的演练",
+  proof: {
+    title: "最近的故障转移演练",
+    none: "近期没有验证过故障转移的演练。",
+    unknown: "目前无法读取演练记录。",
+    test: "测试故障转移…",
+  },
   verbs: {
     "start-drill": "开始演练…",
     "schedule-drill": "安排演练…",
@@ -207,6 +213,11 @@ const drillPhrases: Record<keyof typeof phrases, string> = {
   "step.drill-undo": "撤销 {node} 上的人为故障",
   "step.drill-recover": "等待群集恢复原状",
   "step.drill-forget": "清除演练造成的失败记录",
+  "step.drill-verdict": "演练结果",
+  "drill.verdict-exceeded": "中断时间超过了上限。",
+  "drill.verdict-not-back": "群集未完全恢复到演练前的状态。",
+  "drill.verdict-untrusted": "无法判定：控制台所在的计算机在测量期间发生了停顿。",
+  "drill.verdict-data-lost": "已确认的写入丢失了。",
   "step.drill-keep": "保存测量结果",
   "drill.refused": "群集不满足此演练的条件。未执行任何操作。步骤中说明了原因。",
   "drill.not-reached":
@@ -262,6 +273,7 @@ export const drillWords = {
   phrases: drillPhrases,
   operations: drillOperationTypes,
   pages: drillPages,
+  purposes: { drills: "故障演练及其报告。" },
   audit: drillActions,
   notCancellable: drillNotCancellable,
 };

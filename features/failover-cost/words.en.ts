@@ -1,6 +1,15 @@
 /** English texts about what a failover would cost. */
 export const failoverCost = {
-  title: "If a group's node failed now",
+  title: "If {node} failed now",
+  cell: {
+    about: "About {time}",
+    notMeasured: "Not measured",
+    noStandby: "No standby",
+    nothing: "Nothing",
+    limited: "Up to {limit}",
+    unprotected: "Not protected",
+    unknown: "Unknown",
+  },
   age: "Lag is measured every 10 s.",
   unavailable: "Expected loss and time cannot be read at the moment.",
 };
@@ -19,7 +28,10 @@ export const costPhrases = {
   "cost.no-standby": "No other node could take over {group} now.",
 };
 
+const columns = { expectedTime: "Expected time", expectedLoss: "Expected loss" };
+
 export const failoverCostWords = {
   screens: { failoverCost },
   phrases: costPhrases,
+  columns,
 } as const;

@@ -2,7 +2,16 @@ import type * as en from "@/features/failover-cost/words.en";
 
 /** Chinese texts about what a failover would cost. */
 const failoverCost: typeof en.failoverCost = {
-  title: "如果组所在节点此刻故障",
+  title: "如果 {node} 此刻故障",
+  cell: {
+    about: "约 {time}",
+    notMeasured: "未测量",
+    noStandby: "无备用节点",
+    nothing: "不丢失",
+    limited: "最多 {limit}",
+    unprotected: "未受保护",
+    unknown: "未知",
+  },
   age: "滞后时间每 10 秒测量一次。",
   unavailable: "目前无法读取预计的损失和恢复时间。",
 };
@@ -22,4 +31,5 @@ const costPhrases: typeof en.costPhrases = {
 export const failoverCostWords = {
   screens: { failoverCost },
   phrases: costPhrases,
+  columns: { expectedTime: "预计切换用时", expectedLoss: "预计数据丢失" },
 };

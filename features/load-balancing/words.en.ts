@@ -1,5 +1,6 @@
 /** English texts about web farms. */
 export const farms = {
+  tab: "Servers and Traffic",
   verbs: {
     farms: "Web Farms",
     "new-farm": "New Web Farm…",

@@ -2,6 +2,7 @@ import type * as en from "@/features/load-balancing/words.en";
 
 /** Chinese texts about web farms. */
 const farms: typeof en.farms = {
+  tab: "服务器与流量",
   verbs: {
     farms: "Web 服务器场",
     "new-farm": "新建 Web 服务器场…",

@@ -9,7 +9,7 @@ interface LogsSubject {
 
 /** The page with a cluster's logs. */
 export const logPage = {
-  listedAfter: null,
+  branch: "monitoring",
   write: ({ resource, node, at }: LogsSubject): string => {
     const query = new URLSearchParams();
     for (const [name, value] of Object.entries({ resource, node, at }))

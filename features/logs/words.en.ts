@@ -2,6 +2,8 @@
 export const logs = {
   verbs: { "show-log": "Show Log…" },
   title: "Log of {name}",
+  whole: "Search the log of {name}",
+  nothingLogged: "The nodes have logged nothing about it.",
   follow: "Follow",
   newest: "Show newest lines",
   download: "Download",
@@ -59,10 +61,13 @@ export const logPhrases = {
   "logs.agent-too-old": "The agent on {node} is too old to read logs. Update the agent.",
 } as const;
 
+const purposes = { logs: "The logs of all nodes in one list." };
+
 export const logPages = { logs: "Log" };
 
 export const logWords = {
   screens: { logs },
   phrases: logPhrases,
   pages: logPages,
+  purposes,
 } as const;

@@ -4,6 +4,8 @@ import type { logs as en, logPhrases as phrases } from "@/features/logs/words.en
 const logs: typeof en = {
   verbs: { "show-log": "查看日志…" },
   title: "{name} 的日志",
+  whole: "搜索 {name} 的日志",
+  nothingLogged: "各节点没有相关日志。",
   follow: "实时跟踪",
   newest: "显示最新日志",
   download: "下载",
@@ -65,4 +67,5 @@ export const logWords = {
   screens: { logs },
   phrases: logPhrases,
   pages: logPages,
+  purposes: { logs: "合并显示所有节点的日志。" },
 };

@@ -154,6 +154,8 @@ export const notificationPhrases = {
     "The stored settings of the channel {channel} cannot be read: they are damaged, or encrypted with another secrets key. Nothing was sent. Change the channel and enter its settings again.",
 } as const;
 
+const purposes = { notifications: "Where messages about problems are sent." };
+
 export const notificationPages = { notifications: "Notifications" };
 
 /** What people do, in the audit. */
@@ -168,5 +170,6 @@ export const notificationWords = {
   screens: { notifications },
   phrases: notificationPhrases,
   pages: notificationPages,
+  purposes,
   audit: notificationActions,
 } as const;

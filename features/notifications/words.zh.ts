@@ -163,5 +163,6 @@ export const notificationWords = {
   screens: { notifications },
   phrases: notificationPhrases,
   pages: notificationPages,
+  purposes: { notifications: "故障消息发送到哪里。" },
   audit: notificationActions,
 };

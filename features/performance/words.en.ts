@@ -8,6 +8,8 @@ export const nodePerformance = {
   fresh: "One sample per minute. Age of the last one:",
   stale: "{node} does not report its load now. Age of the last sample:",
   time: "Time",
+  lastMinute: "Load in the last minute",
+  short: { cpu: "CPU {percent} %", memory: "RAM {percent} %" },
   cpu: "Processor",
   memory: "Memory",
   network: "Network traffic",
@@ -30,6 +32,8 @@ export const performancePhrases = {
   "attention.disk-low": "File system {path} on {node} is more than 90 % full. Free up space or enlarge it.",
 } as const;
 
+const purposes = { performance: "Processor, memory, disks and network of each node." };
+
 export const performancePages = { performance: "Performance" };
 
 export const performanceRemedies = { performance: "Show Performance" };
@@ -39,4 +43,5 @@ export const performanceWords = {
   phrases: performancePhrases,
   remedies: performanceRemedies,
   pages: performancePages,
+  purposes,
 } as const;

@@ -10,6 +10,8 @@ const nodePerformance: typeof en.nodePerformance = {
   fresh: "每分钟采样一次。距上次采样：",
   stale: "{node} 当前没有上报负载。距上次采样：",
   time: "时间",
+  lastMinute: "最近一分钟的负载",
+  short: { cpu: "CPU {percent} %", memory: "内存 {percent} %" },
   cpu: "处理器",
   memory: "内存",
   network: "网络流量",
@@ -40,4 +42,5 @@ export const performanceWords = {
   phrases: performancePhrases,
   remedies: performanceRemedies,
   pages: performancePages,
+  purposes: { performance: "各节点的处理器、内存、磁盘和网络负载。" },
 };

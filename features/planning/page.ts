@@ -3,8 +3,7 @@ export type PlanningTab = (typeof planningTabs)[number];
 
 /** The page on which administrators plan where and when groups run. */
 export const planningPage = {
-  listedAfter: "events",
-  keepsCommands: true,
+  branch: "configuration",
   write: ({ tab }: { tab?: PlanningTab }): string => (tab === undefined ? "" : `/${tab}`),
   read: ([name, ...rest]: readonly string[]): { tab?: PlanningTab } | null => {
     if (name === undefined) return {};

@@ -10,6 +10,8 @@ export const planning = {
   topics: "Topic",
 };
 
+const purposes = { planning: "Priorities, dependencies, mutual standby and scheduled moves." };
+
 export const planningPages = {
   planning: "Planning",
 };
@@ -31,7 +33,7 @@ export const mutualStandby = {
   failbackOn:
     "Each application moves home now, and whenever its node is back. Every move interrupts it briefly.",
   failbackOff: "Nothing moves now. Choose Move Home when an interruption suits you.",
-  tooFew: "A pair needs two nodes and two applications. Add applications with Configure Application.",
+  tooFew: "A pair needs two nodes and two applications. Add applications with New Application.",
   same: "Choose two different applications and two different nodes.",
   end: "End Pair",
   endEffect:
@@ -279,6 +281,7 @@ export const planningWords = {
   phrases: { ...priorityPhrases, ...conflictPhrases, ...standbyPhrases, ...scheduledMovePhrases },
   remedies: { ...priorityRemedies, ...standbyRemedies, ...scheduledMoveRemedies },
   pages: planningPages,
+  purposes,
   audit: scheduledMoveActions,
   edits: { ...priorityEditNames, ...standbyEditNames },
 } as const;

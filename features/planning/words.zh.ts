@@ -32,7 +32,7 @@ const mutualStandby: typeof en.mutualStandby = {
   failback: "自动切回主节点",
   failbackOn: "各应用会立即切回主节点，以后主节点恢复时也会自动切回。每次切换都会造成短暂中断。",
   failbackOff: "现在不会切换。可在方便中断时点击“切回主节点”。",
-  tooFew: "双机互备需要两个节点和两个应用。请通过“配置应用程序”添加应用。",
+  tooFew: "双机互备需要两个节点和两个应用。请通过“新建应用程序”添加应用。",
   same: "请选择两个不同的应用和两个不同的节点。",
   end: "解除互备",
   endEffect: "不再对这对应用发出警告。两个应用继续运行，首选所有者不变，仍可故障转移。",
@@ -263,6 +263,7 @@ export const planningWords = {
   phrases: { ...priorityPhrases, ...conflictPhrases, ...standbyPhrases, ...scheduledMovePhrases },
   remedies: { ...priorityRemedies, ...standbyRemedies, ...scheduledMoveRemedies },
   pages: planningPages,
+  purposes: { planning: "优先级、依赖关系、双机互备和计划移动。" },
   audit: scheduledMoveActions,
   edits: { ...priorityEditNames, ...standbyEditNames },
 };

@@ -38,6 +38,8 @@ export const retention = {
 };
 
 /** Title of the page. */
+const purposes = { retention: "How long the console keeps its records." };
+
 export const retentionPages = { retention: "Retention" };
 
 /** What people do, in the audit. */
@@ -46,5 +48,6 @@ export const retentionActions = { "retention/change": "Change the retention limi
 export const retentionWords = {
   screens: { retention },
   pages: retentionPages,
+  purposes,
   audit: retentionActions,
 } as const;

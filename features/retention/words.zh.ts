@@ -38,5 +38,6 @@ const retentionActions = { "retention/change": "更改数据保留期限" };
 export const retentionWords = {
   screens: { retention },
   pages: retentionPages,
+  purposes: { retention: "控制台保留记录的时长。" },
   audit: retentionActions,
 };

@@ -1,12 +1,4 @@
 export const applicationData = {
-  standing: {
-    newest: "newest",
-    current: "current",
-    behind: "behind",
-    copying: "being copied",
-    absent: "no copy",
-    unknown: "unknown",
-  },
   copy: {
     missing: "Does not answer",
     servedLast: "Served last",
@@ -24,6 +16,34 @@ export const applicationData = {
     connect: "Connect",
     readOnly: "Connect, read-only",
     data: "Data of {resource}",
+  },
+  kinds: {
+    database: "Database",
+    "replicated-disk": "Replicated disk",
+    "shared-disk": "Shared disk",
+    folder: "Synchronised folder",
+    farm: "Web farm",
+    promotable: "Replicated service",
+    disk: "Disk",
+  },
+  page: {
+    on: "on {nodes}",
+    since: "{state} for {age}",
+    move: "Move…",
+    more: "More",
+  },
+  picture: {
+    mode: { synchronous: "synchronous", asynchronous: "asynchronous", periodic: "copied in rounds" },
+    shared: "same disk",
+    notKeepingUp: "not keeping up",
+    lag: "lag {lag}",
+    copied: "{percent} % copied",
+    behindSince: "Behind since {at}",
+    free: "{free} free of {size}",
+    fileSystem: "File system {mountPoint}",
+    noCopies:
+      "The console cannot tell whether other nodes have this disk. Check that its device is the same disk on every node.",
+    silent: "Details are hidden while the console is silent, because they may be out of date.",
   },
   node: {
     abandon: "{node} is lost for good. I give up the data that only {node} has.",

@@ -17,7 +17,7 @@ export const approval = {
   whyNot: "Reason for refusal (shown to the requester)",
   refuse: "Refuse",
   nobodyHint:
-    "Is nobody available to approve it? An owner can assign the role under View ▸ People. In an emergency, root on a node can act without the console, with the cluster's own commands.",
+    "Is nobody available to approve it? An owner can assign the role under View ▸ Settings ▸ People. In an emergency, root on a node can act without the console, with the cluster's own commands.",
   switchesOff: "After that, one person alone can start dangerous operations on this cluster.",
   approvedBy: "approved by {user}",
   mayWait: "On this cluster, dangerous operations start only after a second person has approved them.",

@@ -11,7 +11,7 @@ export const dashboard = {
   noOperations: "No operations yet.",
   rail: "Network {network}: {state}",
   heartbeat: "heartbeat",
-  promoted: "promoted",
+  role: { primary: "Primary", standby: "Standby" },
   found: "Clusters found on servers",
   foundText:
     "These clusters were created with other tools. Until you adopt them, the console only monitors them.",

@@ -65,7 +65,7 @@ export const dialogs = {
     "cluster/put-back":
       "{subject} returns to the saved configuration, and the changes that other tools made are undone. Resources may restart or move.",
     "cluster/release":
-      "The console stops managing {subject}. Its events, incidents and last revision stay readable under View ▸ More ▸ Past Clusters. Nothing changes on the servers: the cluster keeps running without the console and can be adopted again.",
+      "The console stops managing {subject}. Its events, incidents and last revision stay readable under View ▸ Settings ▸ Past Clusters. Nothing changes on the servers: the cluster keeps running without the console and can be adopted again.",
     "group/take-offline":
       "{subject} stops serving until it is brought online again. Groups that depend on it stop too.",
     "resource/take-offline":
@@ -123,7 +123,7 @@ export const dialogs = {
   cluster: {
     title: "Destroy cluster {name}",
     action: "Destroy",
-    lost: "Corosync and Pacemaker are stopped and their configuration is removed from {nodes}. This cannot be undone. Events, incidents and the last revision of {name} stay readable under View ▸ More ▸ Past Clusters.",
+    lost: "Corosync and Pacemaker are stopped and their configuration is removed from {nodes}. This cannot be undone. Events, incidents and the last revision of {name} stay readable under View ▸ Settings ▸ Past Clusters.",
     groups: "These groups are stopped and deleted: {groups}.",
   },
   node: {

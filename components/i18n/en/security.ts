@@ -23,5 +23,5 @@ export const security = {
   notSignedIn: "no open session",
   signedIn: "last signed in on {at}",
   peopleHint:
-    "Assign roles for the whole console and for single clusters under View ▸ People. Administrators of the nodes themselves (root, the group `haclient`) can change the cluster there.",
+    "Assign roles for the whole console and for single clusters under View ▸ Settings ▸ People. Administrators of the nodes themselves (root, the group `haclient`) can change the cluster there.",
 };

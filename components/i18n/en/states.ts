@@ -1,3 +1,13 @@
+const group = {
+  online: "Online",
+  "partially-online": "Partially Online",
+  pending: "Pending",
+  offline: "Offline",
+  failed: "Failed",
+  unknown: "Unknown",
+  unmanaged: "Unmanaged",
+};
+
 export const states = {
   node: {
     up: "Up",
@@ -9,14 +19,32 @@ export const states = {
     maintenance: "Maintenance",
     unknown: "Unknown",
   },
-  group: {
-    online: "Online",
-    "partially-online": "Partially Online",
-    pending: "Pending",
-    offline: "Offline",
-    failed: "Failed",
+  group,
+  application: { ...group, "at-risk": "Online, at risk" },
+  protection: {
+    protected: "Protected",
+    shared: "On a shared disk",
+    promotable: "Has a standby",
+    copying: "Being copied",
+    unprotected: "Not protected",
+    unknown: "Protection unknown",
+  },
+  copy: {
+    newest: "newest",
+    away: "newest, but away",
+    current: "current",
+    behind: "behind",
+    copying: "being copied",
+    absent: "no copy",
+    unknown: "unknown",
+  },
+  instance: {
+    serving: "Serving",
+    converging: "Converging",
+    draining: "Draining",
+    drained: "Drained",
+    out: "Out of service",
     unknown: "Unknown",
-    unmanaged: "Unmanaged",
   },
   resource: {
     online: "Online",

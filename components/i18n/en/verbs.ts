@@ -25,7 +25,7 @@ export const verbs = {
     "undo-creation": "Undo Creation…",
     "new-group": "New Group…",
     "new-network": "New Network…",
-    "new-application": "Configure Application…",
+    "new-application": "New Application…",
     "new-resource": "New Resource…",
     "bring-online": "Bring Online",
     "take-offline": "Take Offline…",
@@ -70,7 +70,7 @@ export const verbs = {
   /** Other words for a command, above all those of the Windows consoles. The search finds it by them. */
   also: {
     "new-cluster": "create cluster",
-    "new-application": "configure role, high availability wizard, add role",
+    "new-application": "configure application, configure role, high availability wizard, add role",
     "new-group": "create empty role",
     "new-resource": "add resource, storage, disk, client access point",
     "add-node": "join node",
@@ -104,7 +104,8 @@ export const verbs = {
     new: "New",
     settings: "Settings",
     planning: "Planning",
-    drill: "Drill",
+    updates: "Updates",
+    definition: "Configuration",
     show: "Show",
     more: "More",
     cluster: "Cluster {name}",

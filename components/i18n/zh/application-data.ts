@@ -1,14 +1,6 @@
 import type { applicationData as en } from "@/components/i18n/en/application-data";
 
 export const applicationData: typeof en = {
-  standing: {
-    newest: "最新",
-    current: "已同步",
-    behind: "落后",
-    copying: "正在复制",
-    absent: "无副本",
-    unknown: "未知",
-  },
   copy: {
     missing: "无响应",
     servedLast: "最后提供服务",
@@ -26,6 +18,33 @@ export const applicationData: typeof en = {
     connect: "连接地址",
     readOnly: "只读连接地址",
     data: "{resource} 的数据",
+  },
+  kinds: {
+    database: "数据库",
+    "replicated-disk": "复制磁盘",
+    "shared-disk": "共享磁盘",
+    folder: "同步文件夹",
+    farm: "Web 服务器场",
+    promotable: "主备复制服务",
+    disk: "磁盘",
+  },
+  page: {
+    on: "位于 {nodes}",
+    since: "“{state}”已持续 {age}",
+    move: "移动…",
+    more: "更多",
+  },
+  picture: {
+    mode: { synchronous: "同步复制", asynchronous: "异步复制", periodic: "定期同步" },
+    shared: "同一磁盘",
+    notKeepingUp: "未能跟上",
+    lag: "滞后 {lag}",
+    copied: "已复制 {percent} %",
+    behindSince: "自 {at} 起落后",
+    free: "可用 {free}，共 {size}",
+    fileSystem: "文件系统 {mountPoint}",
+    noCopies: "控制台无法判断其他节点是否有此磁盘。请确认其设备在每个节点上都是同一块磁盘。",
+    silent: "控制台无响应期间，详细信息可能已过时，因此暂不显示。",
   },
   node: {
     abandon: "{node} 已无法恢复。我放弃仅存在于 {node} 上的数据。",

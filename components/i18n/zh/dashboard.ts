@@ -13,7 +13,7 @@ export const dashboard: typeof en = {
   noOperations: "尚无操作。",
   rail: "网络 {network}：{state}",
   heartbeat: "心跳",
-  promoted: "主角色",
+  role: { primary: "主用", standby: "备用" },
   found: "在服务器上发现的群集",
   foundText: "这些群集由其他工具创建。接管之前，控制台只监视它们。",
   adopt: "接管…",

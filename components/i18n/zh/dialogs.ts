@@ -66,7 +66,7 @@ export const dialogs: typeof en = {
     "cluster/put-back":
       "{subject} 将恢复为已保存的配置，其他工具所做的更改将被撤销。资源可能会重新启动或移动。",
     "cluster/release":
-      "控制台不再管理 {subject}。其事件、故障记录和最后一个修订版本仍可在“查看 ▸ 更多 ▸ 历史群集”中查阅。服务器上不做任何更改：群集在没有控制台的情况下继续运行，并可再次接管。",
+      "控制台不再管理 {subject}。其事件、故障记录和最后一个修订版本仍可在“查看 ▸ 设置 ▸ 历史群集”中查阅。服务器上不做任何更改：群集在没有控制台的情况下继续运行，并可再次接管。",
     "group/take-offline": "{subject} 将停止服务，直到再次联机。依赖它的组也会停止。",
     "resource/take-offline": "{subject} 及依赖它的资源将停止，直到再次联机。",
     "group/delete": "将删除 {subject}。",
@@ -120,7 +120,7 @@ export const dialogs: typeof en = {
   cluster: {
     title: "销毁群集 {name}",
     action: "销毁",
-    lost: "将停止 Corosync 和 Pacemaker，并从 {nodes} 上删除其配置。此操作无法撤销。{name} 的事件、故障记录和最后一个修订版本仍可在“查看 ▸ 更多 ▸ 历史群集”中查阅。",
+    lost: "将停止 Corosync 和 Pacemaker，并从 {nodes} 上删除其配置。此操作无法撤销。{name} 的事件、故障记录和最后一个修订版本仍可在“查看 ▸ 设置 ▸ 历史群集”中查阅。",
     groups: "以下组将停止并删除：{groups}。",
   },
   node: {

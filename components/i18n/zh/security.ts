@@ -22,5 +22,5 @@ export const security = {
   notSignedIn: "没有打开的会话",
   signedIn: "上次登录：{at}",
   peopleHint:
-    "请在“查看 ▸ 用户”中分配整个控制台和单个群集的角色。节点自身的管理员（root、`haclient` 组）可以在节点上更改群集。",
+    "请在“查看 ▸ 设置 ▸ 用户”中分配整个控制台和单个群集的角色。节点自身的管理员（root、`haclient` 组）可以在节点上更改群集。",
 };

@@ -1,5 +1,15 @@
 import type { states as en } from "@/components/i18n/en/states";
 
+const group = {
+  online: "联机",
+  "partially-online": "部分联机",
+  pending: "处理中",
+  offline: "脱机",
+  failed: "失败",
+  unknown: "未知",
+  unmanaged: "未受管理",
+};
+
 export const states: typeof en = {
   node: {
     up: "正常",
@@ -11,14 +21,32 @@ export const states: typeof en = {
     maintenance: "维护",
     unknown: "未知",
   },
-  group: {
-    online: "联机",
-    "partially-online": "部分联机",
-    pending: "处理中",
-    offline: "脱机",
-    failed: "失败",
+  group,
+  application: { ...group, "at-risk": "联机，有风险" },
+  protection: {
+    protected: "已保护",
+    shared: "位于共享磁盘",
+    promotable: "有备用实例",
+    copying: "正在复制",
+    unprotected: "未受保护",
+    unknown: "保护状态未知",
+  },
+  copy: {
+    away: "最新，但无法访问",
+    newest: "最新",
+    current: "已同步",
+    behind: "落后",
+    copying: "正在复制",
+    absent: "无副本",
     unknown: "未知",
-    unmanaged: "未受管理",
+  },
+  instance: {
+    serving: "服务中",
+    converging: "正在收敛",
+    draining: "正在排空",
+    drained: "已排空",
+    out: "已退出服务",
+    unknown: "未知",
   },
   resource: {
     online: "联机",

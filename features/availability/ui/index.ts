@@ -8,5 +8,9 @@ export const availabilityUi = {
     availability: () =>
       import("@/features/availability/ui/availability-page").then((m) => m.AvailabilityPage),
   },
+  applicationCards: {
+    availability: () =>
+      import("@/features/availability/ui/availability-card").then((m) => m.AvailabilityCard),
+  },
   pageIcons: { availability: Percent },
 } as const satisfies FeatureUi;

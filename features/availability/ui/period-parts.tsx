@@ -5,14 +5,15 @@ import { percentText, secondsText } from "@/features/availability/model/figures"
 import { unitOf } from "@/features/availability/model/periods";
 import type { ServiceAvailability } from "@/features/availability/protocol";
 import { periodText } from "@/features/availability/ui/period-text";
-import { hasBegun, tallyColours, tallyFields } from "@/features/availability/ui/tally-fields";
+import { TallyBar } from "@/features/availability/ui/tally-bar";
+import { hasBegun, tallyFields } from "@/features/availability/ui/tally-fields";
 
 interface Props {
   parts: ServiceAvailability["parts"];
   onPeriod: (period: string) => void;
 }
 
-/** The days of a month or the months of a year, as bars and as a table. Even one second of outage is visible in a bar. */
+/** The days of a month or the months of a year, as bars and as a table. */
 export function PeriodParts({ parts, onPeriod }: Props) {
   const t = useTranslations("availability");
   const locale = useLocale();
@@ -33,17 +34,7 @@ export function PeriodParts({ parts, onPeriod }: Props) {
               className="text-ink-soft text-xs enabled:cursor-pointer"
               onClick={() => onPeriod(part.period)}
             >
-              <span className="flex h-10 flex-col-reverse overflow-hidden rounded-sm border border-line">
-                {tallyFields
-                  .filter((field) => part[field] > 0)
-                  .map((field) => (
-                    <span
-                      key={field}
-                      className={`min-h-1 basis-0 ${tallyColours[field]}`}
-                      style={{ flexGrow: part[field] }}
-                    />
-                  ))}
-              </span>
+              <TallyBar tally={part} className="h-10" />
               {index + 1}
             </button>
           );

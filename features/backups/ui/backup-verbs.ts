@@ -8,6 +8,7 @@ export const backupVerbs: readonly Verb[] = [
     asks: "getBackups",
     on: "any",
     section: "look",
+    menus: { view: { before: "audit" } },
     unavailable: always,
     run: () => ({ do: "go", place: { kind: "backups" } }),
   },

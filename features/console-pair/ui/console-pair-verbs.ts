@@ -9,6 +9,7 @@ export const consolePairVerbs: readonly Verb[] = [
     asks: "cluster.move-console",
     on: inCluster,
     section: "make",
+    menus: { file: { endOf: "more" } },
     unavailable: clusterReady,
     run: clusterDialog("move-console", () =>
       import("@/features/console-pair/ui/move-console").then((m) => m.MoveConsole),

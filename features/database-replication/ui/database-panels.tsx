@@ -1,6 +1,7 @@
 "use client";
 import { useLocale, useTranslations } from "use-intl";
 import { StandingBadge } from "@/components/applications/copy-facts";
+import type { DataPanelProps } from "@/components/data-sets/data-kind";
 import { useInstant } from "@/components/i18n/use-instant";
 import { Badge } from "@/components/ui/badge";
 import { Panel } from "@/components/ui/panel";
@@ -11,7 +12,6 @@ import { canRepair, hazardsOf } from "@/features/database-replication/model/haza
 import { type DatabaseCopy, engineNames } from "@/features/database-replication/protocol";
 import { HazardList } from "@/features/database-replication/ui/hazard-list";
 import type { DataCopy } from "@/protocol/application";
-import type { ClusterState } from "@/protocol/console-state";
 
 const tones = {
   protected: "good",
@@ -23,71 +23,77 @@ const tones = {
 const verbs = ["database-mode", "copy-database", "release-database-log", "delete-database"] as const;
 const onResource: readonly string[] = ["promote-database", "copy-database", "repair-database"];
 
-/** On the Storage page: each replicated database with its nodes and commands. */
-export function DatabasePanels({ cluster }: { cluster: ClusterState }) {
+/** Each replicated database with its nodes and commands. */
+export function DatabasePanels({ cluster, resources }: DataPanelProps) {
   const t = useTranslations("databases");
   const dataSetOf = (name: string) =>
     Object.values(cluster.applications)
       .flatMap(({ dataSets }) => dataSets)
       .find(({ resource }) => resource === name);
-  return cluster.databases.map(({ name, engine, mode, state, lossSeconds, copies, groups }) => (
-    <Panel
-      key={name}
-      title={t("panel.title", { name, engine: engineNames[engine], mode: t(`mode.${mode}`) })}
-      badge={<Badge tone={tones[state]}>{t(`state.${state}`)}</Badge>}
-    >
-      <p>
-        {lossSeconds
-          ? t("meaning.limited", { seconds: lossSeconds })
-          : t(
-              state === "alone" && copies.some(({ canTakeOver }) => canTakeOver)
-                ? "meaning.weakened"
-                : `meaning.${state}`,
-            )}
-      </p>
-      <HazardList hazards={hazardsOf(copies)} />
-      <PlainTable
-        headings={(["node", "role", "data", "lag", `${engine}Log`, `${engine}Timeline`, "at"] as const).map(
-          (key) => t(`panel.${key}`),
-        )}
+  return cluster.databases
+    .filter(({ name }) => resources.includes(name))
+    .map(({ name, engine, mode, state, lossSeconds, copies, groups }) => (
+      <Panel
+        key={name}
+        title={t("panel.title", { name, engine: engineNames[engine], mode: t(`mode.${mode}`) })}
+        badge={<Badge tone={tones[state]}>{t(`state.${state}`)}</Badge>}
       >
-        {copies.map((copy) => (
-          <CopyRow
-            key={copy.node}
-            {...copy}
-            dataCopy={dataSetOf(name)?.copies.find(({ place }) => place === copy.node)}
-          />
-        ))}
-      </PlainTable>
-      <ul className="break-words text-ink-soft">
-        {copies.map((copy) => (
-          <CopyNotes key={copy.node} {...copy} />
-        ))}
-      </ul>
-      <div className="flex flex-wrap gap-2">
-        {(
-          [
-            ...(hazardsOf(copies).some((each) => canRepair(each, engine))
-              ? (["repair-database"] as const)
-              : []),
-            state === "no-primary" ? "promote-database" : "switch-database",
-            ...(copies.some(({ record }) => record === null) ? (["add-standby"] as const) : []),
-            ...verbs,
-          ] as const
-        ).map((id) => (
-          <VerbButton
-            key={id}
-            id={id}
-            on={
-              onResource.includes(id)
-                ? { kind: "resource", clusterId: cluster.id, name }
-                : { kind: "group", clusterId: cluster.id, name: groups[0] ?? name }
-            }
-          />
-        ))}
-      </div>
-    </Panel>
-  ));
+        <p>
+          {lossSeconds
+            ? t("meaning.limited", { seconds: lossSeconds })
+            : t(
+                state === "alone" && copies.some(({ canTakeOver }) => canTakeOver)
+                  ? "meaning.weakened"
+                  : `meaning.${state}`,
+              )}
+        </p>
+        <HazardList hazards={hazardsOf(copies)} />
+        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable with the keyboard */}
+        <div tabIndex={0} className="overflow-x-auto whitespace-nowrap">
+          <PlainTable
+            headings={(
+              ["node", "role", "data", "lag", `${engine}Log`, `${engine}Timeline`, "at"] as const
+            ).map((key) => t(`panel.${key}`))}
+          >
+            {copies.map((copy) => (
+              <CopyRow
+                key={copy.node}
+                {...copy}
+                dataCopy={dataSetOf(name)?.copies.find(({ place }) => place === copy.node)}
+              />
+            ))}
+          </PlainTable>
+        </div>
+        <p className="text-ink-soft text-xs">{t(`panel.${engine}Terms`)}</p>
+        <ul className="break-words text-ink-soft">
+          {copies.map((copy) => (
+            <CopyNotes key={copy.node} {...copy} />
+          ))}
+        </ul>
+        <div className="flex flex-wrap gap-2">
+          {(
+            [
+              ...(hazardsOf(copies).some((each) => canRepair(each, engine))
+                ? (["repair-database"] as const)
+                : []),
+              state === "no-primary" ? "promote-database" : "switch-database",
+              ...(copies.some(({ record }) => record === null) ? (["add-standby"] as const) : []),
+              ...verbs,
+            ] as const
+          ).map((id) => (
+            <VerbButton
+              key={id}
+              id={id}
+              on={
+                onResource.includes(id)
+                  ? { kind: "resource", clusterId: cluster.id, name }
+                  : { kind: "group", clusterId: cluster.id, name: groups[0] ?? name }
+              }
+            />
+          ))}
+        </div>
+      </Panel>
+    ));
 }
 
 function CopyRow(props: DatabaseCopy & { dataCopy: DataCopy | undefined }) {

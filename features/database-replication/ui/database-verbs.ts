@@ -1,10 +1,13 @@
 import { clusterReady } from "@/components/verbs/availability";
 import { lazyDialog } from "@/components/verbs/lazy-dialog";
 import type { Verb } from "@/components/verbs/verb";
-import { clusterDialog } from "@/components/verbs/verb-actions";
 import type { Target } from "@/components/verbs/verb-target";
 
 const dialogs = () => import("@/features/database-replication/ui/database-dialogs");
+
+const newDatabase = lazyDialog("new-database", () =>
+  import("@/features/database-replication/ui/new-database").then((m) => m.NewDatabase),
+);
 
 const databaseOf = ({ cluster, place }: Target) =>
   cluster?.databases.find(({ name, groups }) =>
@@ -13,8 +16,9 @@ const databaseOf = ({ cluster, place }: Target) =>
 
 const onDatabase = (
   dialog: ReturnType<typeof lazyDialog<{ clusterId: string; resource: string }>>,
-): Pick<Verb, "on" | "unavailable" | "run"> => ({
+): Pick<Verb, "on" | "concerns" | "unavailable" | "run"> => ({
   on: ["resource"],
+  concerns: (target) => databaseOf(target) !== undefined,
   unavailable: (target) => clusterReady(target) ?? (databaseOf(target) ? null : "no-replicated-database"),
   run: (target) => {
     const { place } = target;
@@ -31,11 +35,9 @@ export const databaseVerbs: readonly Verb[] = [
     asks: "database.create",
     on: ["cluster", "groups", "storage"],
     section: "make",
-    menus: { cluster: { endOf: "more" } },
     unavailable: clusterReady,
-    run: clusterDialog("new-database", () =>
-      import("@/features/database-replication/ui/new-database").then((m) => m.NewDatabase),
-    ),
+    run: ({ cluster, answers }) =>
+      cluster && { do: "dialog", dialog: newDatabase({ clusterId: cluster.id, product: answers?.product }) },
   },
   {
     id: "switch-database",

@@ -9,7 +9,7 @@ export const definitionFileVerbs: readonly Verb[] = [
     asks: null,
     on: inCluster,
     section: "look",
-    menus: { cluster: { endOf: "more" }, file: { endOf: "more" } },
+    menus: { cluster: { endOf: "definition" }, file: { endOf: "more" } },
     unavailable: always,
     run: clusterDialog("export-definition", () =>
       import("@/features/definition-file/ui/export-definition").then((m) => m.ExportDefinition),
@@ -21,7 +21,7 @@ export const definitionFileVerbs: readonly Verb[] = [
     asks: "definition.import",
     on: inCluster,
     section: "state",
-    menus: { cluster: { endOf: "more" }, file: { endOf: "more" } },
+    menus: { cluster: { endOf: "definition" }, file: { endOf: "more" } },
     unavailable: clusterReady,
     run: clusterDialog("import-definition", () =>
       import("@/features/definition-file/ui/import-definition").then((m) => m.ImportDefinition),

@@ -1,6 +1,11 @@
 import type { FeatureUi } from "@/components/feature-ui";
-import { CostPanel } from "@/features/failover-cost/ui/cost-panel";
+
+const cells = () => import("@/features/failover-cost/ui/cost-cells");
 
 export const failoverCostUi = {
-  clusterPanel: CostPanel,
+  applicationCells: {
+    expectedTime: () => cells().then((m) => m.TimeCell),
+    expectedLoss: () => cells().then((m) => m.LossCell),
+  },
+  applicationCards: { cost: () => import("@/features/failover-cost/ui/cost-card").then((m) => m.CostCard) },
 } as const satisfies FeatureUi;

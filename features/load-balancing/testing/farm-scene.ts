@@ -16,9 +16,12 @@ export const rowOf = ({ screen }: DiskScene, node: string): Locator =>
 /** Opens New Web Farm and goes on to its port rules. */
 export async function beginWizard(scene: DiskScene, name: string, address: string): Promise<void> {
   const { page, dialog } = scene.screen;
-  await page.getByRole("treeitem", { name: "Web Farms" }).click();
+  await chooseCommand(page, "View", "Web Farms");
   await page.getByRole("heading", { name: /^Web farms of/ }).waitFor();
-  await chooseCommand(page, "File", /New Web Farm/);
+  await chooseCommand(page, "File", /New Application/);
+  await dialog.getByRole("radio", { name: /^Web farm/ }).check();
+  await next(scene);
+  await dialog.getByLabel("Address for clients").waitFor();
   await dialog.getByLabel(/^Name/).fill(name);
   await dialog.getByLabel("Address for clients").fill(address);
   await next(scene);

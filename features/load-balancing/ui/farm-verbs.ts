@@ -18,7 +18,7 @@ export const farmVerbs: readonly Verb[] = [
     asks: "farm.create",
     on: ["cluster", "groups", "farms"],
     section: "make",
-    menus: { file: { before: "new-group" }, farms: { endOf: "new" } },
+    menus: { farms: { endOf: "new" } },
     unavailable: clusterReady,
     run: clusterDialog("new-farm", () =>
       import("@/features/load-balancing/ui/farm-wizard").then((m) => m.FarmWizard),

@@ -5,6 +5,7 @@ import { Age } from "@/components/console/age";
 import { callApi } from "@/components/console/api-client";
 import { Queries } from "@/components/console/queries";
 import { useCluster } from "@/components/console/use-console";
+import type { ApplicationProps } from "@/components/feature-ui";
 import { ProblemView } from "@/components/operation/problem-view";
 import { TimeChart } from "@/components/ui/time-chart";
 import { VerbButton } from "@/components/verbs/verb-button";
@@ -36,14 +37,21 @@ export function FarmsPage({ clusterId }: { clusterId: string }) {
         <p className="border-line border-t p-4 text-ink-soft">{t("empty")}</p>
       ) : (
         <Queries>
-          <Farms cluster={cluster} />
+          <Farms cluster={cluster} farms={cluster.farms} />
         </Queries>
       )}
     </div>
   );
 }
 
-function Farms({ cluster }: { cluster: ClusterState }) {
+/** On the page of a farm. */
+export const FarmTab = ({ cluster, application }: ApplicationProps) => (
+  <div className="pt-2">
+    <Farms cluster={cluster} farms={cluster.farms.filter(({ name }) => application.groups.includes(name))} />
+  </div>
+);
+
+function Farms({ cluster, farms }: { cluster: ClusterState; farms: readonly Farm[] }) {
   const t = useTranslations("farms.page");
   const {
     data: readings = [],
@@ -68,7 +76,7 @@ function Farms({ cluster }: { cluster: ClusterState }) {
         {error ? <ProblemView problem={toProblem(error)} /> : null}
         {t("measured")} <Age at={last?.at ?? null} ago />
       </div>
-      {cluster.farms.map((farm) => (
+      {farms.map((farm) => (
         <FarmPanel
           key={farm.resource}
           cluster={cluster}

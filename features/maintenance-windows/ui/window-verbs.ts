@@ -9,6 +9,7 @@ export const maintenanceWindowVerbs: readonly Verb[] = [
     asks: "addMaintenanceWindow",
     on: inCluster,
     section: "state",
+    menus: { cluster: { before: "update-agents" } },
     unavailable: changeable,
     run: clusterDialog("maintenance-windows", () =>
       import("@/features/maintenance-windows/ui/windows-dialog").then((m) => m.WindowsDialog),

@@ -1,3 +1,4 @@
+import { Bell } from "lucide-react";
 import type { FeatureUi } from "@/components/feature-ui";
 import { notificationVerbs } from "@/features/notifications/ui/notification-verbs";
 
@@ -10,4 +11,5 @@ export const notificationUi = {
   dashboardHints: {
     notifications: () => import("@/features/notifications/ui/setup-hint").then((m) => m.SetupHint),
   },
+  pageIcons: { notifications: Bell },
 } as const satisfies FeatureUi;

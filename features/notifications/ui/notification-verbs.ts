@@ -8,6 +8,7 @@ export const notificationVerbs: readonly Verb[] = [
     asks: "listNotificationChannels",
     on: "any",
     section: "look",
+    menus: { view: { before: "audit" } },
     unavailable: always,
     run: () => ({ do: "go", place: { kind: "notifications" } }),
   },

@@ -10,6 +10,7 @@ export const patchingVerbs: readonly Verb[] = [
     asks: "cluster.update-servers",
     on: inCluster,
     section: "state",
+    menus: { cluster: { before: "update-agents" } },
     unavailable: clusterReady,
     run: clusterDialog("update-servers", () =>
       import("@/features/patching/ui/update-servers").then((m) => m.UpdateServers),
@@ -21,6 +22,7 @@ export const patchingVerbs: readonly Verb[] = [
     asks: "setUpdateWindow",
     on: inCluster,
     section: "state",
+    menus: { cluster: { before: "update-agents" } },
     unavailable: clusterReady,
     run: clusterDialog("schedule-updates", () =>
       import("@/features/patching/ui/schedule-updates").then((m) => m.ScheduleUpdates),

@@ -1,5 +1,6 @@
 import { ChartLine } from "lucide-react";
 import type { FeatureUi } from "@/components/feature-ui";
+import { LoadLine } from "@/features/performance/ui/load-line";
 import { performanceVerbs } from "@/features/performance/ui/performance-verbs";
 
 export const performanceUi = {
@@ -7,5 +8,6 @@ export const performanceUi = {
   pages: {
     performance: () => import("@/features/performance/ui/performance-page").then((m) => m.PerformancePage),
   },
+  nodeLine: LoadLine,
   pageIcons: { performance: ChartLine },
 } as const satisfies FeatureUi;

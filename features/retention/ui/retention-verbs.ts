@@ -8,8 +8,7 @@ export const retentionVerbs: readonly Verb[] = [
     asks: "getRetention",
     on: "any",
     section: "look",
-    // View and its submenu are full.
-    menus: { file: { endOf: "more" } },
+    menus: { view: { before: "audit" } },
     unavailable: always,
     run: () => ({ do: "go", place: { kind: "retention" } }),
   },

@@ -32,6 +32,9 @@ test("the page has every disk that lsblk has on the nodes", async ({ signedIn: p
     await chooseCommand(page, "View", "Storage");
     await expect(page).toHaveURL(address);
     await expect(page.getByRole("heading", { name: "Storage of webpair" })).toBeVisible();
+    await expect(page.getByText(/^No application keeps its data/)).toBeVisible();
+    await page.getByRole("tab", { name: "Devices" }).click();
+    await expect(page).toHaveURL(`${address}/devices`);
   });
 
   await test.step("names, sizes and mount points are those of lsblk on each node", async () => {
@@ -65,7 +68,7 @@ test("the page has every disk that lsblk has on the nodes", async ({ signedIn: p
   });
 
   await test.step("in Chinese, and on a phone", async () => {
-    await page.goto(address);
+    await page.goto(`${address}/devices`);
     await page.getByRole("button", { name: "中文" }).click();
     const first = page.locator("main [data-row]").first();
     await expect(first).toContainText("磁盘");

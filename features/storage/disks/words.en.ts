@@ -1,6 +1,22 @@
 /** English texts of the page about disks. */
 export const storage = {
   title: "Storage of {name}",
+  new: "New",
+  tabs: { data: "Disks, Databases and Folders", devices: "Devices", connections: "Connections" },
+  table: {
+    application: "Application",
+    kind: "Kind",
+    protection: "Protection",
+    primary: "Primary",
+    directory: "Directory",
+    capacity: "Capacity",
+    details: "Details of {name}",
+    showAll: "Show all details",
+    empty:
+      "No application keeps its data with the cluster yet. Choose New to add a cluster disk, a replicated database or a synchronised folder.",
+  },
+  devices: "Devices of the nodes",
+  connections: "How the nodes reach disk arrays, and the iSCSI targets that this cluster serves.",
   verbs: { storage: "Storage", "rescan-disks": "Rescan Disks…", "new-cluster-disk": "New Cluster Disk…" },
   rescan: {
     title: "Rescan Disks",

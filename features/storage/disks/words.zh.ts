@@ -3,6 +3,21 @@ import type { storage as en, storagePhrases as phrases } from "@/features/storag
 /** Chinese texts of the page about disks. */
 const storage: typeof en = {
   title: "{name} 的存储",
+  new: "新建",
+  tabs: { data: "磁盘、数据库和文件夹", devices: "设备", connections: "连接" },
+  table: {
+    application: "应用程序",
+    kind: "类型",
+    protection: "保护状态",
+    primary: "主用节点",
+    directory: "目录",
+    capacity: "容量",
+    details: "{name} 的详细信息",
+    showAll: "显示全部详细信息",
+    empty: "还没有应用程序的数据由群集保护。选择“新建”可添加群集磁盘、复制数据库或同步文件夹。",
+  },
+  devices: "各节点的设备",
+  connections: "各节点与磁盘阵列的连接，以及本群集提供的 iSCSI 目标。",
   verbs: { storage: "存储", "rescan-disks": "重新扫描磁盘…", "new-cluster-disk": "新建群集磁盘…" },
   rescan: {
     title: "重新扫描磁盘",

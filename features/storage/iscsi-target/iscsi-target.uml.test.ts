@@ -56,13 +56,14 @@ it("a target lets in its initiator with the right secret only, and shows its ses
       initiators: [initiator],
     }),
   ).rejects.toThrow(/MiB free/);
-  await screen.press("New iSCSI Target…");
+  await screen.create("New iSCSI Target…");
   await screen.dialog.getByLabel("Size of the LUN").fill("64");
   await screen.dialog.getByLabel("Free IP address").fill(address);
   await screen.dialog.getByLabel("Allowed initiators").fill(initiator);
   await screen.dialog.getByLabel("CHAP user").fill(chap.user);
   await screen.dialog.getByLabel("CHAP secret").fill(chap.password);
   await screen.commit("Create Target");
+  await screen.openTab("Connections");
   await expect(logIn("a-wrong-secret")).rejects.toThrow(/authorization/);
   await logIn(chap.password);
   await screen.shows(`from ${client.addresses.public}`, "target-session");

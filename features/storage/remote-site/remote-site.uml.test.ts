@@ -92,7 +92,7 @@ it("sites are linked only if they reach each other, and then the standby's recov
 
   for (const host of stand.lab.hosts) await host.run(["systemctl", "enable", "--now", "ssh"]);
   await (await near()).writeFile(file, "1");
-  await screen.press("New Remote Site…");
+  await screen.create("New Remote Site…");
   await screen.dialog.getByLabel("Disk at the standby site").selectOption({ index: 1 });
   await screen.dialog.getByLabel("Minutes between copies").fill("10080");
   await screen.dialog.getByLabel("Type far").fill("far");

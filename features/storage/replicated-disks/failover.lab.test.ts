@@ -12,7 +12,7 @@ let clusterId: string;
 setDiskScene("failover", {}, (scene) => ({ stand, screen, clusterId } = scene));
 
 it("two empty disks become one that follows its group, and a crash of its owner loses no acknowledged write", async () => {
-  await screen.press("New Cluster Disk…");
+  await screen.create("New Cluster Disk…");
   await screen.shows("Each server has its own disk, mirrored", "new-cluster-disk");
   await screen.press("New Replicated Disk…");
   for (const node of ["alpha", "bravo"]) {

@@ -168,7 +168,7 @@ it("a disk with data is never overwritten, but is taken over and copied, althoug
   await stand.lab.host("bravo").writeFile("/run/old/file", "kept");
   await run("bravo", "mkfs.ext4", "-q", "-d", "/run/old", "/dev/lab/data");
   await expect(create(["data", "data"])).rejects.toThrow(/not empty/);
-  await screen.press("New Cluster Disk…");
+  await screen.create("New Cluster Disk…");
   await screen.press("New Replicated Disk…");
   await screen.dialog.getByLabel("Existing data").selectOption("bravo");
   await screen.dialog.getByLabel("Empty disk on alpha").selectOption({ label: "lab-data (96 MiB)" });

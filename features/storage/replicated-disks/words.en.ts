@@ -1,6 +1,5 @@
 /** English texts about replicated disks. */
 export const replicatedDisks = {
-  line: "Replicated disk {name}: {state}",
   state: {
     suspended: "writes are suspended",
     protected: "protected",

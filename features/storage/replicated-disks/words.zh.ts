@@ -6,7 +6,6 @@ import type {
 
 /** Chinese texts about replicated disks. */
 const replicatedDisks: typeof en = {
-  line: "复制磁盘 {name}：{state}",
   state: {
     suspended: "写入已挂起",
     protected: "受保护",

@@ -128,13 +128,15 @@ it.each([
 
 it("a LUN of an array becomes a disk that one node uses at a time", async () => {
   await tgtadm("--mode target --op bind --tid 1 --initiator-address ALL");
+  await screen.openTab("Connections");
   await screen.press("Connect iSCSI Target…");
   await screen.dialog.getByLabel("IP address").fill(array().addresses.private);
   await screen.dialog.getByLabel("Second address").fill(array().addresses.public);
   await screen.dialog.getByLabel("CHAP user").fill(chap.user);
   await screen.dialog.getByLabel("CHAP secret").fill(chap.password);
   await screen.commit("Connect");
-  await screen.press("New Cluster Disk…");
+  await screen.openTab("Disks, Databases and Folders");
+  await screen.create("New Cluster Disk…");
   await screen.press("New Shared Disk…");
   await screen.dialog.getByLabel("Empty disk").selectOption(lunId);
   await screen.commit("Create Disk");
@@ -234,8 +236,10 @@ it.each(["on", "off"])(
 it("a target that is not in use is disconnected", async () => {
   for (const resource of ["Shared-Files", "Shared-Volumes"])
     await stand.client.operate({ type: "resource.delete", clusterId, resource });
+  await screen.openTab("Connections");
   await screen.press("Disconnect iSCSI Target…");
   await screen.commit("Disconnect");
+  await screen.openTab("Disks, Databases and Folders");
   await expectNoLogin();
 });
 

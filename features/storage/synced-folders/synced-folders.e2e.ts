@@ -12,6 +12,7 @@ import {
   type WebCluster,
   waitHealthy,
 } from "@/e2e/stand";
+import { createStorage } from "@/e2e/storage-screen";
 import type { FolderSettings } from "@/features/storage/synced-folders/protocol";
 import { extraPackages, installPackages } from "@/lab/bench-packages";
 import type { LabHost } from "@/lab/lab";
@@ -91,10 +92,10 @@ test("10,000 files are copied with owners and rights, without restarting the ser
     'case "$SSH_ORIGINAL_COMMAND" in settle) while [ -e /etc/ssh/sshrc ]; do sleep 1; done;; esac\n',
   );
   const pid = await sh(active, "cat /run/nginx.pid");
-  await page.goto(`${stand.console.url}/clusters/${webCluster.id}`);
+  await page.goto(`${stand.console.url}/clusters/${webCluster.id}/groups/Web`);
   await expect(page.getByText("What Web would lose is unknown")).toBeVisible(slow);
   await page.goto(`${stand.console.url}/clusters/${webCluster.id}/storage`);
-  await page.getByRole("button", { name: "Synchronise Folder…" }).click();
+  await createStorage(page, "Synchronise Folder…");
   await page.getByRole("textbox", { name: /^Folder/ }).fill(`${FOLDER}/`);
   await page.getByLabel("Exclude").fill("*.log");
   await seen(page, "folder-new");
@@ -297,7 +298,7 @@ test("a watched file that differs raises a warning that leads to the difference"
 }) => {
   const home = `${stand.console.url}/clusters/${webCluster.id}`;
   await page.goto(`${home}/storage`);
-  await page.getByRole("button", { name: "Watch Files…" }).click();
+  await createStorage(page, "Watch Files…");
   await page.getByLabel("Files and folders").fill("/etc/nginx/\n");
   await seen(page, "folder-watch");
   await commit(page, "Save");
@@ -318,7 +319,7 @@ test("expected loss and time are on the cluster's page and in a drill", async ({
 }) => {
   const expected = /Web would lose at most \d+ s of writes in .* back in about [\d.]+ s/;
   await page.goto(`${stand.console.url}/clusters/${id}`);
-  await expect(page.getByText(expected)).toBeVisible(slow);
+  await expect(page.locator("main [data-row=Web]")).toContainText(/About [\d.]+ s.*Up to [\d.]+ m?s/, slow);
   await seen(page, "failover-cost");
   const [, { name: node }] = await nodesOf(stand);
   const plan = {
@@ -338,7 +339,7 @@ test("folders and costs are shown in Chinese", async ({ signedIn: page, stand, w
   const { url } = stand.console;
   await page.context().addCookies([{ name: "understudy-language", value: "zh", url }]);
   await page.goto(`${url}/clusters/${webCluster.id}`);
-  await expect(page.getByText(/Web 最多丢失/)).toBeVisible(slow);
+  await expect(page.locator("main [data-row=Web]")).toContainText("最多", slow);
   await seen(page, "failover-cost-zh");
   await page.getByRole("button", { name: "查看存储" }).first().click();
   await expect(page.getByText(/最多落后 \d+ 秒/)).toBeVisible(slow);

@@ -2,7 +2,7 @@ import type { directory as english } from "@/protocol/phrases/directory";
 
 export const directory: Record<keyof typeof english, string> = {
   "directory.unavailable":
-    "目前无法访问目录服务，密码未经验证。本地帐户仍可登录。所有者可在“查看 ▸ 用户”中查看原因。",
+    "目前无法访问目录服务，密码未经验证。本地帐户仍可登录。所有者可在“查看 ▸ 设置 ▸ 用户”中查看原因。",
   "directory.host-not-allowed": "`UNDERSTUDY_DIRECTORY_HOSTS` 不允许 {host}。",
   "directory.no-such-host": "控制台无法解析 {server} 的名称。请检查名称和控制台的 DNS 服务器。",
   "directory.unreachable": "{server} 没有响应。请检查端口和防火墙。",

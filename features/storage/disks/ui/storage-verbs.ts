@@ -18,6 +18,7 @@ export const storageVerbs: readonly Verb[] = [
     asks: "cluster.rescan-disks",
     on: inCluster,
     section: "state",
+    menus: { storage: { endOf: "more" } },
     unavailable: clusterReady,
     run: clusterDialog("rescan-disks", () =>
       import("@/features/storage/disks/ui/rescan-disks").then((m) => m.RescanDisks),

@@ -8,7 +8,7 @@ import { TARGET_AGENT } from "@/features/storage/iscsi-target/protocol";
 import { TargetAccess } from "@/features/storage/iscsi-target/ui/target-access";
 import type { ClusterState } from "@/protocol/console-state";
 
-/** On the Storage page: the cluster's iSCSI targets with their sessions, also those that other tools set up. */
+/** The cluster's iSCSI targets with their sessions, also those that other tools set up. */
 export function TargetPanels({ cluster }: { cluster: ClusterState }) {
   const t = useTranslations("iscsiTarget");
   const reports = useNodeReports(cluster.id);

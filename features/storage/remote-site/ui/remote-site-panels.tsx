@@ -1,6 +1,7 @@
 "use client";
 import { useTranslations } from "use-intl";
 import { useCluster } from "@/components/console/use-console";
+import type { DataPanelProps } from "@/components/data-sets/data-kind";
 import { OperationForm } from "@/components/dialogs/operation-form";
 import { ReasonForm } from "@/components/dialogs/reason-form";
 import { useInstant } from "@/components/i18n/use-instant";
@@ -17,9 +18,11 @@ import type { ClusterState } from "@/protocol/console-state";
 
 type End = { cluster: ClusterState; link: RemoteLink };
 
-/** On the Storage pages of both sites: the recovery point of each link, and its commands. */
-export const RemoteSitePanels = ({ cluster }: { cluster: ClusterState }) =>
-  cluster.remoteLinks.map((link) => <LinkPanel key={link.id} cluster={cluster} link={link} />);
+/** The recovery point of each link, and its commands. */
+export const RemoteSitePanels = ({ cluster, resources }: DataPanelProps) =>
+  cluster.remoteLinks
+    .filter(({ resource }) => resources.includes(resource))
+    .map((link) => <LinkPanel key={link.id} cluster={cluster} link={link} />);
 
 function LinkPanel(here: End) {
   const t = useTranslations("remoteSite");

@@ -32,8 +32,9 @@ export const remoteSiteVerbs: readonly Verb[] = [
     id: "choose-site",
     label: "remoteSite.verbs.choose-site",
     asks: "remote-site.switch",
-    on: ["cluster"],
+    on: ["cluster", "storage"],
     section: "state",
+    concerns: ({ cluster }) => Boolean(cluster?.remoteLinks.length),
     // This cluster may be the lost one, so it need not be ready.
     unavailable: (target) => (undecidedLink(target) ? null : "data-agrees"),
     run: (target) => {

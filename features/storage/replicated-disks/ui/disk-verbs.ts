@@ -2,7 +2,9 @@ import { clusterReady } from "@/components/verbs/availability";
 import { lazyDialog } from "@/components/verbs/lazy-dialog";
 import type { Verb } from "@/components/verbs/verb";
 import { clusterDialog } from "@/components/verbs/verb-actions";
+import type { Target } from "@/components/verbs/verb-target";
 import { undecidedStates } from "@/features/storage/replicated-disks/protocol";
+import { diskOf } from "@/features/storage/replicated-disks/ui/upkeep-verbs";
 import { applicationWith } from "@/protocol/application";
 
 const chooseData = lazyDialog("choose-data", () =>
@@ -12,6 +14,10 @@ const chooseData = lazyDialog("choose-data", () =>
 const deleteDisk = lazyDialog("delete-replicated-disk", () =>
   import("@/features/storage/replicated-disks/ui/delete-disk").then((m) => m.DeleteDisk),
 );
+
+const hasDisk = ({ cluster, place }: Target): boolean =>
+  place?.kind === "group" &&
+  Boolean(applicationWith(cluster?.applications ?? {}, place.name)?.kinds.includes("replicated-disk"));
 
 export const diskVerbs: readonly Verb[] = [
   {
@@ -31,6 +37,7 @@ export const diskVerbs: readonly Verb[] = [
     asks: "replicated-disk.keep-data",
     on: ["resource"],
     section: "state",
+    concerns: (target) => diskOf(target) !== undefined,
     unavailable: (target) => {
       const { cluster, place } = target;
       const isUndecided = cluster?.replicatedDisks.some(
@@ -50,13 +57,8 @@ export const diskVerbs: readonly Verb[] = [
     asks: "replicated-disk.delete",
     on: ["group"],
     section: "end",
-    unavailable: (target) => {
-      const { cluster, place } = target;
-      const isDisk =
-        place?.kind === "group" &&
-        applicationWith(cluster?.applications ?? {}, place.name)?.kinds.includes("replicated-disk");
-      return clusterReady(target) ?? (isDisk ? null : "no-replicated-disk");
-    },
+    concerns: hasDisk,
+    unavailable: (target) => clusterReady(target) ?? (hasDisk(target) ? null : "no-replicated-disk"),
     run: ({ place }) =>
       place?.kind === "group"
         ? { do: "dialog", dialog: deleteDisk({ clusterId: place.clusterId, group: place.name }) }

@@ -1,5 +1,6 @@
 "use client";
 import { useLocale, useTranslations } from "use-intl";
+import type { DataPanelProps } from "@/components/data-sets/data-kind";
 import { useInstant } from "@/components/i18n/use-instant";
 import { Badge, type Tone } from "@/components/ui/badge";
 import { Panel } from "@/components/ui/panel";
@@ -13,7 +14,6 @@ import {
 import type { ReplicatedDisk } from "@/features/storage/replicated-disks/protocol";
 import { undecidedStates } from "@/features/storage/replicated-disks/protocol";
 import { useStateText } from "@/features/storage/replicated-disks/ui/use-state-text";
-import type { ClusterState } from "@/protocol/console-state";
 import { isKernelName } from "@/protocol/disk-names";
 
 const verbs = [
@@ -24,38 +24,44 @@ const verbs = [
   "replace-disk",
 ] as const;
 
-/** On the Storage page: each replicated disk with its copies and commands. */
-export function ReplicatedDiskPanels({ cluster }: { cluster: ClusterState }) {
+/** Each replicated disk with its copies and commands. */
+export function ReplicatedDiskPanels({ cluster, resources }: DataPanelProps) {
   const t = useTranslations("replicatedDisks.panel");
   const stateText = useStateText();
-  return cluster.replicatedDisks.map((disk) => (
-    <Panel
-      key={disk.drbd}
-      title={t("title", { disk: disk.name })}
-      badge={<Badge tone={toneOf(disk)}>{stateText(disk)}</Badge>}
-    >
-      <Facts disk={disk} />
-      {undecidedStates.includes(disk.state) ? (
-        <VerbButton
-          id="choose-data"
-          on={{ kind: "resource", clusterId: cluster.id, name: disk.name }}
-          look="primary"
-          className="self-start"
-        />
-      ) : null}
-      {isMadeHere(disk) ? (
-        <div className="flex flex-wrap gap-2">
-          {verbs.map((id) => (
-            <VerbButton key={id} id={id} on={{ kind: "resource", clusterId: cluster.id, name: disk.name }} />
-          ))}
+  return cluster.replicatedDisks
+    .filter(({ name }) => resources.includes(name))
+    .map((disk) => (
+      <Panel
+        key={disk.drbd}
+        title={t("title", { disk: disk.name })}
+        badge={<Badge tone={toneOf(disk)}>{stateText(disk)}</Badge>}
+      >
+        <Facts disk={disk} />
+        {undecidedStates.includes(disk.state) ? (
           <VerbButton
-            id="delete-replicated-disk"
-            on={{ kind: "group", clusterId: cluster.id, name: cluster.resources[disk.name]?.group ?? "" }}
+            id="choose-data"
+            on={{ kind: "resource", clusterId: cluster.id, name: disk.name }}
+            look="primary"
+            className="self-start"
           />
-        </div>
-      ) : null}
-    </Panel>
-  ));
+        ) : null}
+        {isMadeHere(disk) ? (
+          <div className="flex flex-wrap gap-2">
+            {verbs.map((id) => (
+              <VerbButton
+                key={id}
+                id={id}
+                on={{ kind: "resource", clusterId: cluster.id, name: disk.name }}
+              />
+            ))}
+            <VerbButton
+              id="delete-replicated-disk"
+              on={{ kind: "group", clusterId: cluster.id, name: cluster.resources[disk.name]?.group ?? "" }}
+            />
+          </div>
+        ) : null}
+      </Panel>
+    ));
 }
 
 function toneOf({ state, details }: ReplicatedDisk): Tone {

@@ -2,26 +2,28 @@ import type { ComponentType } from "react";
 import { clusterReady } from "@/components/verbs/availability";
 import { lazyDialog } from "@/components/verbs/lazy-dialog";
 import type { Verb } from "@/components/verbs/verb";
+import type { Target } from "@/components/verbs/verb-target";
 import type { Why } from "@/components/verbs/why";
 import { isMadeHere } from "@/features/storage/replicated-disks/model/upkeep-offers";
 import type { ReplicatedDisk } from "@/features/storage/replicated-disks/protocol";
 import type { DiskProps } from "@/features/storage/replicated-disks/ui/use-disk";
+
+export const diskOf = ({ cluster, place }: Target): ReplicatedDisk | undefined =>
+  cluster?.replicatedDisks.find(({ name }) => place?.kind === "resource" && name === place.name);
 
 /** A command on the resource of a disk that the console created. */
 function onDisk(
   kind: string,
   load: () => Promise<ComponentType<DiskProps>>,
   whyNot: (disk: ReplicatedDisk) => Why | null = () => null,
-): Pick<Verb, "on" | "section" | "unavailable" | "run"> {
+): Pick<Verb, "on" | "section" | "concerns" | "unavailable" | "run"> {
   const dialog = lazyDialog(kind, load);
   return {
     on: ["resource"],
     section: "state",
+    concerns: (target) => diskOf(target) !== undefined,
     unavailable: (target) => {
-      const { cluster, place } = target;
-      const disk = cluster?.replicatedDisks.find(
-        ({ name }) => place?.kind === "resource" && name === place.name,
-      );
+      const disk = diskOf(target);
       return clusterReady(target) ?? (disk && isMadeHere(disk) ? whyNot(disk) : "not-own-disk");
     },
     run: ({ place }) =>

@@ -20,7 +20,6 @@ export const sharedDiskVerbs: readonly Verb[] = [
     asks: "iscsi.connect",
     on: ["cluster", "storage"],
     section: "state",
-    menus: { cluster: { endOf: "more" } },
     unavailable: clusterReady,
     run: clusterDialog("connect-iscsi", () =>
       import("@/features/storage/shared-disks/ui/connect-target").then((m) => m.ConnectTarget),
@@ -43,7 +42,6 @@ export const sharedDiskVerbs: readonly Verb[] = [
     asks: "shared-disk.reserve",
     on: ["cluster", "storage"],
     section: "state",
-    menus: { cluster: { endOf: "more" } },
     unavailable: clusterReady,
     run: clusterDialog("fence-by-reservations", () =>
       import("@/features/storage/shared-disks/ui/fence-by-reservations").then((m) => m.FenceByReservations),

@@ -1,5 +1,6 @@
 "use client";
 import { useLocale, useTranslations } from "use-intl";
+import type { DataPanelProps } from "@/components/data-sets/data-kind";
 import { useInstant } from "@/components/i18n/use-instant";
 import { usePhrase } from "@/components/i18n/use-phrase";
 import { Badge } from "@/components/ui/badge";
@@ -15,30 +16,11 @@ import { FolderForm } from "@/features/storage/synced-folders/ui/folder-form";
 import { OldVersions } from "@/features/storage/synced-folders/ui/old-versions";
 import { ReviewFolder } from "@/features/storage/synced-folders/ui/review-folder";
 import { StopSynchronising } from "@/features/storage/synced-folders/ui/stop-synchronising";
-import type { ClusterState } from "@/protocol/console-state";
 
-const tones = { equal: "good", differs: "warn", unknown: "unknown" } as const;
-
-/** On the Storage page: synchronised folders and watched paths. */
-export function FolderPanels({ cluster }: { cluster: ClusterState }) {
-  const t = useTranslations("syncedFolders.watch");
-  return (
-    <>
-      {cluster.syncedFolders.map((folder) => (
-        <FolderPanel key={folder.resource} clusterId={cluster.id} folder={folder} />
-      ))}
-      {cluster.watchedPaths.map(({ group, path, state }) => (
-        <Panel
-          key={group + path}
-          title={t("panel", { path, group })}
-          badge={<Badge tone={tones[state]}>{t(state)}</Badge>}
-        >
-          <CompareNow clusterId={cluster.id} path={path} />
-        </Panel>
-      ))}
-    </>
-  );
-}
+export const FolderPanels = ({ cluster, resources }: DataPanelProps) =>
+  cluster.syncedFolders
+    .filter(({ resource }) => resources.includes(resource))
+    .map((folder) => <FolderPanel key={folder.resource} clusterId={cluster.id} folder={folder} />);
 
 function FolderPanel({ clusterId, folder }: { clusterId: string; folder: SyncedFolder }) {
   const t = useTranslations("syncedFolders");

@@ -35,7 +35,6 @@ export const folderVerbs: readonly Verb[] = [
     asks: "folder.synchronise",
     on: ["cluster", "storage"],
     section: "state",
-    menus: { cluster: { endOf: "more" } },
     unavailable: clusterReady,
     run: clusterDialog("synchronise-folder", () =>
       import("@/features/storage/synced-folders/ui/folder-form").then((m) => m.FolderForm),
@@ -47,6 +46,8 @@ export const folderVerbs: readonly Verb[] = [
     asks: "folder.choose-copy",
     on: ["group"],
     section: "state",
+    concerns: ({ cluster, place }) =>
+      place?.kind === "group" && Boolean(cluster?.syncedFolders.some(({ group }) => group === place.name)),
     unavailable: (target) => clusterReady(target) ?? (waitingFolder(target) ? null : "data-agrees"),
     run: (target) => {
       if (target.place?.kind !== "group") return null;
@@ -74,7 +75,6 @@ export const folderVerbs: readonly Verb[] = [
     asks: "folder.watch",
     on: ["cluster", "storage"],
     section: "state",
-    menus: { cluster: { endOf: "more" } },
     unavailable: clusterReady,
     run: clusterDialog("watch-files", () =>
       import("@/features/storage/synced-folders/ui/watch-form").then((m) => m.WatchForm),

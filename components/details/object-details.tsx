@@ -11,7 +11,7 @@ import { Link } from "@/components/ui/link";
 import { TabPane } from "@/components/ui/tab-pane";
 
 /** The newest events about an object, with the way to its whole history. */
-function EventsOf({ place }: { place: Extract<Place, { name: string }> }) {
+export function EventsOf({ place }: { place: Extract<Place, { name: string }> }) {
   const t = useTranslations("history");
   const { kind, clusterId, name } = place;
   const about = kind === "node" || kind === "group" || kind === "resource" ? { kind, name } : undefined;
@@ -60,10 +60,10 @@ export function ObjectDetails({ places }: { places: readonly Place[] }) {
       </Scrolling>
     );
   const overview = (
-    <>
+    <div className="flex flex-col gap-3">
       {"name" in place ? <AttentionAbout place={place} /> : null}
       <ObjectFacts place={place} />
-    </>
+    </div>
   );
   const pages = [{ id: "overview", label: t("overview"), content: overview }];
   if ("name" in place)

@@ -1,10 +1,10 @@
 "use client";
 import type { ComponentProps } from "react";
 import { Group, Panel, Separator } from "react-resizable-panels";
-import { ObjectDetails } from "@/components/frame/object-details";
-import { useKeptLayout } from "@/components/frame/use-kept-layout";
+import { ObjectDetails } from "@/components/details/object-details";
 import { ListPage } from "@/components/list/list-page";
 import type { Place } from "@/components/place/place";
+import { useKeptLayout } from "@/components/ui/use-kept-layout";
 import { useNarrow } from "@/components/ui/use-narrow";
 
 /** A list, and beneath it what is known of the object that is selected in it. */

@@ -1,0 +1,23 @@
+"use client";
+import { useTranslations } from "use-intl";
+import { endpointText } from "@/components/applications/endpoint-text";
+import { CopyValue } from "@/components/ui/copy-text";
+import type { Endpoint } from "@/protocol/application";
+
+/** How clients connect. */
+export function EndpointList({ endpoints }: { endpoints: readonly Endpoint[] }) {
+  const t = useTranslations("applicationData.facts");
+  if (endpoints.length === 0) return null;
+  return (
+    <dl className="flex flex-wrap gap-x-6 gap-y-1">
+      {endpoints.map((endpoint) => (
+        <div key={`${endpoint.group} ${endpoint.address}`} className="flex items-center gap-2">
+          <dt className="text-ink-soft">{t(endpoint.isReadOnly ? "readOnly" : "connect")}</dt>
+          <dd className="min-w-0">
+            <CopyValue text={endpointText(endpoint)} />
+          </dd>
+        </div>
+      ))}
+    </dl>
+  );
+}

@@ -1,0 +1,16 @@
+"use client";
+import { useCallback } from "react";
+import { useTranslations } from "use-intl";
+import type { Application } from "@/protocol/application";
+
+/** What an application is: "PostgreSQL", "Web farm". null: an ordinary group. */
+export function useKindText(): (application: Pick<Application, "product" | "kinds">) => string | null {
+  const t = useTranslations("applicationData.kinds");
+  return useCallback(
+    ({ product, kinds }) => {
+      const named = kinds.map((kind) => kind as "farm").find((kind) => t.has(kind));
+      return product ?? (named ? t(named) : null);
+    },
+    [t],
+  );
+}

@@ -1,0 +1,149 @@
+// Long test: it makes a database, a folder and a farm, and visits their pages in every look.
+import type { Page } from "@playwright/test";
+import { seen } from "@/e2e/seen";
+import { expect, locate, type Stand, test } from "@/e2e/stand";
+import { DatabaseClient } from "@/features/database-replication/testing/database-client";
+import { makeThreeApplications, threeAddresses, UPLOADS } from "@/lab/stand/three-applications";
+
+test.use({ standName: "pages", checksServices: true });
+test.describe.configure({ mode: "serial", timeout: 400_000 });
+
+const SLOW = { timeout: 120_000 };
+let clusterId: string;
+let home: string;
+
+test.beforeAll(async ({ stand }) => {
+  test.setTimeout(900_000);
+  const alpha = stand.lab.host("alpha");
+  const shop = new DatabaseClient("postgresql", "Shop", threeAddresses(stand).Shop, "", alpha);
+  clusterId = await makeThreeApplications(stand, "pair", () => shop.seed(alpha));
+  home = `${stand.console.url}/clusters/${clusterId}`;
+});
+
+test("each application is once in the tree, the table and the picture", async ({ signedIn: page }) => {
+  await page.goto(home);
+  await expect(page.locator("main [data-row]")).toHaveText(
+    [/^Shop.*alphaPostgreSQLProtected.*Nothing/, /^Site.*Web farm/, /^Web.*Protected.*Up to/],
+    SLOW,
+  );
+  await expect(page.getByRole("treeitem", { name: /^(Shop|Site|Web)/ })).toHaveCount(3);
+  await expect(page.locator("[data-group=Shop][data-owner=alpha]")).toContainText("Primary");
+  await expect(page.locator("[data-standby=Shop][data-owner=bravo]")).toContainText("Standby");
+  await expect(page.locator("[data-node=alpha] [data-load]")).toContainText(/CPU \d+ %/, SLOW);
+  await expect(page.locator("main")).not.toContainText("Replicas");
+});
+
+test("a database's page says how to connect and where its copies are", async ({ signedIn: page, stand }) => {
+  await page.goto(`${home}/groups/Shop`);
+  const [primary] = await locate(stand, "alpha", "Shop");
+  const top = page.locator("[data-details=Shop]");
+  await expect(top.getByRole("button", { name: `Copy ${threeAddresses(stand).Shop}:5432` })).toBeVisible();
+  await expect(top.locator("[data-copy]")).toHaveText([
+    new RegExp(`^${primary}Primary.*free of`),
+    /Standbycurrent/,
+  ]);
+  await expect(top).toContainText(/synchronous.*would lose nothing.*No recent drill/);
+  await expect(page.locator("main [data-row=Shop-Database]")).toBeVisible();
+  await top.getByRole("button", { name: "More" }).click();
+  await expect(page.getByRole("menuitem", { name: "Properties" })).toBeVisible();
+  await page.keyboard.press("Escape");
+  for (const [tab, text] of [
+    ["Data and Snapshots", /A failover would lose nothing/],
+    ["Events", /Shop-Database/],
+    ["Log", /Shop-Database/],
+  ] as const) {
+    await page.getByRole("tab", { name: tab, exact: true }).click();
+    await expect(page.getByRole("tabpanel", { name: tab })).toContainText(text, SLOW);
+    await seen(page, `tab-${tab}`);
+  }
+});
+
+test("Storage has one row for each database and folder", async ({ signedIn: page }) => {
+  await page.goto(`${home}/storage`);
+  await expect(page.locator("[data-data-set]")).toContainText([
+    /^ShopPostgreSQLProtected.*\/var\/lib\/postgresql.*free of/,
+    new RegExp(`^WebSynchronised folderProtected.*${UPLOADS}.*free of`),
+  ]);
+  await page.getByLabel("Show all details").check();
+  await expect(page.locator("[data-copies]")).toHaveCount(2);
+  await seen(page, "storage-open");
+});
+
+test("a database in the gallery leads to the replicated database, whose form checks the address", async ({
+  signedIn: page,
+  stand,
+}) => {
+  const dialog = page.getByRole("dialog");
+  await page.goto(home);
+  await page.getByRole("toolbar").getByRole("button", { name: "New Application" }).click();
+  await dialog.getByRole("radio", { name: /^MariaDB/ }).check();
+  await dialog.getByRole("radio", { name: /^Replicate the database/ }).check();
+  await seen(page, "gallery");
+  await dialog.getByRole("button", { name: "Next" }).click();
+  await expect(dialog.getByLabel("Engine")).toHaveValue("mariadb");
+  await dialog.getByLabel("Address for clients").fill(stand.lab.host("bravo").addresses.public);
+  await expect(dialog).toContainText("Another machine uses this address.", SLOW);
+});
+
+test("the healthy pages read well in every look", ({ signedIn: page, stand }) =>
+  seenInEveryLook(page, stand, "healthy", [
+    "",
+    "/groups/Shop",
+    "/groups/Site",
+    "/storage",
+    "/configuration",
+  ]));
+
+test("a drained server and a copy that is behind are not green", async ({ signedIn: page, stand }) => {
+  await stand.client.operate({ type: "farm.drain", clusterId, resource: "Site-Balancer", node: "bravo" });
+  await stand.lab.host("bravo").unplug("private");
+  await page.goto(home);
+  await expect(page.locator("[data-group=Site][data-owner=bravo]")).toContainText("Drained", SLOW);
+  await expect(page.locator("[data-standby=Shop]")).toContainText("behind", SLOW);
+  await expect(page.locator("main [data-row=Shop]")).toContainText(/Online, at risk.*Not protected/);
+  await expect(page.getByRole("treeitem", { name: "Shop" }).getByTitle("Online, at risk")).toBeVisible();
+  await seenInEveryLook(page, stand, "broken", ["", "/groups/Shop", "/storage"]);
+  // By now the standby has failed to rejoin. The cable is still the cause.
+  await page.goto(home);
+  await expect(page.locator("[data-attention^=network-down]")).toContainText("At risk for this reason: Shop");
+  await stand.lab.host("bravo").plug("private");
+});
+
+test("a drill kills the database's process, and the database comes back", async ({ stand }) => {
+  const isProtected = () =>
+    stand.client.waitForState("the database is protected", 240, ({ clusters }) => {
+      const cluster = clusters[clusterId];
+      return cluster?.state === "up" && cluster.databases[0]?.state === "protected";
+    });
+  await stand.client.operate({ type: "farm.resume", clusterId, resource: "Site-Balancer", node: "bravo" });
+  await isProtected();
+  const plan = {
+    failure: { kind: "service-killed" as const, resource: "Shop-Database" },
+    probes: [{ group: "Shop", address: threeAddresses(stand).Shop, port: 5432 }],
+    promisedMs: 120_000,
+  };
+  const { id } = await stand.client.operate({ type: "drill.run", clusterId, plan }, { seconds: 300 });
+  const { drill } = await stand.client.call("getDrill", { params: { id: clusterId, drill: id } });
+  expect(drill.measure?.probes).toMatchObject([{ back: true }]);
+  expect(drill.measure?.probes[0]?.outageMs).toBeGreaterThan(0);
+});
+
+async function seenInEveryLook(page: Page, { console: { url } }: Stand, name: string, places: string[]) {
+  const looks = [
+    { language: "zh", colorScheme: "dark", width: 1440 },
+    { language: "zh", colorScheme: "light", width: 390 },
+    { language: "en", colorScheme: "dark", width: 390 },
+    { language: "en", colorScheme: "light", width: 1440 },
+  ] as const;
+  for (const { language, colorScheme, width } of looks) {
+    await page.context().addCookies([{ name: "understudy-language", value: language, url }]);
+    await page.emulateMedia({ colorScheme });
+    await page.setViewportSize({ width, height: width > 400 ? 900 : 1400 });
+    for (const place of places) {
+      await page.goto(home + place);
+      await page.locator("main h1").first().waitFor();
+      await page.waitForLoadState("networkidle");
+      await seen(page, `${name}${place.replaceAll("/", "-")}-${language}-${colorScheme}-${width}`);
+    }
+  }
+}

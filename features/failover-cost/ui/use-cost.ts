@@ -1,0 +1,27 @@
+"use client";
+import { useQuery } from "@tanstack/react-query";
+import { callApi } from "@/components/console/api-client";
+import type { NamedApplication } from "@/components/feature-ui";
+import type { FailoverCost } from "@/features/failover-cost/protocol";
+
+const REFRESH_MS = 3000;
+
+/** What a failover of an application would cost. `cost` null: it has no single owner that could fail, or there is no answer. */
+export function useCost({ clusterId: id, name }: NamedApplication): {
+  cost: FailoverCost | null;
+  isError: boolean;
+} {
+  const { data, isError } = useQuery({
+    queryKey: ["failover-costs", id],
+    queryFn: () =>
+      callApi("listFailoverCosts", { params: { id }, signal: AbortSignal.timeout(3 * REFRESH_MS) }),
+    refetchInterval: REFRESH_MS,
+    // Rows that scroll into view share the answer.
+    staleTime: REFRESH_MS,
+    // An old figure is never shown.
+    retry: false,
+    gcTime: 0,
+    networkMode: "always",
+  });
+  return { cost: (!isError && data?.find(({ group }) => group === name)) || null, isError };
+}
