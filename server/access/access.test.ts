@@ -25,6 +25,7 @@ describe("who may do what", { timeout: 120_000 }, () => {
     exportHistory: () => "?format=json",
     exportAudit: () => "?format=json",
     getStateAt: () => "?at=1",
+    downloadSnapshotFile: () => "?resource=Files&node=alpha&snapshot=data-1&path=/letter",
     getTimeline: () => "?from=1&to=2",
   };
 
