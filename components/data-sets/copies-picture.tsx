@@ -26,7 +26,7 @@ export function DataKindText({ item: { kind, application } }: Pick<Props, "item"
   return (
     <span className="inline-flex items-center gap-1.5 whitespace-nowrap">
       <Icon size={14} className="text-ink-soft" aria-hidden />
-      {kindText({ kinds: [kind], product: kind === "database" ? application.product : null })}
+      {kindText({ kinds: [kind], product: dataKinds[kind]?.isNamedByProduct ? application.product : null })}
     </span>
   );
 }

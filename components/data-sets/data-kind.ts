@@ -13,6 +13,8 @@ export interface CopyLink {
 /** What a feature knows of its kind of data set, beyond the standings of the copies. `resource` manages the data set. */
 export interface DataKind {
   icon: LucideIcon;
+  /** It is called by its application's product, such as PostgreSQL. */
+  isNamedByProduct?: true;
   /** Where it is on the nodes, if it has no file system of its own. */
   directory?(cluster: ClusterState, resource: string): string | undefined;
   link?(cluster: ClusterState, resource: string, node: string): CopyLink | undefined;

@@ -7,6 +7,7 @@ const find = ({ databases }: ClusterState, resource: string) =>
 
 export const databaseKind: DataKind = {
   icon: Database,
+  isNamedByProduct: true,
   directory: (cluster, resource) =>
     find(cluster, resource)?.copies.find(({ report }) => report?.server)?.report?.server?.folder,
   link(cluster, resource, node) {
