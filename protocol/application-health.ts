@@ -1,5 +1,6 @@
 import { perObject } from "@/common/remember";
 import type { Application, DataCopy, DataSet, Standing } from "@/protocol/application";
+import { applicationNames } from "@/protocol/application-service";
 import type { ClusterState } from "@/protocol/console-state";
 
 // The first page loads this file, so it imports no schema.
@@ -15,16 +16,8 @@ export type ApplicationState = ClusterState["groups"][string]["state"] | "at-ris
 type Parts = Pick<ClusterState, "applications" | "groups" | "nodes" | "attention">;
 
 /** Every group is in one of them. A group that only Pacemaker reports is an application of its own. */
-export function allApplications({
-  applications,
-  groups,
-}: Pick<Parts, "applications" | "groups">): Application[] {
-  const parts = applicationsByGroup(applications);
-  return Object.keys(groups).flatMap((name) => {
-    const application = parts.get(name) ?? plainApplication(name);
-    return application.name === name ? [application] : [];
-  });
-}
+export const allApplications = (cluster: Pick<Parts, "applications" | "groups">): Application[] =>
+  Object.keys(cluster.groups).flatMap((name) => applicationNamed(cluster, name) ?? []);
 
 /** The application with this main group. null: there is no such group, or it is a part of another application. */
 export function applicationNamed(
@@ -32,14 +25,10 @@ export function applicationNamed(
   name: string,
 ): Application | null {
   if (!Object.hasOwn(groups, name)) return null;
-  const application = applicationsByGroup(applications).get(name) ?? plainApplication(name);
-  return application.name === name ? application : null;
+  const main = applicationNames(applications).get(name);
+  if (main === undefined) return plainApplication(name);
+  return (main === name && applications[name]) || null;
 }
-
-const applicationsByGroup = perObject(
-  (applications: Parts["applications"]): ReadonlyMap<string, Application> =>
-    new Map(Object.values(applications).flatMap((each) => each.groups.map((group) => [group, each]))),
-);
 
 const plainApplication = (name: string): Application => ({
   name,

@@ -1,3 +1,4 @@
+import { perObject } from "@/common/remember";
 import type { ClusterState } from "@/protocol/console-state";
 
 type Parts = Pick<ClusterState, "groups" | "resources" | "nodes">;
@@ -29,5 +30,7 @@ export function serviceOf({ groups, resources, nodes }: Parts, name: string): Se
 const TAKEN_OFFLINE = "reason.taken-offline";
 
 /** Group → name of its application. */
-export const applicationNames = (applications: ClusterState["applications"]): Map<string, string> =>
-  new Map(Object.values(applications).flatMap(({ name, groups }) => groups.map((group) => [group, name])));
+export const applicationNames = perObject(
+  (applications: ClusterState["applications"]): ReadonlyMap<string, string> =>
+    new Map(Object.values(applications).flatMap(({ name, groups }) => groups.map((group) => [group, name]))),
+);
