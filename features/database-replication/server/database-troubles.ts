@@ -9,9 +9,8 @@ import type { FindTrouble, Situation, Trouble } from "@/server/attention/situati
 
 /** Share of the primary's free space above which its log is worth a warning. */
 const LARGE_LOG = 0.2;
-/** How psql and MariaDB's client report a broken network (110 and 113 are its errno). A new copy would not help. */
-const UNREACHABLE =
-  /No route to host|Network is unreachable|Connection timed out|timeout expired|Can't connect to .*\((101|110|113)\b/;
+/** The C library's texts for a broken network, which psql prints. A new copy would not help. */
+const UNREACHABLE = /No route to host|Network is unreachable|Connection timed out/;
 
 export const databaseNotProtected: FindTrouble = (situation) =>
   situation.cluster.databases.flatMap((each) => {

@@ -1,0 +1,34 @@
+import { expect, it } from "vitest";
+import { databaseNotProtected } from "@/features/database-replication/server/database-troubles";
+
+function afterFailedRejoin(error: string) {
+  const copies = [
+    { node: "alpha", canTakeOver: false, lagSeconds: null, report: { role: "primary", hazards: [] } },
+    {
+      node: "bravo",
+      canTakeOver: false,
+      lagSeconds: null,
+      report: { role: "rejoining", hazards: [], error },
+    },
+  ];
+  const database = {
+    name: "Shop-Database",
+    engine: "postgresql",
+    state: "alone",
+    primary: "alpha",
+    groups: [],
+    copies,
+  };
+  return databaseNotProtected({ cluster: { databases: [database], nodes: {} } } as never);
+}
+
+it("a standby that cannot reach its primary is disconnected, and is offered no new copy", () => {
+  const error = 'psql: error: connection to server at "10.78.1.11", port 5432 failed: No route to host';
+  expect(afterFailedRejoin(error)).toMatchObject([{ isDisconnected: true, remedies: [] }]);
+});
+
+it("a standby that fails to rejoin for another reason is offered a new copy", () => {
+  expect(afterFailedRejoin("The rewind failed")).toMatchObject([
+    { isDisconnected: false, remedies: [{ do: "copy-database" }] },
+  ]);
+});
