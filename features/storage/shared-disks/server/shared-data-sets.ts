@@ -45,7 +45,8 @@ export const sharedDataSets = (
     const isShared = able.length > 1 || able.length === places.filter(({ live }) => live).length;
     const reaching = disk?.nodes.filter(({ reaches }) => reaches).length ?? 0;
     // A standby that only counts as current because its disk may appear later.
-    const isAssumed = owners !== undefined && able.length > 1 && reaching < 2;
+    const isAssumed =
+      able.length > 1 && reaching < 2 && (owners !== undefined || !disk || mayBeProvided(definition, disk));
     return {
       ...(isAssumed && { isProtected: null }),
       kind: "shared-disk",
