@@ -122,7 +122,9 @@ test("a drill kills the database's process, and the database comes back", async 
     probes: [{ group: "Shop", address: threeAddresses(stand).Shop, port: 5432 }],
     promisedMs: 120_000,
   };
-  const { id } = await stand.client.operate({ type: "drill.run", clusterId, plan }, { seconds: 300 });
+  const [primary] = await locate(stand, "alpha", "Shop");
+  const { id, steps } = await stand.client.operate({ type: "drill.run", clusterId, plan }, { seconds: 300 });
+  expect(steps.find(({ title }) => title.code === "step.drill-kill")?.node).toBe(primary);
   const { drill } = await stand.client.call("getDrill", { params: { id: clusterId, drill: id } });
   expect(drill.measure?.probes).toMatchObject([{ back: true }]);
   expect(drill.measure?.probes[0]?.outageMs).toBeGreaterThan(0);

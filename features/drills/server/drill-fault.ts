@@ -38,7 +38,9 @@ export function plannedFault(
     case "service-killed":
     case "service-hung": {
       const { resource } = failure;
-      const node = on(state.resources[resource]?.nodes[0]);
+      // A database runs on several nodes, and clients use only its primary.
+      const running = state.resources[resource];
+      const node = on(running?.owner ?? running?.nodes[0]);
       if (!node) return null;
       const about = { resource, node: node.name };
       if (failure.kind === "service-killed")
