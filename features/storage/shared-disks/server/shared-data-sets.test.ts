@@ -64,7 +64,7 @@ function conclude(moments: Seen[], definition = cluster()) {
       return toProblem(thrown).code;
     }
   };
-  return { evict, gaps: part?.dataGaps };
+  return { evict, gaps: part?.dataGaps, dataSets };
 }
 
 it.each<[string, ...Seen[]]>([
@@ -110,4 +110,10 @@ it.each([
 ])("a disk that another resource provides need not be seen on a standby node", (parts) => {
   for (const disks of [active(unnamed), [unnamed]])
     expect(conclude([[disks, []]], cluster(parts)).evict("alpha")).toBe("passes");
+});
+
+it("a disk that a standby only may get later is not known to be protected (L3)", () => {
+  const raid = cluster({ before: '<primitive id="Raid" class="ocf" provider="heartbeat" type="Raid1"/>' });
+  expect(conclude([[[unnamed], []]], raid).dataSets[0]?.isProtected).toBeNull();
+  expect(conclude([[[lun], [lun]]]).dataSets[0]?.isProtected).toBeUndefined();
 });
