@@ -68,6 +68,7 @@ test("an owner sets up backups, makes one, and sees on the dashboard when one fa
   await dialog.getByLabel("Back up every day").uncheck();
   await save(page, stand);
   await expect(dialog).toBeHidden();
+  await expect(page.getByText("If this backup is encrypted")).toBeVisible();
   await page.setViewportSize({ width: 390, height: 800 });
   await seen(page, "backups-phone");
 });

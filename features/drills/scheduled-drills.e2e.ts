@@ -2,6 +2,7 @@
 import { seen } from "@/e2e/seen";
 import { expect, locate, test, waitHealthy } from "@/e2e/stand";
 import { verdictOf } from "@/features/drills/protocol";
+import { queryDatabase } from "@/lab/stand/console-database";
 import { until } from "@/lab/stand/until";
 
 test("a drill that is scheduled runs by itself, and the console disconnects from the agents while the service keeps running", async ({
@@ -10,6 +11,11 @@ test("a drill that is scheduled runs by itself, and the console disconnects from
   webCluster,
 }) => {
   const clusterId = webCluster.id;
+  const plan = {
+    failure: { kind: "console-off" as const, seconds: 5 },
+    probes: [{ group: "Web", address: webCluster.address, port: 80 }],
+    promisedMs: 500,
+  };
   const dialog = page.getByRole("dialog");
   await page.goto(`${stand.console.url}/clusters/${clusterId}/drills`);
 
@@ -33,15 +39,7 @@ test("a drill that is scheduled runs by itself, and the console disconnects from
     const before = await locate(stand, "alpha", "Web-Server");
     await stand.client.call("scheduleDrill", {
       params: { id: clusterId },
-      body: {
-        plan: {
-          failure: { kind: "console-off", seconds: 5 },
-          probes: [{ group: "Web", address: webCluster.address, port: 80 }],
-          promisedMs: 500,
-        },
-        at: Date.now() + 1000,
-        every: "once",
-      },
+      body: { plan, at: Date.now() + 1000, every: "once" },
     });
     await stand.client.waitForState("the console hears no agent", 20, (state) =>
       Object.values(state.clusters[clusterId]?.nodes ?? {}).every(({ agent }) => agent === "silent"),
@@ -55,5 +53,19 @@ test("a drill that is scheduled runs by itself, and the console disconnects from
     expect(await stand.client.call("listDrillSchedules", { params: { id: clusterId } })).toEqual([]);
     expect(await locate(stand, "alpha", "Web-Server")).toEqual(before);
     await waitHealthy(stand, webCluster);
+  });
+
+  await test.step("one that is an hour late is skipped, and its report says why", async () => {
+    await stand.client.call("scheduleDrill", {
+      params: { id: clusterId },
+      body: { plan, at: Date.now() + 3_600_000, every: "once" },
+    });
+    await queryDatabase(stand.console.dataDir, `update "DrillSchedule" set at = now() - interval '1 hour'`);
+    const skipped = page.locator("[data-drill]", { has: page.locator("[data-verdict=refused]") });
+    await expect(skipped).toBeVisible({ timeout: 60_000 });
+    await seen(page, "drill-skipped");
+    await skipped.getByRole("link").first().click();
+    await expect(page.getByText("The drill did not start")).toBeVisible();
+    await seen(page, "drill-skipped-report");
   });
 });
