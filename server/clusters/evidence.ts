@@ -15,6 +15,8 @@ export interface NodeReport {
   connected: boolean;
   /** Why its agent is not understood, though it is heard; else nothing. */
   refusal?: Phrase | null;
+  /** `host` came over an earlier connection, so it may be from before a crash. The agent counts as silent until it reports. */
+  isHostOld?: boolean;
 }
 
 type Running = ClusterView & { pacemaker: NonNullable<ClusterView["pacemaker"]> };
@@ -56,6 +58,7 @@ export function collectEvidence(
     const heardAt = report?.heardAt ?? null;
     const live =
       report?.connected === true &&
+      !report.isHostOld &&
       heardAt !== null &&
       now - heardAt <= (report?.silentAfterMs ?? SILENT_AFTER_MS) &&
       heardAt > fencedAt(node.name, reports, now);
