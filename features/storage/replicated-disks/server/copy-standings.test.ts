@@ -7,7 +7,7 @@ import { replicatedDisksPart } from "@/features/storage/replicated-disks/server/
 import type { ClusterState } from "@/protocol/console-state";
 import type { Situation } from "@/server/attention/situation";
 import { collectEvidence } from "@/server/clusters/evidence";
-import { sampleDefinition, sampleReports } from "@/server/clusters/sample-reports";
+import { sampleDefinition, sampleReports, sampleResource } from "@/server/clusters/sample-reports";
 
 const NOW = 1_000_000;
 const definition = withReplicatedDisk(sampleDefinition, { group: "Data", minor: 0, mountPoint: "/srv/data" });
@@ -29,8 +29,8 @@ const connected = (role: string): DrbdVolume => ({
 });
 const writing = alone("UpToDate", "Primary", "b", "a");
 
-/** `stopped`: DRBD does not run. `new`: a machine without DRBD's file. `missing`: the device is gone. */
-type Node = DrbdVolume | "off" | "stopped" | "new" | "missing";
+/** `silent`: Pacemaker still has it promoted. `stopped`: DRBD does not run. `new`: a machine without DRBD's file. `missing`: the device is gone. */
+type Node = DrbdVolume | "off" | "silent" | "stopped" | "new" | "missing";
 type Moment = [alpha: Node, beta: Node, allowedOn?: string];
 
 /** The conclusion after these moments. */
@@ -41,7 +41,9 @@ function conclusionOf(...moments: Moment[]) {
     for (const [index, report] of Object.values(reports).entries()) {
       const node = index === 0 ? alpha : beta;
       const own = { ...setup, ...(node === "missing" && { deviceBytes: null }) };
-      report.connected = node !== "off";
+      report.connected = node !== "off" && node !== "silent";
+      if (alpha === "silent")
+        report.view?.pacemaker?.resources.push({ ...sampleResource("Data-Copy", "alpha"), role: "promoted" });
       const hasFile = typeof node === "string" ? node !== "new" : node.setup;
       Object.assign(report.host ?? {}, {
         drbd: typeof node === "string" ? [] : [node],
@@ -64,7 +66,7 @@ function conclusionOf(...moments: Moment[]) {
     standings: dataSet?.copies.map(({ standing }) => standing).join(" "),
     behindSince: dataSet?.copies[1]?.behindSince,
     needsChoice: dataSet?.needsChoice,
-    troubles: diskNotProtected({ cluster: previous } as unknown as Situation),
+    troubles: diskNotProtected({ cluster: previous, definition } as unknown as Situation),
   };
 }
 
@@ -112,6 +114,12 @@ describe("the newest copy is not decided by a node's opinion of itself (L2)", ()
     expect(conclusionOf(well, cut, late).standings).toBe("newest behind");
   });
 
+  it("a copy is old beside a silent owner that has barred it, or that may have no handler", () => {
+    expect(conclusionOf(well, ["silent", alone("UpToDate"), "alpha"]).standings).toBe("newest behind");
+    const adopted = { ...alone("UpToDate"), setup: undefined };
+    expect(conclusionOf(["silent", adopted]).standings).toBe("newest behind");
+  });
+
   it("a missing constraint proves nothing of a disk that may have no handler (L3)", () => {
     const adopted = { ...alone("UpToDate"), setup: undefined };
     expect(conclusionOf(["off", adopted]).standings).toBe("unknown unknown");
@@ -134,6 +142,16 @@ describe("the newest copy is not decided by a node's opinion of itself (L2)", ()
 it.each<[string, Moment[], string]>([
   ["both are connected", [well], "newest current"],
   ["the owner has just crashed", [well, ["off", alone("UpToDate")]], "newest current"],
+  [
+    "the owner has crashed and is not declared lost yet",
+    [well, ["silent", alone("UpToDate")]],
+    "newest unknown",
+  ],
+  [
+    "it is declared lost then",
+    [well, ["silent", alone("UpToDate")], ["off", alone("UpToDate")]],
+    "newest current",
+  ],
   ["the standby has taken over", [well, ["off", writing, "beta"]], "behind newest"],
   ["the old copy was chosen", [well, cut, ["off", alone("UpToDate"), "beta"]], "behind newest"],
   ["only the standby's agent is silent", [[connected("Primary"), "off"]], "newest current"],

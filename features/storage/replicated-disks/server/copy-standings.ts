@@ -106,6 +106,8 @@ function otherOf(place: Place, newest: Place | undefined, places: readonly Place
         : ["copying", null];
   if (volume?.disk === "Inconsistent") return ["copying", phrase("evidence.disk-incomplete")];
   if (isUsable(place) && isConnected(place) && !newest?.volume) return ["current", null];
+  // A silent user may have crashed. If it goes on alone, its handler bars this copy.
+  if (newest?.isInUse && !newest.isPresent && isTrusted(place, places, was)) return ["unknown", null];
   if (newest && (newest.isInUse || isAhead(newest, place) || (newest.isNamed && isBarred)))
     return peer ? ["unknown", null] : behind;
   if (volume?.disk === "Outdated" || was?.standing === "behind") return behind;
