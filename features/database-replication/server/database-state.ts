@@ -1,3 +1,4 @@
+import { dataName } from "@/compiler/applications/data-name";
 import { type DefinedDatabase, databasesOf } from "@/features/database-replication/compiler/with-database";
 import { hazardPhrase, hazardsOf } from "@/features/database-replication/model/hazards";
 import {
@@ -39,7 +40,7 @@ export const databasesPart: StatePart<ReplicatedDatabase[]> = (definition, { nod
   const reason = exposed?.state === "unknown" ? "reason.database-unconfirmed" : "reason.database-alone";
   return {
     state,
-    degraded: exposed ? phrase(reason, { database: exposed.name }) : null,
+    degraded: exposed ? phrase(reason, { database: dataName(definition, exposed.name) }) : null,
     nextFailureCosts: exposed !== undefined || state.some((each) => each.state === "alone"),
     impaired: state.flatMap(({ copies, groups: [, group] }) =>
       hazardsOf(copies).flatMap((hazard) =>
@@ -53,7 +54,7 @@ export const databasesPart: StatePart<ReplicatedDatabase[]> = (definition, { nod
       .filter(({ primary }) => primary !== null)
       .flatMap(({ name, groups, copies, primary }) =>
         copies.flatMap((copy) => {
-          const gap = copy.node === primary ? null : gapOf(name, copy);
+          const gap = copy.node === primary ? null : gapOf(dataName(definition, name), copy);
           return gap ? groups.map((group) => ({ group, ...gap })) : [];
         }),
       ),

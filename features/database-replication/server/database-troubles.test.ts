@@ -1,7 +1,8 @@
 import { expect, it } from "vitest";
 import { databaseNotProtected } from "@/features/database-replication/server/database-troubles";
+import { sampleDefinition } from "@/server/clusters/sample-reports";
 
-function afterFailedRejoin(error: string) {
+function afterFailedRejoin(error: string, networks = {}) {
   const copies = [
     { node: "alpha", canTakeOver: false, lagSeconds: null, report: { role: "primary", hazards: [] } },
     {
@@ -19,7 +20,10 @@ function afterFailedRejoin(error: string) {
     groups: [],
     copies,
   };
-  return databaseNotProtected({ cluster: { databases: [database], nodes: {} } } as never);
+  return databaseNotProtected({
+    cluster: { databases: [database], nodes: {}, networks },
+    definition: sampleDefinition,
+  } as never);
 }
 
 it("a standby that cannot reach its primary is disconnected, and is offered no new copy", () => {
@@ -30,5 +34,12 @@ it("a standby that cannot reach its primary is disconnected, and is offered no n
 it("a standby that fails to rejoin for another reason is offered a new copy", () => {
   expect(afterFailedRejoin("The rewind failed")).toMatchObject([
     { isDisconnected: false, remedies: [{ do: "copy-database" }] },
+  ]);
+});
+
+it("while a network is down, no error is a reason for a new copy", () => {
+  const networks = { private: { name: "private", state: "down" } };
+  expect(afterFailedRejoin("ERROR 2002 (HY000)", networks)).toMatchObject([
+    { isDisconnected: true, remedies: [] },
   ]);
 });

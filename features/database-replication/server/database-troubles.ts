@@ -1,20 +1,22 @@
+import { dataName } from "@/compiler/applications/data-name";
 import { canRepair, hazardPhrase, hazardsOf } from "@/features/database-replication/model/hazards";
 import { hasRoomForCopy, type ReplicatedDatabase } from "@/features/database-replication/protocol";
 import { findDataSet } from "@/features/database-replication/server/copy-standings";
 import type { DataCopy } from "@/protocol/application";
 import { phrase } from "@/protocol/phrase";
 import type { Phrase } from "@/protocol/problem";
+import { networkDown } from "@/server/attention/kinds/network-down";
 import { nodeRemedies } from "@/server/attention/node-remedies";
 import type { FindTrouble, Situation, Trouble } from "@/server/attention/situation";
 
 /** Share of the primary's free space above which its log is worth a warning. */
 const LARGE_LOG = 0.2;
-/** The C library's texts for a broken network, which psql prints. A new copy would not help. */
-const UNREACHABLE = /No route to host|Network is unreachable|Connection timed out/;
+/** What psql says of a broken network that the cluster does not watch. A new copy would not help. */
+const UNREACHABLE = /No route to host|Network is unreachable|Connection timed out|timeout expired/;
 
 export const databaseNotProtected: FindTrouble = (situation) =>
   situation.cluster.databases.flatMap((each) => {
-    const { name: database, state, copies } = each;
+    const { name, state, copies } = each;
     if (state !== "alone" && state !== "no-primary") return [];
     const failures = copies.flatMap(({ node, report }) =>
       report?.error ? [phrase("attention.database-rejoin-failed", { node, error: report.error })] : [],
@@ -27,7 +29,7 @@ export const databaseNotProtected: FindTrouble = (situation) =>
     return [
       {
         kind: "database-not-protected",
-        about: { kind: "resource", name: database },
+        about: { kind: "resource", name },
         since: null,
         causes: [...found.causes, ...causes, ...failures],
         remedies: [...found.remedies, ...remedies],
@@ -53,7 +55,7 @@ function adviceOnHazards({
 }
 
 /** Hazards that leave the promise standing. */
-export const databaseHazard: FindTrouble = ({ cluster }) =>
+export const databaseHazard: FindTrouble = ({ cluster, definition }) =>
   cluster.databases.flatMap((each) => {
     const advice = adviceOnHazards(each);
     if (each.state === "alone" || each.state === "no-primary" || advice.causes.length === 0) return [];
@@ -62,7 +64,7 @@ export const databaseHazard: FindTrouble = ({ cluster }) =>
         kind: "database-hazard",
         about: { kind: "resource", name: each.name },
         level: "at-risk",
-        phrase: phrase("attention.database-hazard", { database: each.name }),
+        phrase: phrase("attention.database-hazard", { database: dataName(definition, each.name) }),
         since: null,
         ...advice,
       },
@@ -70,14 +72,17 @@ export const databaseHazard: FindTrouble = ({ cluster }) =>
   });
 
 function withoutStandby(each: ReplicatedDatabase, situation: Situation): Advice {
-  const { name: database, copies, primary, groups } = each;
+  const { name: resource, copies, primary, groups } = each;
+  const database = dataName(situation.definition, resource);
   const { nodes } = situation.cluster;
   const empty = hasRoomForCopy(each)
     ? copies.filter(({ node, record }) => record === null && nodes[node]?.state === "up")
     : [];
   const standbys = copies.filter(({ node, record }) => node !== primary && record !== null);
   const waitsFor = copies.find(({ node }) => node === primary)?.report?.waitsFor ?? [];
-  const hasFailed = standbys.some(({ report }) => report?.error && !UNREACHABLE.test(report.error));
+  const hasFailed =
+    networkDown(situation).length === 0 &&
+    standbys.some(({ report }) => report?.error && !UNREACHABLE.test(report.error));
   // A setting that could lose data is a cause of its own.
   const isWeakened = hazardsOf(copies).some(({ effect }) => effect !== "notice");
   const lacking = isWeakened ? [] : standbys.filter(({ canTakeOver }) => !canTakeOver);
@@ -101,15 +106,16 @@ function withoutStandby(each: ReplicatedDatabase, situation: Situation): Advice 
       ...empty.map(({ node }) => phrase("reason.database-no-copy", { node, database })),
     ],
     remedies: [
-      ...(empty.length > 0 ? [{ do: "add-standby", group: groups[0] ?? database } as const] : []),
-      ...(hasFailed ? [{ do: "copy-database", resource: database } as const] : []),
+      ...(empty.length > 0 ? [{ do: "add-standby", group: groups[0] ?? resource } as const] : []),
+      ...(hasFailed ? [{ do: "copy-database", resource } as const] : []),
     ],
   };
 }
 
-function withoutPrimary({ name: database }: ReplicatedDatabase, situation: Situation): Advice {
+function withoutPrimary({ name: resource }: ReplicatedDatabase, situation: Situation): Advice {
+  const database = dataName(situation.definition, resource);
   const { applications, nodes } = situation.cluster;
-  const copies = findDataSet(applications, database)?.copies ?? [];
+  const copies = findDataSet(applications, resource)?.copies ?? [];
   const newest = copies.find(({ standing }) => standing === "newest");
   const isAway = ({ place }: DataCopy) => nodes[place]?.state !== "up";
   const awaited =
@@ -129,29 +135,29 @@ function withoutPrimary({ name: database }: ReplicatedDatabase, situation: Situa
     lacks: awaited.map(({ place }) => place),
     remedies: [
       ...awaited.flatMap(({ place }) => (nodes[place] ? nodeRemedies(nodes[place], situation) : [])),
-      { do: "promote-database", resource: database },
+      { do: "promote-database", resource },
     ],
   };
 }
 
-export const databaseLogLarge: FindTrouble = ({ cluster }) =>
-  cluster.databases.flatMap(({ name: database, primary, copies, groups }) => {
+export const databaseLogLarge: FindTrouble = ({ cluster, definition }) =>
+  cluster.databases.flatMap(({ name, primary, copies, groups }) => {
     const free = copies.find(({ node }) => node === primary)?.report?.freeBytes;
     const held = Math.max(...copies.map(({ logBytes }) => logBytes ?? 0));
     if (free === undefined || held <= free * LARGE_LOG) return [];
     return [
       {
         kind: "database-log-large",
-        about: { kind: "resource", name: database },
+        about: { kind: "resource", name },
         level: "at-risk",
         phrase: phrase("attention.database-log-large", {
-          database,
+          database: dataName(definition, name),
           held: Math.ceil(held / 2 ** 20),
           free: Math.floor(free / 2 ** 20),
         }),
         causes: [],
         since: null,
-        remedies: [{ do: "release-database-log", group: groups[0] ?? database }],
+        remedies: [{ do: "release-database-log", group: groups[0] ?? name }],
       },
     ];
   });

@@ -1,3 +1,5 @@
+import { claimsOf } from "@/compiler/applications/applications";
+import { groupsOf } from "@/compiler/editing/cluster-objects";
 import type { FailoverCost, Loss, ReadFailoverCosts } from "@/features/failover-cost/protocol";
 import { lossesOf } from "@/features/failover-cost/server/losses";
 import { measuredTime } from "@/features/failover-cost/server/measured-time";
@@ -5,6 +7,7 @@ import { dataGapOf } from "@/protocol/data-gap";
 import type { Definition } from "@/protocol/definition";
 import { phrase } from "@/protocol/phrase";
 import type { Phrase } from "@/protocol/problem";
+import { mountPointsOf } from "@/protocol/unmounted-data";
 import type { FeatureParts } from "@/server/feature-parts";
 import type { Handlers } from "@/server/http/api-routes";
 
@@ -37,7 +40,7 @@ export const failoverCosts =
           );
         const time = canFailOver ? measuredTime(clusters.incidents(clusterId), group) : null;
         const sentences = [
-          ...losses.map((loss) => lossSentence(group, loss)),
+          ...losses.map((loss) => lossSentence(group, { ...loss, source: placeOf(definition, loss.source) })),
           canFailOver ? timeSentence(group, time) : phrase("cost.no-standby", { group }),
         ];
         return { group, losses, time, sentences };
@@ -47,6 +50,16 @@ export const failoverCosts =
 export const failoverCostHandlers = (read: ReadFailoverCosts): Pick<Handlers, "listFailoverCosts"> => ({
   listFailoverCosts: async ({ params }) => read(params.id),
 });
+
+/** Where a resource keeps data, as its administrator knows it: in a mount point, or in a product such as PostgreSQL. */
+function placeOf(definition: Definition, source: string | null): string | null {
+  const claim = claimsOf(definition).find(({ data }) => data === source);
+  if (!claim) return source;
+  const mounts = groupsOf(definition).flatMap(({ resources }) =>
+    resources.filter(({ name }) => claim.mounts?.includes(name)),
+  );
+  return mountPointsOf(mounts).join(", ") || (claim.product ?? source);
+}
 
 function lossSentence(group: string, { source, kind, seconds, bytes = 0 }: Loss): Phrase {
   if (source === null) return phrase("cost.no-data", { group });

@@ -4,6 +4,7 @@ export const replicatedDisks = {
     suspended: "writes are suspended",
     protected: "protected",
     copying: "being copied, {size} left",
+    finishing: "the copy is being completed",
     alone: "not protected, the other node is not connected",
     apart: "not protected, disconnected",
     "both-changed": "changed on both nodes",
@@ -218,18 +219,20 @@ export const replicatedDiskPhrases = {
   "revised.replicated-disk-deleted": "deleted replicated disk {name}",
   "reason.disk-not-protected": "The newest data of {disk} is on only one node.",
   "attention.disk-copying":
-    "The disk {disk} is still being copied, {megabytes} MB are left. Until the copy is complete, only {node} has all data.",
+    "The disk of {disk} is still being copied, {megabytes} MB are left. Until the copy is complete, only {node} has all data.",
   "attention.disk-alone":
     "Only {node} has the newest data of {disk}, because no other node is connected to it. If {node} fails now, this data is missing.",
+  "attention.disk-lost-user":
+    "{node} has lost its connection to {user}, which uses the disk of {disk}. It may lack the newest data.",
   "attention.disk-connect":
     "DRBD does not connect again by itself. To connect it, run `drbdadm connect {resource}` on {nodes}.",
   "attention.disk-both-changed":
-    "The disk {disk} was changed on two nodes separately (split brain). Choose which data to keep.",
+    "The disk of {disk} was changed on two nodes separately (split brain). Choose which data to keep.",
   "attention.disk-no-failover": "Until then, only {node} can use the disk: no other node can take over.",
   "attention.disk-none-used": "Until then, no node uses the disk.",
   "attention.disk-old-served":
     "After a failover, the cluster would use the other copy, and the newest data would be missing.",
-  "attention.disk-old-only": "The disk {disk} is not used, because the data on {nodes} may be old.",
+  "attention.disk-old-only": "The disk of {disk} is not used, because the data on {nodes} may be old.",
   "attention.disk-start-newest":
     "Start the node with the newest data. If that node cannot be recovered, choose to use the old data.",
   "attention.disk-failed":

@@ -10,6 +10,7 @@ const replicatedDisks: typeof en = {
     suspended: "写入已挂起",
     protected: "受保护",
     copying: "正在同步，剩余 {size}",
+    finishing: "正在完成同步",
     alone: "未受保护，另一节点未连接",
     apart: "未受保护，连接已断开",
     "both-changed": "两个节点上的数据都已修改（脑裂）",
@@ -208,6 +209,7 @@ const replicatedDiskPhrases: Record<keyof typeof enPhrases, string> = {
   "attention.disk-copying": "磁盘 {disk} 仍在同步，剩余 {megabytes} MB。完成之前只有 {node} 拥有全部数据。",
   "attention.disk-alone":
     "{disk} 的最新数据只在 {node} 上，因为没有其他节点与它连接。如果 {node} 此时发生故障，这些数据将缺失。",
+  "attention.disk-lost-user": "{node} 与正在使用 {disk} 磁盘的 {user} 断开了连接，可能缺少最新数据。",
   "attention.disk-connect":
     "DRBD 不会自动重新连接。要恢复连接，请在 {nodes} 上运行 `drbdadm connect {resource}`。",
   "attention.disk-both-changed": "磁盘 {disk} 在两个节点上分别被修改过（脑裂）。请选择要保留的数据。",

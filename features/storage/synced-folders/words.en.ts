@@ -245,6 +245,7 @@ export const folderPhrases = {
   "reason.folder-new-node": "This node joined later. Save the folder's settings to include it.",
   "attention.folder-silent":
     "No node reports that it synchronises {path}. A failover may lose recent changes.",
+  "attention.folder-no-copy": "{node} has no complete copy of {path} yet, so it cannot take over.",
   "attention.folder-behind": "{path} is behind on {node}. Recent changes would be missing after a failover.",
   "attention.folder-conflicts": "{node} keeps conflict copies of files in {path}.",
   "attention.files-differ":

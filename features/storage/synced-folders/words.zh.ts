@@ -227,6 +227,7 @@ const folderPhrases: typeof en.folderPhrases = {
     "活动节点上的文件夹为空或不存在，因此其他副本保持不变。移动该组可恢复文件；在文件夹中新建一个文件则确认删除。",
   "reason.folder-new-node": "此节点是后来加入的。请重新保存文件夹设置以包含它。",
   "attention.folder-silent": "没有节点报告正在同步 {path}。故障转移可能丢失最近的更改。",
+  "attention.folder-no-copy": "{node} 上还没有 {path} 的完整副本，因此无法接管。",
   "attention.folder-behind": "{node} 上的 {path} 同步滞后。故障转移后将缺少最近的更改。",
   "attention.folder-conflicts": "{node} 上保留着 {path} 中文件的冲突副本。",
   "attention.files-differ": "{path} 在节点间不一致。故障转移后 {group} 的行为可能不同。",

@@ -1,3 +1,4 @@
+import { dataName } from "@/compiler/applications/data-name";
 import { endIn } from "@/features/storage/remote-site/model/link-ends";
 import { type SiteEnd, siteCopies } from "@/features/storage/remote-site/model/site-copies";
 import type { RemoteLink } from "@/features/storage/remote-site/protocol";
@@ -9,7 +10,7 @@ import type { Ending } from "@/server/shut-down";
 
 /** Adds the warnings about links, which depend on both clusters. */
 export function watchRemoteSites({ clusters }: Pick<FeatureParts, "clusters">): Ending[] {
-  clusters.addTroubles(({ cluster, now }) =>
+  clusters.addTroubles(({ cluster, definition, now }) =>
     cluster.remoteLinks.flatMap((link) => {
       const [here, there] = [
         endIn(cluster, link.id, ""),
@@ -19,7 +20,8 @@ export function watchRemoteSites({ clusters }: Pick<FeatureParts, "clusters">): 
       const run = cluster.snapshotDisks.flatMap(({ runs }) => runs).find(({ id }) => id === link.term);
       const canChoose =
         needsChoice && copies.some(({ isPresent, standing }) => isPresent && standing !== "absent");
-      const [first, ...causes] = complaintsOf(link, there, canChoose && here.isPresent, run, now);
+      const named = { ...link, disk: dataName(definition, link.resource) };
+      const [first, ...causes] = complaintsOf(named, there, canChoose && here.isPresent, run, now);
       if (!first) return [];
       return [
         {
@@ -38,7 +40,7 @@ export function watchRemoteSites({ clusters }: Pick<FeatureParts, "clusters">): 
 }
 
 function complaintsOf(
-  { role, resource: disk, everyMinutes }: RemoteLink,
+  { role, disk, everyMinutes }: RemoteLink & { disk: string },
   { link: other, isPresent }: SiteEnd,
   needsChoice: boolean,
   run: LastRun | undefined,

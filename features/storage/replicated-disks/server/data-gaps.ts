@@ -1,3 +1,4 @@
+import { dataName } from "@/compiler/applications/data-name";
 import { groupsOnDisk } from "@/features/storage/replicated-disks/model/drbd-resources";
 import type { ReplicatedDisk } from "@/features/storage/replicated-disks/protocol";
 import type { DataGap } from "@/protocol/data-gap";
@@ -18,7 +19,7 @@ export const dataGapsOf = (
         node,
         reason: phrase(absent.includes(node) ? "reason.node-has-no-copy" : "reason.node-lacks-data", {
           node,
-          disk: disk.name,
+          disk: dataName(definition, disk.name),
         }),
       })),
     );

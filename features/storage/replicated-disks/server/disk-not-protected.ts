@@ -1,3 +1,4 @@
+import { dataName } from "@/compiler/applications/data-name";
 import { isMadeHere, secretsDiffer } from "@/features/storage/replicated-disks/model/upkeep-offers";
 import {
   type Protection,
@@ -54,11 +55,12 @@ function awaitedNode(disk: ReplicatedDisk, situation: Situation): Told | null {
 }
 
 function protectionOf(disk: ReplicatedDisk, situation: Situation): Told | null {
-  const said = sentences[disk.state]?.(disk);
+  const name = dataName(situation.definition, disk.name);
+  const said = withSilentUser(disk, name, situation) ?? sentences[disk.state]?.({ ...disk, name });
   const [what, ...causes] = [
     ...(said ?? []),
-    ...(disk.lacking ?? []).map((node) => phrase("reason.node-lacks-data", { node, disk: disk.name })),
-    ...(secretsDiffer(disk) ? [phrase("attention.disk-secrets-differ", { disk: disk.name })] : []),
+    ...(disk.lacking ?? []).map((node) => phrase("reason.node-lacks-data", { node, disk: name })),
+    ...(secretsDiffer(disk) ? [phrase("attention.disk-secrets-differ", { disk: name })] : []),
   ];
   if (!what) return null;
   const isStopped =
@@ -75,6 +77,17 @@ function protectionOf(disk: ReplicatedDisk, situation: Situation): Told | null {
     ...(disk.state === "alone" &&
       remedies.length === 0 && { lacks: otherCopies(disk, situation), isDisconnected: true }),
   };
+}
+
+/** The node that uses the disk is silent. It has either crashed or gone on writing alone. */
+function withSilentUser(
+  { name, state, node }: ReplicatedDisk,
+  disk: string,
+  { cluster }: Situation,
+): Phrase[] | null {
+  const [user] = cluster.resources[name]?.promotedOn ?? [];
+  if (state !== "alone" || !user || !node || user === node) return null;
+  return [phrase("attention.disk-lost-user", { disk, node, user })];
 }
 
 /** The nodes that have a copy of the disk, besides the one with the newest. */

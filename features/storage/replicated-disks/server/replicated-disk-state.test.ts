@@ -9,7 +9,7 @@ import { replicatedDisksPart } from "@/features/storage/replicated-disks/server/
 import { clusterPlanSchema } from "@/protocol/cluster-plan";
 import type { Situation } from "@/server/attention/situation";
 import { collectEvidence } from "@/server/clusters/evidence";
-import { samplePlan, sampleReports } from "@/server/clusters/sample-reports";
+import { sampleDefinition, samplePlan, sampleReports } from "@/server/clusters/sample-reports";
 
 const NOW = 1_000_000;
 const drbd = { name: "Data", type: "ocf:linbit:drbd", parameters: { drbd_resource: "r0" } };
@@ -70,7 +70,10 @@ describe("a replicated disk", () => {
     const standby = told("both-changed-bravo").map((volume) => ({ ...volume, role: "Secondary" }));
     const { state: replicatedDisks } = concluded(told("alone-alpha"), standby);
     expect(replicatedDisks).toMatchObject([{ state: "apart", node: "alpha" }]);
-    const [trouble] = diskNotProtected({ cluster: { replicatedDisks } } as unknown as Situation);
+    const [trouble] = diskNotProtected({
+      cluster: { replicatedDisks, resources: {} },
+      definition: sampleDefinition,
+    } as unknown as Situation);
     expect(trouble?.causes[0]?.fallback).toContain("`drbdadm connect r0` on beta.");
   });
 
@@ -183,14 +186,22 @@ describe("a replicated disk", () => {
 
 describe("what needs attention", () => {
   const copy = { writtenAloneKib: 4096 };
-  const troubleOf = (state: ReplicatedDisk["state"], change: Partial<ReplicatedDisk> = {}) =>
+  const troubleOf = (state: ReplicatedDisk["state"], change: Partial<ReplicatedDisk> = {}, resources = {}) =>
     diskNotProtected({
+      definition: sampleDefinition,
       cluster: {
         applications: {},
-        resources: {},
+        resources,
         replicatedDisks: [{ ...disk, state, node: "alpha", behindKib: 2000, copies: [], ...change }],
       },
     } as unknown as Situation);
+
+  it("does not call a standby the newest while a silent node uses the disk", () => {
+    const [trouble] = troubleOf("alone", {}, { [disk.name]: { promotedOn: ["beta"] } });
+    expect(trouble?.phrase.fallback).toMatch(
+      /^alpha has lost its connection to beta.*may lack the newest data/,
+    );
+  });
 
   it("is what the next failure would cost, and the command where DRBD does not connect by itself", () => {
     expect(troubleOf("protected")).toEqual([]);

@@ -1,3 +1,4 @@
+import { dataName } from "@/compiler/applications/data-name";
 import {
   type DrbdResource,
   drbdResources,
@@ -71,8 +72,8 @@ export const replicatedDisksPart: StatePart<ClusterState["replicatedDisks"]> = (
   });
   const state = volumes.map(({ disk }) => disk);
   const unprotected = state.find((disk) => !["protected", "unknown"].includes(disk.state));
-  const lacking = state.flatMap(({ name: disk, lacking = [] }) =>
-    lacking.map((node) => phrase("reason.node-lacks-data", { node, disk })),
+  const lacking = state.flatMap(({ name, lacking = [] }) =>
+    lacking.map((node) => phrase("reason.node-lacks-data", { node, disk: dataName(definition, name) })),
   );
   const impaired = state
     .filter((disk) => disk.state === "suspended")
@@ -80,14 +81,16 @@ export const replicatedDisksPart: StatePart<ClusterState["replicatedDisks"]> = (
       groupsOnDisk(definition, disk).map(({ name: group }) => ({
         group,
         state: "failed" as const,
-        reason: phrase("reason.disk-suspended", { disk }),
+        reason: phrase("reason.disk-suspended", { disk: dataName(definition, disk) }),
       })),
     );
   return {
     state,
     degraded:
       impaired[0]?.reason ??
-      (unprotected ? phrase("reason.disk-not-protected", { disk: unprotected.name }) : (lacking[0] ?? null)),
+      (unprotected
+        ? phrase("reason.disk-not-protected", { disk: dataName(definition, unprotected.name) })
+        : (lacking[0] ?? null)),
     impaired,
     nextFailureCosts: unprotected !== undefined,
     dataGaps: volumes.flatMap(({ gaps }) => gaps),

@@ -57,6 +57,7 @@ function conclude(statuses: Record<string, string | null>, moment?: Moment) {
   );
   const [trouble] = diskNotProtected({
     cluster: { replicatedDisks: state, applications: {}, resources: {} },
+    definition,
   } as Situation);
   return {
     disks: state,
@@ -115,7 +116,7 @@ it("a third copy that is cut off lacks the newest data", () => {
   expect(conclude({ alpha: thirdOld, bravo: null, charlie: null })).toMatchObject({
     barred: ["charlie"],
     standings: ["newest", "current", "behind"],
-    said: "charlie lacks the newest data of data-Copy.",
+    said: "charlie lacks the newest data of data.",
   });
 });
 

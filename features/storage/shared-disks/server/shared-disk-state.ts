@@ -1,3 +1,4 @@
+import { dataName } from "@/compiler/applications/data-name";
 import { groupsOf, type ResourceObject } from "@/compiler/editing/cluster-objects";
 import { volumeGroupOf } from "@/features/storage/shared-disks/compiler/shared-disk-claims";
 import {
@@ -53,7 +54,11 @@ export const sharedDisksPart: StatePart<SharedDisk[]> = (definition, evidence, m
       }),
     );
   const dataGaps = state.flatMap((disk) =>
-    cutOff(disk).map((node) => ({ group: disk.group, node, reason: unreachable(disk, [node]) })),
+    cutOff(disk).map((node) => ({
+      group: disk.group,
+      node,
+      reason: unreachable(dataName(definition, disk.name), [node]),
+    })),
   );
   return {
     state,
@@ -113,11 +118,12 @@ function lunsOfMount(
 
 const cutOff = ({ nodes }: SharedDisk): string[] =>
   nodes.filter(({ reaches }) => reaches === false).map(({ node }) => node);
-const unreachable = ({ name: disk }: SharedDisk, nodes: string[]): Phrase =>
+const unreachable = (disk: string, nodes: string[]): Phrase =>
   phrase("attention.disk-unreachable", { disk, nodes: nodes.join(", ") });
 
-export const diskUnreachable: FindTrouble = ({ cluster }) =>
+export const diskUnreachable: FindTrouble = ({ cluster, definition }) =>
   cluster.sharedDisks.flatMap((disk) => {
+    const name = dataName(definition, disk.name);
     const cut = cutOff(disk);
     const weakened = disk.nodes.filter(({ lostPaths }) => lostPaths > 0).map(({ node }) => node);
     if (cut.length + weakened.length === 0) return [];
@@ -128,8 +134,8 @@ export const diskUnreachable: FindTrouble = ({ cluster }) =>
         about: { kind: "resource", name: disk.name },
         phrase:
           cut.length > 0
-            ? unreachable(disk, cut)
-            : phrase("attention.disk-path-lost", { disk: disk.name, nodes: weakened.join(", ") }),
+            ? unreachable(name, cut)
+            : phrase("attention.disk-path-lost", { disk: name, nodes: weakened.join(", ") }),
         causes: [phrase("attention.check-array")],
         since: null,
         remedies: [],

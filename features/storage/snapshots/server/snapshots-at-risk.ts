@@ -1,3 +1,4 @@
+import { dataName } from "@/compiler/applications/data-name";
 import { isFilling, isNearlyFull, snapshotToEnlarge } from "@/features/storage/snapshots/model/room";
 import { intervalOf } from "@/features/storage/snapshots/model/schedule";
 import { causesOf, isBehind, type SnapshotDisk } from "@/features/storage/snapshots/protocol";
@@ -5,10 +6,11 @@ import { phrase } from "@/protocol/phrase";
 import type { Phrase } from "@/protocol/problem";
 import type { FindTrouble } from "@/server/attention/situation";
 
-export const snapshotsAtRisk: FindTrouble = ({ cluster, now }) =>
+export const snapshotsAtRisk: FindTrouble = ({ cluster, definition, now }) =>
   cluster.snapshotDisks.flatMap((disk) => {
     const isOnline = cluster.resources[disk.resource]?.state === "online";
-    const [first, ...causes] = [...lackOfRoom(disk), ...(isOnline ? missedRuns(disk, now) : [])];
+    const name = dataName(definition, disk.resource);
+    const [first, ...causes] = [...lackOfRoom(disk, name), ...(isOnline ? missedRuns(disk, name, now) : [])];
     if (!first) return [];
     return [
       {
@@ -28,7 +30,7 @@ export const snapshotsAtRisk: FindTrouble = ({ cluster, now }) =>
     ];
   });
 
-const lackOfRoom = ({ resource: disk, stores }: SnapshotDisk): Phrase[] =>
+const lackOfRoom = ({ stores }: SnapshotDisk, disk: string): Phrase[] =>
   stores.flatMap((store) => [
     ...(isNearlyFull(store) && store.snapshots.length > 0
       ? [phrase("attention.pool-filling", { disk, node: store.node, percent: store.usedPercent ?? 0 })]
@@ -43,7 +45,8 @@ const lackOfRoom = ({ resource: disk, stores }: SnapshotDisk): Phrase[] =>
   ]);
 
 const missedRuns = (
-  { resource: disk, settings, export: exported, runs }: SnapshotDisk,
+  { settings, export: exported, runs }: SnapshotDisk,
+  disk: string,
   now: number,
 ): Phrase[] =>
   runs.flatMap((run) => {

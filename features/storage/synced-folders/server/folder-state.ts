@@ -99,7 +99,10 @@ export const folderTroubles: FindTrouble = (situation) => {
     const phrases = [
       ...(isSilent ? [phrase("attention.folder-silent", { path })] : []),
       ...behind.flatMap(({ node, problem }) => [
-        phrase("attention.folder-behind", { path, node }),
+        phrase(hasNoCopy(cluster, name, node) ? "attention.folder-no-copy" : "attention.folder-behind", {
+          path,
+          node,
+        }),
         ...(problem ? [problem] : []),
       ]),
     ];
@@ -127,6 +130,18 @@ export const folderTroubles: FindTrouble = (situation) => {
   );
   return [...waitingFolders(situation), ...cluster.syncedFolders.flatMap(askingFolder), ...warnings];
 };
+
+const NEW_NODE = ["reason.folder-never-complete", "reason.folder-new-node"];
+
+const hasNoCopy = ({ applications }: Situation["cluster"], resource: string, node: string): boolean =>
+  Object.values(applications)
+    .flatMap(({ dataSets }) => dataSets)
+    .filter((dataSet) => dataSet.resource === resource)
+    .flatMap(({ copies }) => copies)
+    .some(
+      ({ place, standing, evidence }) =>
+        place === node && (standing === "absent" || NEW_NODE.includes(evidence?.code ?? "")),
+    );
 
 function askingFolder(folder: SyncedFolder): Trouble[] {
   const { resource } = folder;
