@@ -1,5 +1,6 @@
 /** The attention list. */
 export const attention = {
+  "attention.group-starting": "{group} is down. The cluster is starting {resource} for it.",
   "attention.group-down": "{group} is down.",
   "attention.group-failed": "{group} is down: {resources} failed on {nodes}.",
   "attention.group-waits": "{group} is down: no node can run it now.",

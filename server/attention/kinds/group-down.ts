@@ -1,3 +1,4 @@
+import { applicationNames } from "@/protocol/application-service";
 import { withoutInstance } from "@/protocol/clone-instance";
 import { groupBy } from "@/protocol/group-by";
 import { phrase } from "@/protocol/phrase";
@@ -67,12 +68,29 @@ function whyDown(
       lacks: lackingNodes(unable),
     };
   }
+  const starting = startingPart(name, situation);
+  if (starting)
+    return {
+      phrase: phrase("attention.group-starting", { group: name, resource: starting }),
+      causes: [],
+      remedies: [],
+      isSymptom: true,
+    };
   return {
     phrase: phrase("attention.group-down", { group: name }),
     causes: reason ? [reason] : [],
     remedies: [bringOnline, { do: "show-why", name }],
     isSymptom: true,
   };
+}
+
+/** A resource of the group's application that is starting. One that takes too long has its own item, with buttons. */
+function startingPart(group: string, { cluster }: Situation): string | undefined {
+  const { applications, groups, resources } = cluster;
+  const parts = applications[applicationNames(applications).get(group) ?? ""]?.groups ?? [];
+  return parts
+    .flatMap((part) => groups[part]?.resources ?? [])
+    .find((name) => resources[name]?.state === "online-pending");
 }
 
 /** Texts for exit codes, where the resource agent gives no reason. */

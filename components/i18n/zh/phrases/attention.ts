@@ -1,6 +1,7 @@
 import type { attention as english } from "@/protocol/phrases/attention";
 
 export const attention: Record<keyof typeof english, string> = {
+  "attention.group-starting": "{group} 已中断。群集正在为其启动 {resource}。",
   "attention.group-down": "{group} 已中断。",
   "attention.group-failed": "{group} 已中断：{resources} 在 {nodes} 上发生故障。",
   "attention.group-waits": "{group} 已中断：目前没有节点可以运行它。",
