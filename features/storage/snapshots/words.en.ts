@@ -146,6 +146,8 @@ export const snapshots = {
 };
 
 export const snapshotPhrases = {
+  "revised.rolling-back": "stopped {disk} to roll back to {snapshot}",
+  "revised.rolled-back": "started {disk} after the rollback to {snapshot}",
   "revised.export-changed": "changed the export of {resource}",
   "revised.snapshots-changed": "changed the snapshot settings of {resource}",
   "attention.snapshot-missed": "A scheduled snapshot of {disk} is missing.",

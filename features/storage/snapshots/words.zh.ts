@@ -142,6 +142,8 @@ const snapshots: typeof en.snapshots = {
 };
 
 const snapshotPhrases: typeof en.snapshotPhrases = {
+  "revised.rolling-back": "为回滚到 {snapshot} 而停止了 {disk}",
+  "revised.rolled-back": "回滚到 {snapshot} 后启动了 {disk}",
   "revised.export-changed": "更改了 {resource} 的导出设置",
   "revised.snapshots-changed": "更改了 {resource} 的快照设置",
   "attention.snapshot-missed": "{disk} 的计划快照未能按时创建。",

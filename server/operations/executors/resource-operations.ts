@@ -80,6 +80,7 @@ export async function setResourceOnline(
   run: OperationRun,
   request: RequestOf<"resource.bring-online" | "resource.take-offline">,
   parts: ClusterParts & FailureParts,
+  reason?: ReturnType<typeof revisionReason>,
 ): Promise<void> {
   const { clusterId, resource: name } = request;
   const online = request.type === "resource.bring-online";
@@ -87,7 +88,7 @@ export async function setResourceOnline(
     groupsOf(definition).find(({ resources }) => resources.some((each) => each.name === name));
   const { stored, live, on } = await changeAtOnce(run, parts, {
     clusterId,
-    reason: revisionReason(online ? "revised.online" : "revised.offline", { name }),
+    reason: reason ?? revisionReason(online ? "revised.online" : "revised.offline", { name }),
     change(before) {
       requireMember(before, name);
       return withOnline(before, name, online);

@@ -1,3 +1,4 @@
+import type { revisionReason } from "@/protocol/revision-summary";
 import type { ExecutorParts } from "@/server/operations/engine/operation-kind";
 import type { OperationRun } from "@/server/operations/engine/operation-run";
 import { setResourceOnline } from "@/server/operations/executors/resource-operations";
@@ -9,8 +10,9 @@ export async function turnResources(
   clusterId: string,
   resources: readonly string[],
   to: "online" | "offline",
+  reason?: ReturnType<typeof revisionReason>,
 ): Promise<void> {
   const type = to === "online" ? "resource.bring-online" : "resource.take-offline";
   for (const resource of to === "online" ? resources : [...resources].reverse())
-    await setResourceOnline(run, { id: run.id, type, clusterId, resource }, parts);
+    await setResourceOnline(run, { id: run.id, type, clusterId, resource }, parts, reason);
 }

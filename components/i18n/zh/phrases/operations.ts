@@ -51,6 +51,7 @@ export const operations: Record<keyof typeof english, string> = {
   "step.find-again": "检查 {node} 是否已识别正在运行的资源",
   "step.manage-again": "结束维护",
   "step.forget-node": "从群集中移除 {node}",
+  "step.validate-named": "在 {node} 上检查 {resource} 的参数",
   "step.validate-resource": "由资源代理在 {node} 上检查参数",
   "step.move": "将 {group} 移动到 {node}",
   "step.measure-outage": "从节点的记录中读取 {group} 的中断时间",

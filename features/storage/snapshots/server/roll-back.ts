@@ -1,3 +1,4 @@
+import { dataName } from "@/compiler/applications/data-name";
 import { followersOf } from "@/compiler/applications/promotable-parts";
 import type { ClusterDisk } from "@/compiler/editing/cluster-disks";
 import { groupsOf } from "@/compiler/editing/cluster-objects";
@@ -8,6 +9,7 @@ import type { HostReport } from "@/protocol/host-report";
 import type { RequestOf } from "@/protocol/operation";
 import { phrase, problemError } from "@/protocol/phrase";
 import { toProblem } from "@/protocol/problem";
+import { revisionReason } from "@/protocol/revision-summary";
 import type { FeatureOperationParts } from "@/server/feature-parts";
 import { participantsOf } from "@/server/operations/engine/commander";
 import type { ExecutorParts, OperationKind } from "@/server/operations/engine/operation-kind";
@@ -65,9 +67,11 @@ export const rollBack = (
     const on = requireNode(definition, node);
     const named = { resource, snapshot };
     const restoreRecords = await records.save(run, parts, clusterId, disk);
-    const running = Object.values(parts.stateOf(clusterId)?.resources ?? {})
-      .filter(({ name, group, state }) => group === disk.group && name !== resource && state === "online")
-      .map(({ name }) => name);
+    const running = await run.once("running", async () =>
+      Object.values(parts.stateOf(clusterId)?.resources ?? {})
+        .filter(({ name, group, state }) => group === disk.group && name !== resource && state === "online")
+        .map(({ name }) => name),
+    );
     const startsAgain = await run.once("stop", () =>
       checkAndStop(run, request, parts, requireNoClients, records),
     );
@@ -86,7 +90,11 @@ export const rollBack = (
     }
     if (!startsAgain) return;
     try {
-      await turnResources(run, parts, clusterId, [resource], "online");
+      const reason = revisionReason("revised.rolled-back", {
+        disk: dataName(definition, resource),
+        snapshot,
+      });
+      await turnResources(run, parts, clusterId, [resource], "online", reason);
     } catch (thrown) {
       // The disk may be mounted although a service has failed.
       await restoreRecords().catch(() => null);
@@ -149,6 +157,7 @@ async function checkAndStop(
     if (older && !isImmediate)
       throw problemError({ code: "snapshot.cannot-resume", params: { node: older.name } });
   });
-  await turnResources(run, parts, clusterId, [resource], "offline");
+  const reason = revisionReason("revised.rolling-back", { disk: dataName(definition, resource), snapshot });
+  await turnResources(run, parts, clusterId, [resource], "offline", reason);
   return isHalfRestored || disk.meta["target-role"] !== "Stopped";
 }
