@@ -38,8 +38,13 @@ export const eventKindSchema = z.enum([
 ]);
 export type EventKind = z.infer<typeof eventKindSchema>;
 
-/** With the kinds that only the console records. `emergency`: a dangerous operation started without approval. */
-export const storedEventKindSchema = z.enum([...eventKindSchema.options, "emergency"]);
+/** With the kinds that only the console records. */
+export const storedEventKindSchema = z.enum([
+  ...eventKindSchema.options,
+  "emergency", // a dangerous operation started without approval
+  "protection-lost", // an application's data would no longer survive the loss of a node
+  "protection-back",
+]);
 
 export const agentEventSchema = z.strictObject({
   boot: z.string().describe("boot id of the server"),

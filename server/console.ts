@@ -27,6 +27,8 @@ import type { Config } from "@/server/config";
 import type { Database } from "@/server/database/database";
 import { watchDiskSpace } from "@/server/disk-space";
 import type { FeatureOperationParts, FeatureParts } from "@/server/feature-parts";
+import { storeConsoleEvent } from "@/server/history/console-events";
+import { watchProtection } from "@/server/history/protection-events";
 import { keepRetention } from "@/server/history/retention";
 import { StateRecorder } from "@/server/history/state-recorder";
 import { createHandlers } from "@/server/http/api-handlers";
@@ -185,6 +187,13 @@ export async function startConsole(
   toEnd("agent's package", agentPackages.publish(live));
   const recorder = new StateRecorder(database, log);
   live.onClusters((states) => recorder.observe(states));
+  live.onClusters(
+    watchProtection((event) =>
+      storeConsoleEvent({ database, live }, event).catch((error) =>
+        log.warn({ error }, "a change of protection could not be stored"),
+      ),
+    ),
+  );
   toEnd("states' record", () => recorder.close());
   toEnd(
     "states' retention",

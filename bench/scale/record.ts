@@ -3,6 +3,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import { RECORDED_CLUSTER, RECORDED_NODES, type Step, writeRecording } from "@/bench/scale/recording";
 import { makeWebCluster, openStand } from "@/lab/stand/stand";
 import { agentToConsole } from "@/protocol/agent-messages";
+import { eventKindSchema } from "@/protocol/event";
 
 /** Agents sample their load once a minute. */
 const IDLE_MS = 60_000;
@@ -33,9 +34,10 @@ export async function recordCluster(): Promise<void> {
     const events = await client.call("listEvents", { query: { clusterId: id, limit: "200" } });
     const steps: Step[] = [
       ...reportsIn(await readFile(stand.console.logFile, "utf8")),
-      ...events.flatMap(({ kind, ...event }) =>
-        kind === "emergency" ? [] : { at: event.storedAt, node: event.reporter, event: { ...event, kind } },
-      ),
+      ...events.flatMap((event) => {
+        const kind = eventKindSchema.safeParse(event.kind).data;
+        return kind ? { at: event.storedAt, node: event.reporter, event: { ...event, kind } } : [];
+      }),
       { at: crashed, node: owner.name, crash: true as const },
     ].sort((a, b) => a.at - b.at);
     const scene = (from: number, to: number) => ({

@@ -25,6 +25,8 @@ const severities: Record<StoredEvent["kind"], keyof typeof looks> = {
   "witness-lost": "warning",
   "clock-set": "warning",
   emergency: "warning",
+  "protection-lost": "warning",
+  "protection-back": "recovery",
   "node-up": "recovery",
   "link-up": "recovery",
   "carrier-back": "recovery",

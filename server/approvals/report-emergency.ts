@@ -2,13 +2,11 @@ import type { Emergency } from "@/protocol/danger";
 import type { Operation } from "@/protocol/operation";
 import type { AuditLog } from "@/server/audit/audit-log";
 import type { Database } from "@/server/database/database";
+import { storeConsoleEvent } from "@/server/history/console-events";
 import type { LiveState } from "@/server/live/live-state";
 import type { Log } from "@/server/log";
 
 export type ReportEmergency = (operation: Operation, emergency: Emergency) => Promise<void>;
-
-/** Stands for the console where an event names its server. */
-const CONSOLE = "00000000-0000-0000-0000-000000000000";
 
 /** Writes an emergency to the audit and the cluster's events. Notifications and the notice read the operation itself. */
 export const reportEmergency =
@@ -19,7 +17,7 @@ export const reportEmergency =
     log: Log;
   }): ReportEmergency =>
   async ({ id, type, clusterId, subject, requestedBy: user, requestedAt }, { dangers, reason }) => {
-    const { audit, database, live, log } = parts;
+    const { audit, log } = parts;
     await audit.record({
       user,
       address: "",
@@ -32,25 +30,15 @@ export const reportEmergency =
       outcome: "succeeded",
       problem: null,
     });
-    const at = new Date(requestedAt);
     try {
-      const event = await database.prisma.event.create({
-        data: {
-          serverId: CONSOLE,
-          clusterId,
-          reporter: "Understudy",
-          boot: id,
-          sequence: 0,
-          kind: "emergency",
-          params: { operationId: id, type, subject, user },
-          text: `${subject} · ${user} · ${reason}`,
-          at,
-          occurredAt: at,
-          storedAt: at,
-        },
-        select: { id: true },
+      await storeConsoleEvent(parts, {
+        key: id,
+        clusterId,
+        kind: "emergency",
+        params: { operationId: id, type, subject, user },
+        text: `${subject} · ${user} · ${reason}`,
+        at: requestedAt,
       });
-      live.update((state) => ({ ...state, newestEventId: Math.max(state.newestEventId, event.id) }));
     } catch (error) {
       // The operation is running, so its request must not fail.
       log.warn({ error, operation: id }, "the event of an emergency could not be stored");

@@ -31,6 +31,8 @@ export const events = {
     "agent-started": "Agent started",
     "failed-over-too-often": "Failed over too often, stays stopped",
     emergency: "Emergency operation without approval",
+    "protection-lost": "Data no longer protected",
+    "protection-back": "Data protected again",
     other: "Other",
   } satisfies Record<StoredEvent["kind"], string>,
   /** What Pacemaker says of an event, by its own words. */

@@ -30,6 +30,8 @@ export const events: typeof en = {
     "agent-started": "代理已启动",
     "failed-over-too-often": "故障转移过于频繁，保持停止",
     emergency: "未经批准的紧急操作",
+    "protection-lost": "数据不再受保护",
+    "protection-back": "数据恢复受保护",
     other: "其他",
   },
   said: {
