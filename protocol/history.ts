@@ -139,6 +139,10 @@ export const incidentSchema = z.strictObject({
         .number()
         .default(0)
         .describe("the service may have been down for up to this much longer before the cluster noticed"),
+      newOwnerWasAway: z
+        .literal(true)
+        .optional()
+        .describe("that node joined the cluster only during the outage, as after a power cut"),
       partOf: z
         .string()
         .optional()

@@ -78,6 +78,10 @@ const serviceAvailabilitySchema = z.strictObject({
       countedMs: z.number(),
       incident: z.number().int().nullable(),
       operation: idSchema.optional().describe("it ran when an outage without an incident began"),
+      exactMs: z
+        .number()
+        .optional()
+        .describe("its length as that incident or operation timed it, more exactly than the checks"),
     }),
   ),
   outageCount: z.number().int(),

@@ -42,6 +42,8 @@ export interface Clusters {
   readIncidents(cluster: HistoryCluster, time: { from?: number; to?: number }): Promise<Incident[]>;
   /** Concludes incidents and last failovers from what is recorded now: after events, and after outages were measured. */
   measureOutages(clusterId: string): Promise<void>;
+  /** The same within the cluster's share of readings. */
+  measureOutagesSoon(clusterId: string): void;
   /** Keeps what came of asking a fence device; `definition` is what it was asked as. */
   recordFenceTest(
     stored: { clusterId: string; definition: Definition },

@@ -301,6 +301,7 @@ export async function createClusters(parts: ClustersParts): Promise<Clusters> {
     incidents: (clusterId) => failovers.get(clusterId)?.incidents ?? noIncidents,
     readIncidents: (cluster, time) => readIncidents({ database, outages }, cluster, time, Date.now()),
     measureOutages,
+    measureOutagesSoon: measureSoon,
     async recordFenceTest({ clusterId, definition }, device, test) {
       await fenceTests.record(clusterId, definition, device, test);
       recompute(clusterId);

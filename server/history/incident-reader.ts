@@ -87,7 +87,8 @@ export async function readRecentFailovers(
       const group = { name, resources: resourcesOf.get(name) ?? [], related: relatedOf.get(name) };
       const last = lastFailover(served, group, incidents);
       if (!last) return [];
-      const measured = last.kind === "move" && measuredOutage(all, name, last.at, last.at);
+      const measured =
+        last.kind === "move" && measuredOutage(all, name, last.at, last.at, last.outageMs ?? undefined);
       return [[name, { ...last, ...measured }] as const];
     });
   return { incidents, lastFailovers: Object.fromEntries(found), eventsRead: events.length };
@@ -126,7 +127,10 @@ async function readPast(
   });
   const since = recorded.at(-1)?.at ?? from;
   const events = withoutMigratedStops(recorded);
-  const measured = (await Promise.all(outages.map((read) => read(database, cluster.id, since)))).flat();
+  const groups = groupsOf(cluster.definition).map(({ name }) => name);
+  const measured = (
+    await Promise.all(outages.map((read) => read(database, cluster.id, since, groups)))
+  ).flat();
   const incidents = incidentsOf(events, incidentCluster(cluster.definition));
   return { events, measured, incidents: incidents.map((incident) => withMeasured(incident, measured)) };
 }
@@ -139,7 +143,7 @@ function withMeasured(incident: Incident, measured: readonly MeasuredOutage[]): 
     groups: incident.groups.map((group) =>
       group.outageMs === null
         ? group
-        : { ...group, ...measuredOutage(measured, group.name, incident.begin, served) },
+        : { ...group, ...measuredOutage(measured, group.name, incident.begin, served, group.outageMs) },
     ),
   };
 }

@@ -96,10 +96,13 @@ export function summaryOf(
     const partOf = mainGroups.get(name);
     // Clients lost the service with the network or the failed part, before the group was stopped.
     const isEarlier = network !== null || follows;
+    const sinceLoss = between(Math.min(outage?.from ?? sign.at, sign.at), servingAt ?? last);
+    const wasAway = to !== from && sinceLoss.some((each) => each.kind === "node-up" && each.node === to);
     return {
       name,
       from,
       to,
+      ...(wasAway && { newOwnerWasAway: true as const }),
       ...(partOf !== undefined && incident.groups.has(partOf) && { partOf }),
       outage: outage && isEarlier ? begunAt(signed, outage) : outage,
     };

@@ -50,6 +50,15 @@ const phasesOf = (events: NumberedEvent[], index = 0) =>
   );
 
 describe("incidents", () => {
+  it("say that the new owner was away too, as after a power cut", () => {
+    const newOwner = (events: NumberedEvent[]) => incidentsOf([...boot, ...events], cluster)[0]?.groups[0];
+    expect(newOwner([event(T + 1000, "node-up", "bravo"), ...crash])).toMatchObject({
+      to: "bravo",
+      newOwnerWasAway: true,
+    });
+    expect(newOwner(crash)).not.toHaveProperty("newOwnerWasAway");
+  });
+
   it("contain a failure on a node that another node declared lost and that was never reported as up again", () => {
     const later = [
       event(T + 60_000, "resource-failed", "bravo", "Server", { rc: 7 }),

@@ -15,7 +15,16 @@ import type { Ending } from "@/server/shut-down";
 /** A crash of the console turns at most this much into a gap. */
 const SAVE_EVERY_MS = 10_000;
 
-const watchOf = oncePerConsole((parts) => new ServiceWatch(parts));
+const watchOf = oncePerConsole((parts): ServiceWatch => {
+  const { clusters, log } = parts;
+  const watch = new ServiceWatch(parts, (clusterId) =>
+    watch.spans.save().then(
+      () => clusters.measureOutagesSoon(clusterId),
+      (error) => log.debug({ error }, "the end of an outage is saved later"),
+    ),
+  );
+  return watch;
+});
 
 export const availabilityHandlers = (
   parts: FeatureParts,

@@ -4,6 +4,7 @@ import {
   serviceFigures,
   startAvailability,
 } from "@/features/availability/server/availability";
+import { readCheckedOutages } from "@/features/availability/server/checked-outages";
 import type { ReadMaintenance } from "@/features/availability/server/read-availability";
 import type { WindowsOf } from "@/features/maintenance-windows/protocol";
 import type { ReadKeptFrom } from "@/features/retention/protocol";
@@ -28,6 +29,7 @@ export const availabilityServer = (needs: Needs) =>
   ({
     handlers: (parts) => availabilityHandlers(parts, plannedWork(needs, parts), needs.keptFrom(parts)),
     start: startAvailability,
+    readOutages: readCheckedOutages,
     deleteWithCluster: deleteAvailability,
     provides: { serviceFigures: (parts: FeatureParts) => serviceFigures(parts, plannedWork(needs, parts)) },
   }) as const satisfies FeatureServer;

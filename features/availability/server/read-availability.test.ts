@@ -28,7 +28,7 @@ it("an outage in a maintenance window does not count, also if it ends while the 
   expect(total?.downMs).toBe(0);
 }, 60_000);
 
-it("an outage without an incident names the operation that ran when it began", async () => {
+it("an outage without an incident names the operation that ran when it began, and shows its figure", async () => {
   const tested = await ConsoleUnderTest.start();
   onTestFinished(() => tested.stop());
   const { clusterId } = await joinedCluster(tested, await tested.signIn());
@@ -46,10 +46,13 @@ it("an outage without an incident names the operation that ran when it began", a
   const times = { requestedAt: at(8), startedAt: at(8), endedAt: at(21) };
   const move = { type: "group.move", subject: "Shop", requestedBy: "admin", request: {}, steps: [] };
   const { id } = await tested.parts.database.prisma.operation.create({
-    data: { id: crypto.randomUUID(), clusterId, state: "succeeded", ...move, ...times },
+    data: { id: crypto.randomUUID(), clusterId, state: "succeeded", outageMs: 9400, ...move, ...times },
   });
   const sources = { ...tested.parts, watch, maintenanceOf: async () => [], keptFrom: keptFrom(tested.parts) };
   const { services } = await readAvailability(sources, clusterId, { period: "2020-06", timeZone: "UTC" });
   const outages = services.find(({ group }) => group === "Shop")?.outages;
-  expect(outages?.map(({ operation }) => operation)).toEqual([undefined, id]);
+  expect(outages?.map(({ operation, exactMs }) => [operation, exactMs])).toEqual([
+    [undefined, undefined],
+    [id, 9400],
+  ]);
 }, 60_000);

@@ -1,6 +1,7 @@
 import { DAY_MS } from "@/common/time-units";
 import { Calendar, partsOf } from "@/features/availability/model/periods";
 import type { Availability, Interval, ServiceAvailability } from "@/features/availability/protocol";
+import { toleranceOf } from "@/features/availability/server/checked-outages";
 import { Ledger, unionWithin } from "@/features/availability/server/ledger";
 import type { ServiceWatch } from "@/features/availability/server/service-watch";
 import type { ReadKeptFrom } from "@/features/retention/protocol";
@@ -46,7 +47,7 @@ export async function readAvailability(
       requestedAt: { gte: new Date(from - EARLIER_MS), lte: new Date(to) },
       endedAt: { not: null },
     },
-    select: { id: true, startedAt: true, endedAt: true },
+    select: { id: true, startedAt: true, endedAt: true, outageMs: true },
     orderBy: { requestedAt: "desc" },
     take: MOST_OPERATIONS,
   });
@@ -85,8 +86,17 @@ export async function readAvailability(
       parts: ledger.parts.map(({ period, tally }) => ({ period, ...tally })),
       outages: outages.items.map((outage) => {
         const incident = incidentOf(outage, own);
-        const operation = incident === null && operations.find((each) => ranAt(outage.from, each))?.id;
-        return { ...outage, incident, ...(operation && { operation }) };
+        const operation = incident ? undefined : operations.find((each) => ranAt(outage.from, each));
+        const exactMs =
+          (incident?.groups.find(({ name }) => name === group) ?? operation)?.outageMs ?? Number.NaN;
+        return {
+          ...outage,
+          incident: incident?.id ?? null,
+          ...(operation && { operation: operation.id }),
+          ...(Math.abs(outage.to - outage.from - exactMs) < toleranceOf(check?.everySeconds ?? 1) && {
+            exactMs,
+          }),
+        };
       }),
     });
   }
@@ -94,10 +104,10 @@ export async function readAvailability(
 }
 
 /** The first incident that overlaps the outage. Its `end` is not used: the failed node may rejoin days later. */
-function incidentOf({ from, to }: Interval, newestFirst: readonly Incident[]): number | null {
+function incidentOf({ from, to }: Interval, newestFirst: readonly Incident[]): Incident | undefined {
   const overlaps = ({ begin, phases }: Incident) =>
     begin <= to + NEAR_MS && Math.max(begin, ...phases.map(({ at }) => at ?? 0)) >= from - NEAR_MS;
-  return newestFirst.findLast(overlaps)?.id ?? null;
+  return newestFirst.findLast(overlaps);
 }
 
 const ranAt = (at: number, { startedAt, endedAt }: Record<"startedAt" | "endedAt", Date | null>): boolean =>

@@ -23,7 +23,11 @@ export class ServiceWatch {
   readonly #checks = new Map<string, ServiceCheck>();
   readonly #runs = new Map<string, CheckRun>();
 
-  constructor(private readonly parts: Parts) {
+  /** `outageEnded` is told the cluster in which a service answers again. */
+  constructor(
+    private readonly parts: Parts,
+    private readonly outageEnded: (clusterId: string) => void = () => {},
+  ) {
     this.spans = new SpanStore(parts.database);
   }
 
@@ -110,7 +114,9 @@ export class ServiceWatch {
     return new CheckRun(check, (at, up) => {
       // Before the first answer, a firewall or a wrong port is likelier than an outage.
       const counts = up !== null && (up || this.spans.last(service)?.target === target);
-      if (counts) this.spans.record(service, { at, up, target }, holdsMs);
+      const wasDown = this.spans.last(service)?.up === false;
+      if (counts) this.spans.record(service, { at, up, target, everySeconds: check.everySeconds }, holdsMs);
+      if (up && wasDown) this.outageEnded(service.clusterId);
       holdsMs = counts ? check.everySeconds * 1000 + LATE_MS : 0;
     });
   }

@@ -9,7 +9,7 @@ export interface ServiceId {
   group: string;
 }
 /** A time in which every request to `target` had the same result. */
-type Span = ServiceId & Interval & { id: string; target: string; up: boolean };
+type Span = ServiceId & Interval & { id: string; target: string; up: boolean; everySeconds: number | null };
 
 const PAGE_ROWS = 5000;
 
@@ -45,15 +45,15 @@ export class SpanStore {
   /** A result holds until the next one, if that comes within `holdsMs`. Otherwise, or if the clock went back, there is a gap. */
   record(
     service: ServiceId,
-    { at, up, target }: { at: number; up: boolean; target: string },
+    { at, up, target, everySeconds = 1 }: { at: number; up: boolean; target: string; everySeconds?: number },
     holdsMs: number,
   ): void {
     const last = this.last(service);
     if (last && at >= last.to && at - last.to <= holdsMs) {
-      this.#put({ ...last, to: at });
+      this.#put({ ...last, to: at, everySeconds: Math.max(last.everySeconds ?? 0, everySeconds) });
       if (last.up === up && last.target === target) return;
     }
-    this.#put({ ...service, id: randomUUID(), target, up, from: at, to: at });
+    this.#put({ ...service, id: randomUUID(), target, up, everySeconds, from: at, to: at });
   }
 
   #put(span: Span): void {

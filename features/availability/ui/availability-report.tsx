@@ -17,6 +17,7 @@ import {
 import { periodText } from "@/features/availability/ui/period-text";
 import { hasBegun, tallyFields } from "@/features/availability/ui/tally-fields";
 import { useDeletedNotes } from "@/features/availability/ui/use-deleted-notes";
+import { durationText } from "@/protocol/duration-text";
 
 /** Buttons that print or save the period as a report, in the reader's language. */
 export function AvailabilityReport({ name, availability }: { name: string; availability: Availability }) {
@@ -37,8 +38,8 @@ export function AvailabilityReport({ name, availability }: { name: string; avail
       .map((field) => `${t(`tally.${field}`)} ${secondsText(tally[field], language)}`)
       .join(" · "),
   });
-  const intervalLine = ({ from, to }: Interval): ReportLine => ({
-    state: secondsText(to - from, language),
+  const intervalLine = ({ from, to, exactMs }: Interval & { exactMs?: number }): ReportLine => ({
+    state: durationText(exactMs ?? to - from, language),
     mark: "other",
     finding: "",
     advice: "",
@@ -49,8 +50,9 @@ export function AvailabilityReport({ name, availability }: { name: string; avail
     to,
     countedMs,
     incident,
+    exactMs,
   }: ServiceAvailability["outages"][number]): ReportLine => ({
-    ...intervalLine({ from, to }),
+    ...intervalLine({ from, to, exactMs }),
     mark: countedMs > 0 ? "bad" : "warning",
     finding: incident === null ? "" : t("incident", { id: String(incident) }),
     advice:

@@ -7,6 +7,7 @@ import { Link } from "@/components/ui/link";
 import { PlainTable } from "@/components/ui/plain-table";
 import { secondsText } from "@/features/availability/model/figures";
 import { type Interval, MOST_LISTED, type ServiceAvailability } from "@/features/availability/protocol";
+import { durationText } from "@/protocol/duration-text";
 
 /** Longer lists are collapsed at first. */
 const OPEN_UP_TO = 10;
@@ -24,8 +25,8 @@ export function Interruptions({ clusterId, service }: { clusterId: string; servi
         <details data-outages open={outageCount <= OPEN_UP_TO}>
           <summary className="cursor-pointer font-medium">{t("outages", { count: outageCount })}</summary>
           <PlainTable headings={[...headings, t("column.counted"), t("column.cause")]}>
-            {outages.map(({ from, to, countedMs, incident, operation }) => (
-              <Row key={from} from={from} to={to}>
+            {outages.map(({ from, to, countedMs, incident, operation, exactMs }) => (
+              <Row key={from} from={from} to={to} ms={exactMs}>
                 <td>{countedMs === 0 ? t("planned") : secondsText(countedMs, locale)}</td>
                 <td>
                   <Link
@@ -63,14 +64,14 @@ export function Interruptions({ clusterId, service }: { clusterId: string; servi
   );
 }
 
-function Row({ from, to, children }: Interval & { children?: ReactNode }) {
+function Row({ from, to, ms = to - from, children }: Interval & { ms?: number; children?: ReactNode }) {
   const instant = useInstant();
   const locale = useLocale();
   return (
     <tr className="border-line border-t tabular-nums">
       <td className="py-1">{instant(from)}</td>
       <td>{instant(to)}</td>
-      <td>{secondsText(to - from, locale)}</td>
+      <td>{durationText(ms, locale)}</td>
       {children}
     </tr>
   );

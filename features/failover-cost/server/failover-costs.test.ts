@@ -85,6 +85,11 @@ it("the time is the median of the last five completed failovers after a node fai
   expect(measuredTime(incidents, "Mail")).toBeNull();
 });
 
+it("a power cut is no measured failover", () => {
+  const group = { name: "Web", from: "alpha", to: "bravo", outageMs: 236_000, moreMs: 0 };
+  expect(measuredTime([{ kind: "node", groups: [{ ...group, newOwnerWasAway: true }] }], "Web")).toBeNull();
+});
+
 it.each([
   ["protected", 0, "nothing"],
   ["protected", 15, "limited"],

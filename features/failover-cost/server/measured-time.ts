@@ -3,7 +3,10 @@ import type { Incident } from "@/protocol/history";
 
 const FAILOVERS_COUNTED = 5;
 
-/** `incidents`: newest first. Moves and restarts do not count, because they need neither detection nor fencing. */
+/**
+ * `incidents`: newest first. Moves and restarts do not count, because they need neither detection nor fencing. Neither does a
+ * power cut, which lasts until a node is back.
+ */
 export function measuredTime(
   incidents: readonly Pick<Incident, "kind" | "groups">[],
   group: string,
@@ -11,7 +14,10 @@ export function measuredTime(
   const outages = incidents
     .filter(({ kind }) => kind === "node")
     .flatMap(({ groups }) => groups)
-    .filter(({ name, from, to }) => name === group && to !== null && to !== from)
+    .filter(
+      ({ name, from, to, newOwnerWasAway }) =>
+        name === group && to !== null && to !== from && !newOwnerWasAway,
+    )
     .flatMap(({ outageMs, moreMs }) => (outageMs === null ? [] : outageMs + moreMs))
     .slice(0, FAILOVERS_COUNTED)
     .sort((a, b) => a - b);
