@@ -39,6 +39,7 @@ const formsOfVersion: Record<number, string> = {
   15: "4d1924ab5a3d69ed",
   16: "e2d0450ea631435b",
   17: "c545121f36f07904",
+  18: "cb85c5df44491d71",
 };
 
 /** Fields and tasks in a fixed order: their order does not matter on the wire. */

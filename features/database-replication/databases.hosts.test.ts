@@ -67,7 +67,7 @@ it.each(badInputs.filter(({ engine }) => engines.includes(engine)))(
 it("an existing database is replicated, with a read-only address on the standby", async () => {
   for (const client of scene.clients) {
     await screen.create("New Replicated Database…");
-    await screen.dialog.getByLabel("Group name").fill(client.name);
+    await screen.dialog.getByLabel("Application name").fill(client.name);
     await screen.dialog.getByLabel("Engine").selectOption(client.engine);
     await screen.dialog.getByLabel("Address for clients").fill(client.address);
     await screen.dialog.getByLabel("Read-only address").fill(client.readAddress);

@@ -11,6 +11,7 @@ import {
   textSchema,
 } from "@/protocol/names";
 import { operationEntry } from "@/protocol/operation-entry";
+import { phraseSchema } from "@/protocol/problem";
 import { parameterWord, sh } from "@/protocol/shell-line";
 
 /** On each node. `ENGINE.json` has the folder `data`, and for MariaDB `pidFile`. */
@@ -296,6 +297,11 @@ export const inspectionSchema = z.strictObject({
 });
 export type Inspection = z.infer<typeof inspectionSchema>;
 
+export const previewSchema = inspectionSchema.pick({ version: true, contents: true, origin: true }).partial();
+export type Preview = z.infer<typeof previewSchema>;
+export const PREVIEWS_SINCE = 18;
+export const PREVIEW_SECONDS = 20;
+
 const passwordSchema = z.string().regex(/^[0-9a-f]{32}$/);
 
 /** What a new standby needs to know of the primary. */
@@ -330,6 +336,12 @@ export const databaseTasks = {
       needs: needsSchema.optional().describe("of the source; missing: this is the source"),
     }),
     result: inspectionSchema,
+  },
+  /** The checks of the inspection that are quick and change nothing. */
+  "database.preview": {
+    isParallel: true,
+    input: z.strictObject({ ...onNode, source: nodeNameSchema, instance: instanceNameSchema.optional() }),
+    result: previewSchema,
   },
   /** Configures replication. The source keeps running; the others try their login. */
   "database.prepare": {
@@ -390,7 +402,29 @@ export const databaseTasks = {
   },
 } as const;
 
+export const databaseApi = {
+  /** Checks the nodes for a new database, and changes nothing. The set-up checks more. */
+  checkDatabase: {
+    audit: "run.database-check",
+    method: "post",
+    path: "/api/v1/clusters/{id}/database-check",
+    params: z.strictObject({ id: idSchema }),
+    query: z.strictObject({}),
+    body: z.strictObject({
+      engine: engineSchema,
+      source: nodeNameSchema,
+      instance: instanceNameSchema.optional(),
+      setAside: z.boolean().optional(),
+    }),
+    answer: z.strictObject({
+      faults: z.array(phraseSchema).describe("why the set-up would be refused"),
+      unchecked: z.array(z.string()).describe("nodes that did not tell, or whose server is stopped"),
+    }),
+  },
+} as const;
+
 export const databaseProtocol = {
+  api: databaseApi,
   operations: databaseOperations,
   tasks: databaseTasks,
   packages: databasePackages,

@@ -76,11 +76,12 @@ export const databases = {
   create: {
     open: "Open {name}",
     addressElsewhere: "Enter an address in one of the cluster's networks: {subnets}.",
+    unchecked: "Not every node could be checked now. The set-up checks them before it changes anything.",
     addressTaken: "Another machine uses this address.",
     title: "New Replicated Database",
     action: "Set Up Replication",
     text: "Each node keeps its own copy, so no shared disk is needed. Install the same version of the database on every node first. The database restarts during set-up.",
-    name: "Group name",
+    name: "Application name",
     engine: "Engine",
     source: "First primary",
     sourceHint: "Its data is copied to the other nodes.",

@@ -110,6 +110,7 @@ export const endpointRules: Readonly<Record<EndpointName, Rule>> = {
   // These run programs on the nodes over what the caller wrote.
   validateResource: administrator,
   checkApplication: administrator,
+  checkDatabase: administrator,
   previewChange: administrator,
   previewImport: administrator,
 

@@ -53,6 +53,7 @@ export const audit = {
     "run/resource-check": "Check a resource's parameters on the nodes",
     "run/application-check": "Check the nodes for an application",
     "run/address-check": "Probe an address from the nodes",
+    "run/database-check": "Check the nodes for a replicated database",
     "run/farm-check": "Check the nodes for a web farm",
     "run/instance-lookup": "Read a server's cloud metadata",
     "run/update-check": "Check the nodes for updates",

@@ -50,6 +50,7 @@ export const audit: typeof en = {
     "run/resource-check": "在节点上校验资源参数",
     "run/application-check": "为应用程序检查节点",
     "run/address-check": "从节点探测地址",
+    "run/database-check": "为复制数据库检查节点",
     "run/farm-check": "为 Web 服务器场检查节点",
     "run/instance-lookup": "读取服务器的云元数据",
     "run/update-check": "检查节点的更新",

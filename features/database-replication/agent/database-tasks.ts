@@ -1,10 +1,18 @@
 import type { Executor } from "@/agent/tasks/task-context";
 import { askResourceAgent as ask } from "@/features/database-replication/agent/ask-resource-agent";
 import { awaitCopy } from "@/features/database-replication/agent/await-copy";
-import { databaseTasks, inspectionSchema, sourceSchema } from "@/features/database-replication/protocol";
+import {
+  databaseTasks,
+  inspectionSchema,
+  PREVIEW_SECONDS,
+  previewSchema,
+  sourceSchema,
+} from "@/features/database-replication/protocol";
 
 const inspect: Executor<"database.inspect"> = async (input) =>
   inspectionSchema.parse(await ask("inspect", input));
+const preview: Executor<"database.preview"> = async (input) =>
+  previewSchema.parse(await ask("preview", input, PREVIEW_SECONDS * 1000));
 const prepare: Executor<"database.prepare"> = (input) => ask("prepare", input).then(() => ({}));
 const request: Executor<"database.request"> = (input) => ask(input.action, input).then(() => ({}));
 const describe: Executor<"database.describe"> = async (input) =>
@@ -17,6 +25,7 @@ const connect: Executor<"database.connect"> = async (input) =>
 
 export const databaseExecutors = {
   "database.inspect": inspect,
+  "database.preview": preview,
   "database.prepare": prepare,
   "database.request": request,
   "database.describe": describe,

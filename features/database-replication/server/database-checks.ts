@@ -5,6 +5,7 @@ import {
   type Engine,
   engineNames,
   type Inspection,
+  type Preview,
 } from "@/features/database-replication/protocol";
 import { FOLLOWS_SINCE } from "@/protocol/agent-protocol";
 import { type DataSet, newestCopyOf } from "@/protocol/application";
@@ -96,10 +97,27 @@ function requireNoHazard(node: string, hazards: Inspection["hazards"] = []): voi
   });
 }
 
-/**
- * Refuses standbys that cannot take a copy of the source, or whose own data it would set aside unasked. A former copy of the
- * source needs no consent, unless it has more transactions (L8).
- */
+type Server = Preview & { node: string };
+
+export function requireSameVersion(
+  { node, version }: Server,
+  { node: source, version: wanted }: Server,
+): void {
+  if (version && wanted && version !== wanted)
+    throw problemError({ code: "replication.versions-differ", params: { node, version, source, wanted } });
+}
+
+/** A former copy of the source is set aside without consent, unless it has more transactions (L8). */
+export function requireNoOwnData({ node, origin, contents = [] }: Server, source: Server): void {
+  const ahead =
+    origin && origin.id === source.origin?.id ? origin.transactions - source.origin.transactions : null;
+  if (ahead !== null && ahead > 0)
+    throw problemError({ code: "replication.has-newer-data", params: { node, source: source.node } });
+  if (ahead === null && contents.length > 0)
+    throw problemError({ code: "replication.has-data", params: { node, contents: contents.join(", ") } });
+}
+
+/** Refuses standbys that cannot take a copy of the source, or whose own data it would set aside unasked. */
 export function requireCopyable(
   found: ReadonlyMap<string, Inspection>,
   source: string,
@@ -107,20 +125,12 @@ export function requireCopyable(
 ): void {
   const original = found.get(source);
   requireNoHazard(source, original?.hazards);
-  for (const [node, { version, contents, freeBytes, settings, origin, hazards }] of found) {
+  for (const [node, standby] of found) {
     if (!original || node === source) continue;
-    if (version !== original.version)
-      throw problemError({
-        code: "replication.versions-differ",
-        params: { node, version, source, wanted: original.version },
-      });
+    const { freeBytes, settings, hazards } = standby;
+    requireSameVersion({ ...standby, node }, { ...original, node: source });
     requireNoHazard(node, hazards);
-    const ahead =
-      origin && origin.id === original.origin?.id ? origin.transactions - original.origin.transactions : null;
-    if (!setAside && ahead !== null && ahead > 0)
-      throw problemError({ code: "replication.has-newer-data", params: { node, source } });
-    if (!setAside && ahead === null && contents.length > 0)
-      throw problemError({ code: "replication.has-data", params: { node, contents: contents.join(", ") } });
+    if (!setAside) requireNoOwnData({ ...standby, node }, { ...original, node: source });
     const needed = original.bytes * ROOM_FACTOR;
     if (freeBytes < needed)
       throw problemError({

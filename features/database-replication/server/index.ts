@@ -1,3 +1,4 @@
+import { databaseHandlers } from "@/features/database-replication/server/check-database";
 import { databaseOperations } from "@/features/database-replication/server/database-operations";
 import { databasesPart } from "@/features/database-replication/server/database-state";
 import {
@@ -9,6 +10,7 @@ import { databaseLifecycle } from "@/features/database-replication/server/lifecy
 import type { FeatureServer } from "@/server/feature-server";
 
 export const databaseServer = {
+  handlers: databaseHandlers,
   operations: () => databaseOperations,
   states: { databases: databasesPart },
   troubles: [databaseNotProtected, databaseHazard, databaseLogLarge],

@@ -53,6 +53,7 @@ export const databaseCases = {
       { ...badNode, ...badRequiredReason, acceptLoss: [false, MISSING] },
     ),
   }),
+  excusedEndpoints: { "they return what only real nodes can tell": ["checkDatabase"] },
   dialogsElsewhere: {
     "new-database":
       "features/database-replication/databases.hosts.test.ts › an existing database is replicated",

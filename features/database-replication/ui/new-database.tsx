@@ -12,6 +12,7 @@ import { Checkbox } from "@/components/ui/field";
 import { useRunVerb } from "@/components/verbs/use-run-verb";
 import { type Engine, engineNames, engineSchema, type Mode } from "@/features/database-replication/protocol";
 import { ModeChoice } from "@/features/database-replication/ui/database-fields";
+import { NodeCheck, useNodeCheck } from "@/features/database-replication/ui/node-check";
 import { useAddressError } from "@/features/database-replication/ui/use-address-error";
 
 interface Props {
@@ -56,7 +57,9 @@ function Form({ clusterId, product }: Props) {
   const nameError = useNameError()(name, Object.keys({ ...cluster?.groups, ...cluster?.resources }));
   const addressError = useAddressError(cluster, address);
   const readAddressError = useAddressError(cluster, readAddress);
+  const check = useNodeCheck(clusterId, { engine, source, instance, setAside });
   const isComplete =
+    !check.data?.faults.length &&
     (instance || instances.length === 0) &&
     name &&
     address &&
@@ -136,6 +139,7 @@ function Form({ clusterId, product }: Props) {
           onChange={choose}
         />
       ) : null}
+      <NodeCheck check={check} />
       <p className="text-ink-soft">{t("listens")}</p>
       {engine === "postgresql" ? (
         <Checkbox

@@ -11,13 +11,39 @@ from database_hazards import Survey, digests, hazard, met_needs
 from database_host import Json, Refusal, enabled_units, is_port_taken, size_of
 from database_instances import find_instance
 from database_lifecycle import release
+from database_mariadb import MariaDB
 from database_node import ENGINES, Node, checks_of
+from database_postgresql import PostgreSQL
 from database_rejoin import abandon_copy, can_go_back, start_server
 from database_review import review
 from understudy.commands import Failure, run
 
 # Hazards of a standby that last until its server restarts.
 ENDED_BY_RESTART = ("running", "differs", "replay-paused", "no-connection", "tls-pending")
+
+
+def suitable_server(node: Node, request: Json, is_source: bool) -> tuple[Json, PostgreSQL | MariaDB]:
+    """Refuses what can be told without asking the server."""
+    found = find_instance(node.kind, request.get("instance"), is_source)
+    engine = ENGINES[node.kind]({**found, "requiresTls": True})
+    for unit in enabled_units(found["units"]):
+        raise Refusal("starts-at-boot", unit)
+    if engine.data.is_mount() or engine.data.is_symlink():
+        raise Refusal("layout", engine.data)
+    if is_port_taken(found["port"], engine.pid()):
+        raise Refusal("port-taken", found["port"])
+    return found, engine
+
+
+def preview(node: Node, request: Json) -> Json:
+    """The quick part of `inspect`. It changes nothing, so the contents of a stopped server stay unknown."""
+    if node.memory or node.settings:
+        return {}
+    found, engine = suitable_server(node, request, request["source"] == request["node"])
+    if not engine.pid():
+        return {"version": found["version"]}
+    facts = checks_of(engine).inspect()
+    return {"version": found["version"], "contents": facts["contents"][:5], "origin": facts["origin"]}
 
 
 def inspect(node: Node, request: Json) -> Json:
@@ -28,16 +54,9 @@ def inspect(node: Node, request: Json) -> Json:
         # A set-up was interrupted, or the resource was deleted by other means.
         undo(node, {})
     is_source = "needs" not in request
-    found = find_instance(node.kind, request.get("instance"), is_source)
-    engine = ENGINES[node.kind]({**found, "requiresTls": True})
+    found, engine = suitable_server(node, request, is_source)
     checks = checks_of(engine)
-    for unit in enabled_units(found["units"]):
-        raise Refusal("starts-at-boot", unit)
-    if engine.data.is_mount() or engine.data.is_symlink():
-        raise Refusal("layout", engine.data)
     pid = engine.pid()
-    if is_port_taken(found["port"], pid):
-        raise Refusal("port-taken", found["port"])
     try:
         if not pid:
             engine.launch()
@@ -177,5 +196,5 @@ def release_log(node: Node, _request: Json) -> Json:
     return {}
 
 
-REQUESTS = {"inspect": inspect, "prepare": prepare, "hand-over": hand_over, "undo": undo, "connect": connect,
+REQUESTS = {"preview": preview, "inspect": inspect, "prepare": prepare, "hand-over": hand_over, "undo": undo, "connect": connect,
             "force": force, "copy": copy_again, "repair": repair, "release-log": release_log}

@@ -1,0 +1,65 @@
+import { PREVIEW_SECONDS, PREVIEWS_SINCE } from "@/features/database-replication/protocol";
+import {
+  requireNoOwnData,
+  requireSameVersion,
+  requireSuitableCluster,
+} from "@/features/database-replication/server/database-checks";
+import { asPhrase, type Phrase, ProblemError } from "@/protocol/problem";
+import type { FeatureParts } from "@/server/feature-parts";
+import type { Handlers } from "@/server/http/api-routes";
+import { requireNode } from "@/server/operations/executors/node-operations";
+
+/** A node's refusal of the set-up, as opposed to a failure of the check itself. */
+const isRefusal = (thrown: unknown): thrown is ProblemError =>
+  thrown instanceof ProblemError && /^replication\.(?!failed$)/.test(thrown.problem.code);
+
+export const databaseHandlers = ({
+  clusters,
+  hub,
+}: Pick<FeatureParts, "clusters" | "hub">): Pick<Handlers, "checkDatabase"> => ({
+  async checkDatabase({ params, body: { setAside, ...wanted } }) {
+    const { definition } = clusters.require(params.id);
+    requireNode(definition, wanted.source);
+    const unsuitable = faultsOf(() => requireSuitableCluster(definition, wanted.engine));
+    if (unsuitable.length > 0) return { faults: unsuitable, unchecked: [] };
+
+    const asked = definition.nodes.map(async ({ name: node, serverId }) => {
+      if ((hub.greetingOf(serverId)?.protocol ?? 0) < PREVIEWS_SINCE) return { node };
+      try {
+        const found = await hub.runTask(
+          serverId,
+          "database.preview",
+          { ...wanted, node },
+          { deadlineSeconds: PREVIEW_SECONDS },
+        );
+        return { node, server: { ...found, node } };
+      } catch (thrown) {
+        return isRefusal(thrown) ? { node, refusal: asPhrase(thrown.problem) } : { node };
+      }
+    });
+    const nodes = await Promise.all(asked);
+    const source = nodes.find(({ node }) => node === wanted.source)?.server;
+    const faults = nodes.flatMap(({ server, refusal }) => {
+      if (!server || !source || server === source) return refusal ?? [];
+      return faultsOf(() => {
+        requireSameVersion(server, source);
+        // Only a running source tells whether the standby is a former copy of it.
+        if (!setAside && source.contents) requireNoOwnData(server, source);
+      });
+    });
+    const unchecked = nodes
+      .filter(({ server, refusal }) => !server?.contents && !refusal)
+      .map(({ node }) => node);
+    return { faults, unchecked };
+  },
+});
+
+function faultsOf(require: () => void): Phrase[] {
+  try {
+    require();
+    return [];
+  } catch (thrown) {
+    if (isRefusal(thrown)) return [asPhrase(thrown.problem)];
+    throw thrown;
+  }
+}
