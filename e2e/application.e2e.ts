@@ -54,7 +54,7 @@ test("the wizard makes a whole application of a service and its address, and cli
   });
 
   await test.step("bad answers are refused at their fields, page by page", async () => {
-    const name = dialog.getByLabel("Name of its group");
+    const name = dialog.getByLabel("Application name");
     const clients = dialog.getByLabel("Address for its clients");
     const refuses = async (field: Locator, ...bad: string[]) => {
       const good = await field.inputValue();

@@ -38,7 +38,7 @@ test("a second web server runs beside the first, which goes on, and cannot have 
 
   await page.goto(`${stand.console.url}/clusters/${webCluster.id}`);
   await chooseCommand(page, "File", /New Application/);
-  await dialog.getByLabel("Name of its group").fill("Shop");
+  await dialog.getByLabel("Application name").fill("Shop");
   await next.click();
 
   await test.step("an address that no host can have is refused at its field", async () => {

@@ -22,7 +22,8 @@ export const application = {
       "A replicated or shared disk moves with the database. You copy existing data to that disk yourself.",
     missing: "Choose how its data is protected.",
   },
-  name: "Name of its group",
+  name: "Application name",
+  nameHint: "To use the cluster disk of an existing group, enter that group's name.",
   address: "Address for its clients",
   order: "Start order",
   pages: {

@@ -26,7 +26,8 @@ const application: typeof en = {
     diskHint: "复制磁盘或共享磁盘随数据库一起移动。现有数据需要您自行复制到该磁盘。",
     missing: "请选择数据的保护方式。",
   },
-  name: "组的名称",
+  name: "应用程序名称",
+  nameHint: "要使用现有组的群集磁盘，请输入该组的名称。",
   address: "供客户端使用的地址",
   order: "启动顺序",
   pages: {

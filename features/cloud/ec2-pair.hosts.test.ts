@@ -164,7 +164,7 @@ it("an application gets an address that moves through the route table", async ()
     .getByRole("radio", { name: /^nginx/ })
     .first()
     .check();
-  await dialog.getByLabel("Name of its group").fill("Web");
+  await dialog.getByLabel("Application name").fill("Web");
   await screen.press("Next");
   await dialog.getByLabel("Address for its clients").fill(address);
   await screen.press("Next", 2);

@@ -69,7 +69,7 @@ test("the console runs on a cluster that it manages, and survives the crash of i
     await dialog.getByRole("button", { name: "New Application…" }).click();
     const next = () => dialog.getByRole("button", { name: "Next" }).click({ timeout: 60_000 });
     await dialog.getByRole("radio", { name: /^Understudy console/ }).check();
-    await dialog.getByLabel("Name of its group").fill("Console");
+    await dialog.getByLabel("Application name").fill("Console");
     await next();
     await dialog.getByLabel("Address for its clients").fill(address);
     await next();

@@ -32,7 +32,7 @@ export async function fillWizard(
   await dialog.getByRole("radio", { name: templateOf(template).about.en }).check();
   if (templateOf(template).data?.canReplicate)
     await dialog.getByRole("radio", { name: "Keep it on a cluster disk" }).check();
-  for (const fields of [{ "Name of its group": name }, addresses]) {
+  for (const fields of [{ "Application name": name }, addresses]) {
     await fill(dialog, fields);
     await dialog.getByRole("button", { name: "Next" }).click();
   }

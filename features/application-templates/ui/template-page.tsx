@@ -32,7 +32,12 @@ export function TemplatePage({ draft, choice, faults, onName }: Props) {
               {templateFault}
             </p>
           ) : null}
-          <Field label={t("name")} hint={dialogs("nameHint")} error={faultText(faults.name)} required>
+          <Field
+            label={t("name")}
+            hint={`${dialogs("nameHint")} ${t("nameHint")}`}
+            error={faultText(faults.name)}
+            required
+          >
             <Input
               value={draft.name}
               autoComplete="off"
