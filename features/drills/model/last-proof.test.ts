@@ -24,3 +24,7 @@ test("a restart, the crash of a standby, a refused drill and the move of another
   ];
   expect(lastProof(drills, ["Shop"])).toBeUndefined();
 });
+
+test("a crash without an outage proves an application that runs on every node", () => {
+  expect(lastProof([drill("served", crash, 0)], ["Shop"], true)?.id).toBe("served");
+});

@@ -19,7 +19,7 @@ export function ProofCard({ cluster: { id: clusterId, groups }, application }: A
   const failureText = useFailureText();
   const { data, error } = useDrills(clusterId);
   const owner = groups[application.name]?.owner;
-  const drill = data && lastProof(data, [application.name]);
+  const drill = data && lastProof(data, [application.name], groups[application.name]?.kind === "clone");
   if (application.endpoints.length === 0) return null;
   return (
     <Card title={t("title")}>
