@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { CLOCKS_APART_MS, type HostTime } from "@/features/cluster-time/protocol";
-import { clockState, settingsDigest } from "@/features/cluster-time/server/clock-state";
+import { clockPart, clockState, settingsDigest } from "@/features/cluster-time/server/clock-state";
 import type { Definition } from "@/protocol/definition";
 import { collectEvidence } from "@/server/clusters/evidence";
 import { sampleDefinition, sampleReports } from "@/server/clusters/sample-reports";
@@ -99,4 +99,15 @@ describe("the clocks of a cluster", () => {
     expect(clocks([0, 0], { time: NONE }).otherwise).toEqual([]);
     expect(clocks([0, 0]).otherwise).toEqual([]); // an agent that does not tell
   });
+});
+
+it("a wrong clock does not degrade the cluster, so restarts and updates can run", () => {
+  const reports = sampleReports(NOW);
+  for (const [i, { host }] of Object.values(reports).entries())
+    if (host) host.clock = { offsetMs: i * 60_000, roundTripMs: 2 };
+  const { state, degraded } = clockPart(
+    sampleDefinition,
+    collectEvidence(sampleDefinition, reports, NOW, false),
+  );
+  expect([state.wrong?.node, degraded]).toEqual(["beta", null]);
 });
