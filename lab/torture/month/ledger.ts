@@ -11,6 +11,7 @@ export class Ledger {
   readonly #excused: [from: number, to: number][] = [];
   #next = 1;
   #lastAt = Number.NEGATIVE_INFINITY;
+  #startedAt = 0;
   #writing: Promise<void> | null = null;
   #isStopping = false;
   total = 0;
@@ -19,6 +20,7 @@ export class Ledger {
 
   start(): void {
     this.#isStopping = false;
+    this.#startedAt = performance.now();
     this.#writing ??= (async () => {
       while (!this.#isStopping) {
         await this.writeBatch();
@@ -39,6 +41,11 @@ export class Ledger {
     for (const id of entries) this.#acknowledged.set(id, performance.now());
     this.total += entries.length;
     if (entries.length > 0) this.#lastAt = began;
+  }
+
+  /** When the last acknowledged write began. A ledger that does not write has no failures. */
+  get wroteAt(): number {
+    return this.#writing ? Math.max(this.#lastAt, this.#startedAt) : performance.now();
   }
 
   /** Whether a write that began after this time was acknowledged. */

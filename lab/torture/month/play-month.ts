@@ -19,6 +19,7 @@ import { remoteSiteSubject } from "@/lab/torture/month/subjects/remote-site";
 import { replicatedDiskSubject } from "@/lab/torture/month/subjects/replicated-disk";
 import { sharedDiskSubject } from "@/lab/torture/month/subjects/shared-disk";
 import type { Subject } from "@/lab/torture/month/subjects/subject";
+import { watchConsole } from "@/lab/torture/month/watch-console";
 import { consoleWithoutGuard } from "@/lab/torture/month/without-guard";
 import { oneOf, randomOf } from "@/lab/torture/plan";
 
@@ -70,17 +71,22 @@ export async function playMonth(options: MonthOptions): Promise<MonthResult> {
   const stand = await openStand({ name: `month-${process.pid}`, ...subject.lab, program });
   const chosen = Object.entries<Step>(steps).filter(([name]) => options.only?.includes(name) ?? true);
   let scene: Scene | undefined;
+  let watch: Awaited<ReturnType<typeof watchConsole>> | undefined;
   try {
     scene = await setUp(stand, subject, say);
     scene.ledger.start();
     await requireProtected(scene);
+    watch = await watchConsole(scene);
     const deadline = performance.now() + minutes * 60_000;
     let [played, lost] = [0, 0];
-    while (played < options.steps && performance.now() < deadline && scene.violations.length === 0)
+    while (played < options.steps && performance.now() < deadline && scene.violations.length === 0) {
       lost += await playStep(scene, chosen, randomOf(seed, ++played), played);
+      for (const violation of watch.violations()) scene.violated(violation);
+    }
     if (scene.violations.length > 0) await keepEvidence(scene, `test-results/month-${kind}-${seed}`);
     return { played, acknowledged: scene.ledger.total, lost, violations: scene.violations };
   } finally {
+    await watch?.stop();
     await scene?.ledger.stop();
     await stand.close();
   }
