@@ -2,7 +2,7 @@
 import { chooseCommand } from "@/e2e/menus";
 import { seen } from "@/e2e/seen";
 import { expect, locate, test, waitHealthy } from "@/e2e/stand";
-import { HttpReceiver } from "@/features/notifications/testing/http-receiver";
+import { HttpReceiver } from "@/lab/stand/http-receiver";
 
 // A node that other tests crashed in the last ten minutes counts as flapping, and its next crash is not reported.
 test.use({ standName: "window" });

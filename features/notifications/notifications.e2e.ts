@@ -1,7 +1,7 @@
 import { seen } from "@/e2e/seen";
 import { expect, locate, type Stand, test, type WebCluster, waitHealthy } from "@/e2e/stand";
-import { HttpReceiver } from "@/features/notifications/testing/http-receiver";
 import { MailReceiver } from "@/features/notifications/testing/mail-receiver";
+import { HttpReceiver } from "@/lab/stand/http-receiver";
 import { until } from "@/lab/stand/until";
 import { servedBy } from "@/lab/stand/web-page";
 

@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { HttpReceiver } from "@/features/notifications/testing/http-receiver";
+import { HttpReceiver } from "@/lab/stand/http-receiver";
 import { ApprovalTest, fence } from "@/server/approvals/testing/approval-test";
 import { eventually } from "@/server/testing/console-under-test";
 

@@ -3,8 +3,8 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished }
 import { type ChannelKind, channelKinds, channelOf } from "@/features/notifications/channels/all";
 import type { Message } from "@/features/notifications/channels/channel";
 import { sendMessage } from "@/features/notifications/server/send-message";
-import { HttpReceiver } from "@/features/notifications/testing/http-receiver";
 import { MailReceiver } from "@/features/notifications/testing/mail-receiver";
+import { HttpReceiver } from "@/lab/stand/http-receiver";
 import { LoopbackProxy } from "@/server/outgoing/testing/loopback-proxy";
 
 const message: Message = {

@@ -3,8 +3,8 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vites
 import { ChannelStore } from "@/features/notifications/server/channel-store";
 import { Outbox } from "@/features/notifications/server/outbox";
 import { sendMessage } from "@/features/notifications/server/send-message";
-import { HttpReceiver } from "@/features/notifications/testing/http-receiver";
 import { MailReceiver } from "@/features/notifications/testing/mail-receiver";
+import { HttpReceiver } from "@/lab/stand/http-receiver";
 import { createLog } from "@/server/log";
 import { ConsoleUnderTest, eventually } from "@/server/testing/console-under-test";
 

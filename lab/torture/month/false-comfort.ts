@@ -1,4 +1,4 @@
-import type { Paged } from "@/features/notifications/testing/pager";
+import type { Paged } from "@/lab/stand/pager";
 
 /** What the console showed and what the client got, at one moment of the monotonic clock. */
 export interface Look {

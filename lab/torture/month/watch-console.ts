@@ -1,5 +1,5 @@
 import { setTimeout as pause } from "node:timers/promises";
-import { startPager } from "@/features/notifications/testing/pager";
+import { startPager } from "@/lab/stand/pager";
 import { falseComfort, type Look } from "@/lab/torture/month/false-comfort";
 import type { Scene } from "@/lab/torture/month/scene";
 import { applicationState } from "@/protocol/application-health";

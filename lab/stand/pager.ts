@@ -1,5 +1,4 @@
-import type { NotificationRule } from "@/features/notifications/protocol";
-import { HttpReceiver } from "@/features/notifications/testing/http-receiver";
+import { HttpReceiver } from "@/lab/stand/http-receiver";
 import type { Stand } from "@/lab/stand/stand";
 
 export interface Paged {
@@ -13,7 +12,7 @@ export interface Paged {
 export async function startPager(
   { client }: Pick<Stand, "client">,
   name: string,
-  kinds: NotificationRule["kinds"],
+  kinds: ("service-down" | "failover" | "at-risk" | "recovered")[],
 ): Promise<{ pages: Paged[]; close(): Promise<void> }> {
   const receiver = await HttpReceiver.start();
   const pages: Paged[] = [];
