@@ -79,7 +79,7 @@ function useApplicationRows(cluster: ClusterState): ObjectRow[] {
               value: states(`application.${state}`),
               show: () => <StateBadge kind="application" state={state} since={main?.since} reason={reason} />,
             },
-            owner: { value: main?.owner ?? (main?.nodes.join(", ") || null) },
+            owner: { value: main?.owner ?? (main?.nodes.toSorted().join(", ") || null) },
             product: { value: kindText(application) },
             protection: protection
               ? {

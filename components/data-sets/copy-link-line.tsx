@@ -45,7 +45,7 @@ export function CopyLinkLine({
           <ChevronRight size={16} strokeWidth={3} className="-ml-2.5" />
         ) : null}
       </span>
-      <span className="min-h-4 md:text-center">{words.join(", ")}</span>
+      <span className="min-h-4 md:text-center">{words.join(" · ")}</span>
     </div>
   );
 }

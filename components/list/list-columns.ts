@@ -109,3 +109,6 @@ export const columnWidths: Record<ColumnId, number> = {
   path: 180,
   ...featureColumnWidths,
 };
+
+/** A feature's cell loads its own value, so the list does not know it. */
+export const isSortable = (column: ColumnId): boolean => !applicationColumns.some((each) => each === column);

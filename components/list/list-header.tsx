@@ -3,6 +3,7 @@ import { ContextMenu } from "@base-ui/react/context-menu";
 import { ArrowDown, ArrowUp, Check } from "lucide-react";
 import type { KeyboardEvent, PointerEvent } from "react";
 import { useTranslations } from "use-intl";
+import { isSortable } from "@/components/list/list-columns";
 import { type ListLayout, resized, toggled, widthOf } from "@/components/list/list-layout";
 import type { ColumnId } from "@/components/list/object-row";
 import { itemClass, popupClass, separatorClass } from "@/components/ui/menu-parts";
@@ -34,17 +35,19 @@ export function ListHeader({
         <tr className="grid h-7" style={{ gridTemplateColumns: "var(--columns)" }} aria-rowindex={1}>
           {shown.map((column) => {
             const sorted = sort.column === column ? (sort.down ? "descending" : "ascending") : "none";
+            const sorts = isSortable(column);
             return (
               <th
                 key={column}
-                aria-sort={sorted}
+                aria-sort={sorts ? sorted : undefined}
                 className="relative border-line border-r border-b p-0 font-medium"
               >
                 <button
                   type="button"
-                  aria-description={t("columnHint")}
+                  aria-description={sorts ? t("columnHint") : undefined}
                   className="flex h-full w-full items-center gap-1 truncate px-2 outline-offset-[-2px] hover:bg-hover"
                   onClick={() =>
+                    sorts &&
                     change((before) => ({ ...before, sort: { column, down: sorted === "ascending" } }))
                   }
                   onKeyDown={(event: KeyboardEvent) => {

@@ -7,7 +7,7 @@ export function PlainTable({ headings, children }: { headings: readonly string[]
       <thead className="text-ink-soft text-xs">
         <tr>
           {headings.map((heading) => (
-            <th key={heading} scope="col" className="py-1 pr-4 font-normal">
+            <th key={heading} scope="col" className="break-keep py-1 pr-4 font-normal">
               {heading}
             </th>
           ))}

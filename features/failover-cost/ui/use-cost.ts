@@ -1,6 +1,7 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
 import { callApi } from "@/components/console/api-client";
+import { useConsole } from "@/components/console/use-console";
 import type { NamedApplication } from "@/components/feature-ui";
 import type { FailoverCost } from "@/features/failover-cost/protocol";
 
@@ -11,8 +12,10 @@ export function useCost({ clusterId: id, name }: NamedApplication): {
   cost: FailoverCost | null;
   isError: boolean;
 } {
+  // When a standby falls behind, the last answer must not stay until the next one.
+  const gaps = useConsole(({ clusters }) => clusters[id]?.dataGaps.length);
   const { data, isError } = useQuery({
-    queryKey: ["failover-costs", id],
+    queryKey: ["failover-costs", id, gaps],
     queryFn: () =>
       callApi("listFailoverCosts", { params: { id }, signal: AbortSignal.timeout(3 * REFRESH_MS) }),
     refetchInterval: REFRESH_MS,
