@@ -3,6 +3,7 @@ import { browserTroubles } from "@/e2e/browser-troubles";
 import { clusterEvidence } from "@/e2e/cluster-evidence";
 import { loadPage } from "@/e2e/load-page";
 import { SecretsOfStand } from "@/e2e/secrets-of-stand";
+import type { LabOptions } from "@/lab/open-lab";
 import { LabIdentityProvider } from "@/lab/stand/identity-provider";
 import { makeWebCluster, openStand, type Stand, type WebCluster } from "@/lab/stand/stand";
 import { until } from "@/lab/stand/until";
@@ -14,6 +15,7 @@ export const test = base.extend<
   {
     checksServices: boolean;
     standName: string;
+    labOptions: LabOptions;
     watchedStand: { stand: Stand; secrets: SecretsOfStand };
     stand: Stand;
     madeWebCluster: WebCluster;
@@ -25,13 +27,15 @@ export const test = base.extend<
   /** Files with the same name share a stand. A test that depends on the cluster's history chooses a name of its own. */
   standName: ["e2e", { scope: "worker", option: true }],
 
+  labOptions: [{ servers: 4 }, { scope: "worker", option: true }],
+
   /** Secrets in API objects (Rancher CVE-2021-36782): after all that the tests did, none is anywhere in clear. */
   watchedStand: [
-    async ({ browser, checksServices, standName }, use) => {
+    async ({ browser, checksServices, standName, labOptions }, use) => {
       const provider = await LabIdentityProvider.start();
       const stand = await openStand({
         name: `${standName}-${process.pid}`,
-        servers: 4,
+        ...labOptions,
         provider,
         checksServices,
       });

@@ -1,7 +1,8 @@
 // Long test: it makes a database, a folder and a farm, and visits their pages in every look.
-import type { Page } from "@playwright/test";
+import { seenInEveryLook } from "@/e2e/every-look";
 import { seen } from "@/e2e/seen";
-import { expect, locate, type Stand, test } from "@/e2e/stand";
+import { expect, locate, test } from "@/e2e/stand";
+import { createStorage } from "@/e2e/storage-screen";
 import { DatabaseClient } from "@/features/database-replication/testing/database-client";
 import { makeThreeApplications, threeAddresses, UPLOADS } from "@/lab/stand/three-applications";
 
@@ -42,7 +43,9 @@ test("a database's page says how to connect and where its copies are", async ({ 
     new RegExp(`^${primary}Primary.*free of`),
     /Standbycurrent/,
   ]);
-  await expect(top).toContainText(/synchronous.*would lose nothing.*No recent drill/);
+  await expect(top).toContainText(
+    /synchronous.*would lose nothing that is saved in PostgreSQL.*No recent drill/,
+  );
   await expect(page.locator("main [data-row=Shop-Database]")).toBeVisible();
   await top.getByRole("button", { name: "More" }).click();
   await expect(page.getByRole("menuitem", { name: "Properties" })).toBeVisible();
@@ -85,14 +88,21 @@ test("a database in the gallery leads to the replicated database, whose form che
   await expect(dialog).toContainText("Another machine uses this address.", SLOW);
 });
 
-test("the healthy pages read well in every look", ({ signedIn: page, stand }) =>
-  seenInEveryLook(page, stand, "healthy", [
-    "",
-    "/groups/Shop",
-    "/groups/Site",
-    "/storage",
-    "/configuration",
-  ]));
+test("the form of a replicated database says what the nodes lack", async ({ signedIn: page }) => {
+  const dialog = page.getByRole("dialog");
+  await page.goto(`${home}/storage`);
+  await createStorage(page, "New Replicated Database…");
+  await expect(dialog.getByRole("status")).toContainText("Shop-Database", SLOW);
+  await dialog.getByLabel("Engine").selectOption("mariadb");
+  await expect(dialog.getByRole("status")).toContainText(/MariaDB.*alpha.*MariaDB.*bravo/, SLOW);
+  await seen(page, "database-check");
+});
+
+test("the healthy pages read well in every look", ({ signedIn: page }) =>
+  seenInEveryLook(
+    page,
+    pagesOf("healthy", ["", "/groups/Shop", "/groups/Site", "/storage", "/configuration"]),
+  ));
 
 test("a drained server and a copy that is behind are not green", async ({ signedIn: page, stand }) => {
   await stand.client.operate({ type: "farm.drain", clusterId, resource: "Site-Balancer", node: "bravo" });
@@ -102,10 +112,14 @@ test("a drained server and a copy that is behind are not green", async ({ signed
   await expect(page.locator("[data-standby=Shop]")).toContainText("behind", SLOW);
   await expect(page.locator("main [data-row=Shop]")).toContainText(/Online, at risk.*Not protected/);
   await expect(page.getByRole("treeitem", { name: "Shop" }).getByTitle("Online, at risk")).toBeVisible();
-  await seenInEveryLook(page, stand, "broken", ["", "/groups/Shop", "/storage"]);
+  await seenInEveryLook(page, pagesOf("broken", ["", "/groups/Shop", "/storage", "/events"]));
   // By now the standby has failed to rejoin. The cable is still the cause.
   await page.goto(home);
   await expect(page.locator("[data-attention^=network-down]")).toContainText("At risk for this reason: Shop");
+  await page.goto(`${home}/events`);
+  await expect(page.getByRole("row").filter({ hasText: "Data no longer protected" }).first()).toContainText(
+    "Shop",
+  );
   await stand.lab.host("bravo").plug("private");
 });
 
@@ -130,22 +144,5 @@ test("a drill kills the database's process, and the database comes back", async 
   expect(drill.measure?.probes[0]?.outageMs).toBeGreaterThan(0);
 });
 
-async function seenInEveryLook(page: Page, { console: { url } }: Stand, name: string, places: string[]) {
-  const looks = [
-    { language: "zh", colorScheme: "dark", width: 1440 },
-    { language: "zh", colorScheme: "light", width: 390 },
-    { language: "en", colorScheme: "dark", width: 390 },
-    { language: "en", colorScheme: "light", width: 1440 },
-  ] as const;
-  for (const { language, colorScheme, width } of looks) {
-    await page.context().addCookies([{ name: "understudy-language", value: language, url }]);
-    await page.emulateMedia({ colorScheme });
-    await page.setViewportSize({ width, height: width > 400 ? 900 : 1400 });
-    for (const place of places) {
-      await page.goto(home + place);
-      await page.locator("main h1").first().waitFor();
-      await page.waitForLoadState("networkidle");
-      await seen(page, `${name}${place.replaceAll("/", "-")}-${language}-${colorScheme}-${width}`);
-    }
-  }
-}
+const pagesOf = (state: string, places: string[]) =>
+  Object.fromEntries(places.map((place) => [state + place.replaceAll("/", "-"), home + place]));
