@@ -29,8 +29,9 @@ const connected = (role: string): DrbdVolume => ({
 });
 const writing = alone("UpToDate", "Primary", "b", "a");
 
-/** `silent`: Pacemaker still has it promoted. `stopped`: DRBD does not run. `new`: a machine without DRBD's file. `missing`: the device is gone. */
-type Node = DrbdVolume | "off" | "silent" | "stopped" | "new" | "missing";
+/** `silent`: Pacemaker still has it promoted. `unclean`: lost, and not fenced yet.
+ * `stopped`: DRBD does not run. `new`: a machine without DRBD's file. `missing`: the device is gone. */
+type Node = DrbdVolume | "off" | "silent" | "unclean" | "stopped" | "new" | "missing";
 type Moment = [alpha: Node, beta: Node, allowedOn?: string];
 
 /** The conclusion after these moments. */
@@ -41,7 +42,8 @@ function conclusionOf(...moments: Moment[]) {
     for (const [index, report] of Object.values(reports).entries()) {
       const node = index === 0 ? alpha : beta;
       const own = { ...setup, ...(node === "missing" && { deviceBytes: null }) };
-      report.connected = node !== "off" && node !== "silent";
+      report.connected = node !== "off" && node !== "silent" && node !== "unclean";
+      if (alpha === "unclean") Object.assign(report.view?.pacemaker?.nodes[0] ?? {}, { unclean: true });
       if (alpha === "silent")
         report.view?.pacemaker?.resources.push({ ...sampleResource("Data-Copy", "alpha"), role: "promoted" });
       const hasFile = typeof node === "string" ? node !== "new" : node.setup;
@@ -112,6 +114,21 @@ describe("the newest copy is not decided by a node's opinion of itself (L2)", ()
   it("a report from before the connection was lost does not make a copy current again", () => {
     const late: Moment = ["off", connected("Secondary")];
     expect(conclusionOf(well, cut, late).standings).toBe("newest behind");
+  });
+
+  it("beside a silent owner, a disconnected copy is not used or vouched for until that node is fenced (L3)", () => {
+    const silent: Moment = ["silent", alone("UpToDate")];
+    expect(conclusionOf(well, silent)).toMatchObject({
+      node: "alpha",
+      copies: [{ node: "beta", usable: false }],
+      troubles: [{ phrase: { code: "attention.disk-lost-user" } }],
+    });
+    expect(conclusionOf(well, silent, ["unclean", alone("UpToDate")]).standings).toBe("newest unknown");
+  });
+
+  it("a copy is old beside a silent owner that replicates asynchronously", () => {
+    const details = { asynchronous: { inFlight: null, buffers: null } } as DrbdVolume["details"];
+    expect(conclusionOf(well, ["silent", { ...alone("UpToDate"), details }]).standings).toBe("newest behind");
   });
 
   it("a copy is old beside a silent owner that has barred it, or that may have no handler", () => {

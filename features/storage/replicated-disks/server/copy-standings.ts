@@ -106,8 +106,11 @@ function otherOf(place: Place, newest: Place | undefined, places: readonly Place
         : ["copying", null];
   if (volume?.disk === "Inconsistent") return ["copying", phrase("evidence.disk-incomplete")];
   if (isUsable(place) && isConnected(place) && !newest?.volume) return ["current", null];
-  // A silent user may have crashed. If it goes on alone, its handler bars this copy.
-  if (newest?.isInUse && !newest.isPresent && isTrusted(place, places, was)) return ["unknown", null];
+  // A silent user may have crashed. A synchronous one writes alone only after its handler has barred this copy.
+  const mayHaveCrashed = newest?.isInUse
+    ? !newest.isPresent && !volume?.details?.asynchronous
+    : newest?.isUnfenced && was?.standing === "unknown";
+  if (mayHaveCrashed && isTrusted(place, places, was)) return ["unknown", null];
   if (newest && (newest.isInUse || isAhead(newest, place) || (newest.isNamed && isBarred)))
     return peer ? ["unknown", null] : behind;
   if (volume?.disk === "Outdated" || was?.standing === "behind") return behind;

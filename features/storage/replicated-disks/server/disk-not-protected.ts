@@ -5,7 +5,7 @@ import {
   type ReplicatedDisk,
   undecidedStates,
 } from "@/features/storage/replicated-disks/protocol";
-import { newestCopyOf } from "@/protocol/application";
+import { type DataCopy, newestCopyOf } from "@/protocol/application";
 import type { AttentionRemedy } from "@/protocol/attention";
 import { phrase } from "@/protocol/phrase";
 import type { Phrase } from "@/protocol/problem";
@@ -75,29 +75,30 @@ function protectionOf(disk: ReplicatedDisk, situation: Situation): Told | null {
       : causes,
     remedies,
     ...(disk.state === "alone" &&
-      remedies.length === 0 && { lacks: otherCopies(disk, situation), isDisconnected: true }),
+      remedies.length === 0 && {
+        lacks: otherCopies(disk, situation).map(({ place }) => place),
+        isDisconnected: true,
+      }),
   };
 }
 
 /** The node that uses the disk is silent. It has either crashed or gone on writing alone. */
-function withSilentUser(
-  { name, state, node }: ReplicatedDisk,
-  disk: string,
-  { cluster }: Situation,
-): Phrase[] | null {
-  const [user] = cluster.resources[name]?.promotedOn ?? [];
-  if (state !== "alone" || !user || !node || user === node) return null;
-  return [phrase("attention.disk-lost-user", { disk, node, user })];
+function withSilentUser(disk: ReplicatedDisk, name: string, situation: Situation): Phrase[] | null {
+  const { state, node: user, copies } = disk;
+  if (state !== "alone" || !user || copies.some(({ node }) => node === user)) return null;
+  const unsure = otherCopies(disk, situation).find(
+    ({ standing, isPresent }) => isPresent && standing === "unknown",
+  );
+  return unsure ? [phrase("attention.disk-lost-user", { disk: name, node: unsure.place, user })] : null;
 }
 
-/** The nodes that have a copy of the disk, besides the one with the newest. */
-const otherCopies = ({ name, node }: ReplicatedDisk, { cluster }: Situation): string[] =>
+/** The copies of the disk, besides the newest. */
+const otherCopies = ({ name, node }: ReplicatedDisk, { cluster }: Situation): DataCopy[] =>
   Object.values(cluster.applications)
     .flatMap(({ dataSets }) => dataSets)
     .filter(({ kind, resource }) => kind === "replicated-disk" && resource === name)
     .flatMap(({ copies }) => copies)
-    .filter(({ place, standing }) => place !== node && standing !== "absent")
-    .map(({ place }) => place);
+    .filter(({ place, standing }) => place !== node && standing !== "absent");
 
 function remediesOf(disk: ReplicatedDisk): AttentionRemedy[] {
   const { state, name: resource, needDisk } = disk;

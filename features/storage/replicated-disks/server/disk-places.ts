@@ -23,6 +23,8 @@ export interface Place {
   isInUse: boolean;
   /** Pacemaker also calls a copy promoted that became primary behind its back, and marks it as failed. */
   promotion: keyof typeof promotionRank;
+  /** The cluster has lost it and not fenced it yet, so it may still write. */
+  isUnfenced: boolean;
   /** The handler's constraint names it. */
   isNamed: boolean;
   /** The handler's constraint forbids its use. null: no agent reports it, or a disk of other tools may have no handler. */
@@ -114,6 +116,7 @@ export function placesOf(
       ),
       isInUse: volume ? volume.role === "Primary" : host === null && promotion !== "none",
       promotion,
+      isUnfenced: pacemaker?.nodes.some((each) => each.name === node && each.unclean) ?? false,
       // Without the console's wrapper, the handler writes the host name.
       isNamed: Boolean(allowedOn) && (is(node) || is(host?.hostname)),
       isBarred: allowedOn ? !is(node) : allowedOn === null && isMadeHere ? false : null,

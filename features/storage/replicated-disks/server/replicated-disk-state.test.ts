@@ -186,22 +186,15 @@ describe("a replicated disk", () => {
 
 describe("what needs attention", () => {
   const copy = { writtenAloneKib: 4096 };
-  const troubleOf = (state: ReplicatedDisk["state"], change: Partial<ReplicatedDisk> = {}, resources = {}) =>
+  const troubleOf = (state: ReplicatedDisk["state"], change: Partial<ReplicatedDisk> = {}) =>
     diskNotProtected({
       definition: sampleDefinition,
       cluster: {
         applications: {},
-        resources,
+        resources: {},
         replicatedDisks: [{ ...disk, state, node: "alpha", behindKib: 2000, copies: [], ...change }],
       },
     } as unknown as Situation);
-
-  it("does not call a standby the newest while a silent node uses the disk", () => {
-    const [trouble] = troubleOf("alone", {}, { [disk.name]: { promotedOn: ["beta"] } });
-    expect(trouble?.phrase.fallback).toMatch(
-      /^alpha has lost its connection to beta.*may lack the newest data/,
-    );
-  });
 
   it("is what the next failure would cost, and the command where DRBD does not connect by itself", () => {
     expect(troubleOf("protected")).toEqual([]);

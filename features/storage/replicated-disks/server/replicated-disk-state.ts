@@ -132,11 +132,13 @@ function protectionOf(
 ): Omit<ReplicatedDisk, "name" | "drbd"> {
   const standingOf = ({ node }: Place) => standings.find(({ place }) => place === node)?.standing;
   const running = places.filter(({ volume }) => volume);
+  const silentUser = places.find(({ isInUse, volume }) => isInUse && !volume);
   const isUsable = (place: Place) =>
     place.volume?.disk === "UpToDate" &&
-    (place.isInUse || isConnected(place) || (!place.isBarred && standingOf(place) !== "behind"));
+    (place.isInUse ||
+      isConnected(place) ||
+      (!silentUser && !place.isBarred && standingOf(place) !== "behind"));
   const leading = usersAmong(running)[0] ?? running.find(isUsable);
-  const silentUser = places.find(({ isInUse, volume }) => isInUse && !volume);
   const details = leading?.volume?.details;
   const behind = (leading?.volume?.peers ?? []).flatMap(({ behindKib }) => behindKib ?? []);
   // Acknowledged writes that the other node's DRBD lacks are in the TCP buffers of the two nodes.
