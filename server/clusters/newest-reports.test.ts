@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { collectEvidence } from "@/server/clusters/evidence";
 import { NewestReports } from "@/server/clusters/newest-reports";
-import { ALPHA, sampleDefinition, sampleHost } from "@/server/clusters/sample-reports";
+import { ALPHA, sampleDefinition, sampleHost, sampleReports } from "@/server/clusters/sample-reports";
 
 test("a changed adapter or a set clock is news for the cluster's state, and new measurements alone are not", () => {
   const reports = new NewestReports();
@@ -28,4 +28,13 @@ test("a host report from an earlier connection is no evidence, because the serve
   expect(evidence()).toMatchObject({ live: false, host: null });
   expect(reports.take(ALPHA, { host, view: null })).toBe(true);
   expect(evidence()).toMatchObject({ live: true, host });
+});
+
+test("an agent that reports only its view after a reconnection is heard, without its old host report", () => {
+  const reports = new NewestReports();
+  const view = sampleReports(1)[ALPHA]?.view ?? null;
+  reports.take(ALPHA, { host: sampleHost(1), view });
+  reports.endView(ALPHA);
+  reports.take(ALPHA, { host: null, view });
+  expect(reports.of(ALPHA)).toEqual({ host: null, view });
 });

@@ -14,11 +14,8 @@ export class NewestReports {
   /** Agents send null for a part that has not changed. Returns false if only measurements changed, as they do all the time. */
   take(serverId: string, { host, view }: Reported): boolean {
     const before = this.of(serverId);
-    this.#reports.set(serverId, {
-      host: host ?? before.host,
-      view: view ?? before.view,
-      isHostOld: !host && before.isHostOld,
-    });
+    const kept = before.isHostOld ? null : before.host;
+    this.#reports.set(serverId, { host: host ?? kept, view: view ?? before.view });
     if (view || before.isHostOld || !host || !before.host) return true;
     return !sameFacts(host, before.host) || !sameClock(host.clock, before.host.clock);
   }

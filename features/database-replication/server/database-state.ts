@@ -31,7 +31,7 @@ export const databasesPart: StatePart<ReplicatedDatabase[]> = (definition, { nod
       nodes.map((node) => witnessed(database, node, chosen, before)),
     );
   });
-  const present = nodes.filter(({ live }) => live).map((node) => node.definition.name);
+  const present = nodes.filter(({ host }) => host).map((node) => node.definition.name);
   // Beside a primary, a standby that is not known to be current is no protection (L3).
   const exposed = state.find(
     (each) =>
@@ -78,13 +78,13 @@ export function gapOf(database: string, copy: DatabaseCopy): Omit<DataGap, "grou
 
 function witnessed(
   { name, engine }: DefinedDatabase,
-  { host, live, definition: { name: node } }: NodeEvidence,
+  { host, definition: { name: node } }: NodeEvidence,
   chosen: Evidence["chosen"],
   before: ReplicatedDatabase | undefined,
 ): Witnessed {
   const report = host?.databases?.find((each) => each.engine === engine) ?? null;
-  const record = live
-    ? host?.databaseRecords && (host.databaseRecords.find((each) => each.engine === engine) ?? null)
+  const record = host
+    ? host.databaseRecords && (host.databaseRecords.find((each) => each.engine === engine) ?? null)
     : remembered(before, node);
   if (!chosen) return { node, report, record, role: "unknown" };
   const instance = chosen.pacemaker.resources.find((each) => each.name === name && each.nodes.includes(node));

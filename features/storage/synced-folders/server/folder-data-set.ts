@@ -53,7 +53,13 @@ export function folderDataSet(
     const isUnfetched = place !== serving && placement?.unfetched?.includes(place);
     const isNeeded = node.live && (mayHaveLastFiles || isUnfetched);
     const servedLast = newest ? place === newest : null;
-    return dataCopy({ place, isPresent: node.live, servedLast, ...facts, ...(isNeeded && { isNeeded }) });
+    return dataCopy({
+      place,
+      isPresent: node.host !== null,
+      servedLast,
+      ...facts,
+      ...(isNeeded && { isNeeded }),
+    });
   });
   // The placement does not bar a copy that is unknown.
   const isAllowed = (copy: DataCopy) => isUpToDate(copy) || copy.standing === "unknown";
