@@ -23,7 +23,7 @@ export class ServiceWatch {
   readonly #checks = new Map<string, ServiceCheck>();
   readonly #runs = new Map<string, CheckRun>();
 
-  /** `outageEnded` is told the cluster in which a service answers again. */
+  /** Calls `outageEnded` with the cluster's id when a service answers again. */
   constructor(
     private readonly parts: Parts,
     private readonly outageEnded: (clusterId: string) => void = () => {},

@@ -6,7 +6,7 @@ import { usePhrase } from "@/components/i18n/use-phrase";
 import { Spinner } from "@/components/ui/spinner";
 import type { Engine } from "@/features/database-replication/protocol";
 
-/** While a node has a fault, which somebody may be curing there. */
+/** The check repeats while it finds faults, so that a repair shows in the form. */
 const ASK_EVERY_MS = 3000;
 
 /** What the nodes have against a new database with these answers. */
