@@ -53,9 +53,7 @@ export const operations = {
   "step.find-again": "Check that {node} has found the running resources",
   "step.manage-again": "End maintenance",
   "step.forget-node": "Remove {node} from the cluster",
-  "step.validate-named": "Check the parameters of {resource} on {node}",
-  // Stored operations have it.
-  "step.validate-resource": "Check the parameters with the resource agent on {node}",
+  "step.validate-resource": "Check the parameters of {resource} on {node}",
   "step.move": "Move {group} to {node}",
   "step.measure-outage": "Read from the nodes' records how long {group} was down",
   "step.drain": "Move all groups away from {node}",

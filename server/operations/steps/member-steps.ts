@@ -43,22 +43,19 @@ export async function validateResource(
   );
   // In parallel. A node whose agent does not answer is no reason to refuse the resource.
   const asked = Promise.all(others.map((node) => validated(node, 20).catch(() => null)));
-  await run.step(
-    phrase("step.validate-named", { resource: resource.name, node: on.name }),
-    { node: on.name },
-    async () => {
-      const result = await validated(on);
-      if (!result.valid && result.supported) throw invalidResource(resource, on.name, result.output);
-      if (result.running) requireOwnProcess(parts.stateOf(clusterId), resource, on.name);
-    },
-  );
+  const titleFor = (node: string) => phrase("step.validate-resource", { resource: resource.name, node });
+  await run.step(titleFor(on.name), { node: on.name }, async () => {
+    const result = await validated(on);
+    if (!result.valid && result.supported) throw invalidResource(resource, on.name, result.output);
+    if (result.running) requireOwnProcess(parts.stateOf(clusterId), resource, on.name);
+  });
   const told = await asked;
   for (const [i, { name: node }] of others.entries()) {
     const result = told[i];
     if (result?.running) requireOwnProcess(parts.stateOf(clusterId), resource, node);
     if (!result || result.valid || !result.supported) continue;
     const { problem } = invalidResource(resource, node, result.output);
-    await run.check(phrase("step.validate-named", { resource: resource.name, node }), { node }, async () => ({
+    await run.check(titleFor(node), { node }, async () => ({
       state: "warning",
       finding: asPhrase(problem),
     }));
