@@ -1,21 +1,17 @@
 import { perObject } from "@/common/remember";
 import { applicationsOf } from "@/compiler/applications/applications";
+import { dataNamesOf } from "@/protocol/data-names";
 import type { Definition } from "@/protocol/definition";
-import { groupBy } from "@/protocol/group-by";
 
-/** What messages call the data that a resource manages or mounts: its application, unless that has several of the kind. */
+/** What messages call the data that a resource manages or mounts. */
 export const dataName = (definition: Definition, resource: string): string =>
   namesIn(definition).get(resource) ?? resource;
 
-const namesIn = perObject(
-  (definition: Definition): ReadonlyMap<string, string> =>
-    new Map(
-      applicationsOf(definition).flatMap(({ name, claims }) =>
-        [...groupBy(claims, ({ kind }) => kind).values()].flatMap(([claim, second]) => {
-          if (!claim?.data || second) return [];
-          const mounts = claim.mounts?.length === 1 ? claim.mounts : [];
-          return [claim.data, ...mounts].map((resource) => [resource, name] as const);
-        }),
-      ),
-    ),
+const namesIn = perObject((definition: Definition) =>
+  dataNamesOf(
+    applicationsOf(definition).map(({ name, claims }) => ({
+      name,
+      dataSets: claims.flatMap(({ kind, data, mounts }) => (data ? [{ kind, resource: data, mounts }] : [])),
+    })),
+  ),
 );

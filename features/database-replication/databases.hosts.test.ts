@@ -30,7 +30,7 @@ afterAll(async () => {
 
 async function onEach(command: string, button: string, answer?: () => Promise<unknown>) {
   for (const { name } of scene.clients) {
-    await screen.press(command, `${name}-Database`);
+    await screen.press(command, `${name}: `);
     await answer?.();
     await screen.commit(button);
   }
@@ -241,7 +241,7 @@ withPostgreSQL("a slot that fills the disk is reported, and its button releases 
   await fillDisk(primary, 200_000);
   const storage = screen.page.url();
   await screen.page.goto(stand.console.url);
-  await screen.shows(/Shop-Database keeps \d+ MB of log/, "databases-log-large");
+  await screen.shows(/Shop keeps \d+ MB of log/, "databases-log-large");
   await screen.page.getByRole("button", { name: /Release Retained Log/ }).click();
   await screen.commit("Release Log");
   expect(await onPrimary("select slot_name from pg_replication_slots")).toBe("");

@@ -74,7 +74,7 @@ withPostgreSQL("Add Standby installs PostgreSQL and gives the node a copy that c
   await open("storage");
   await screen.shows("no copy", "database-node-without-copy");
   await scene.underLoad(10, async () => {
-    await screen.press("Add Standby…", "Shop-Database");
+    await screen.press("Add Standby…", "Shop: ");
     await screen.commit("Add Standby");
     await until("a current copy", 120, async () => (await standings("Shop")).delta === "current");
   });

@@ -2,6 +2,7 @@
 import { useLocale, useTranslations } from "use-intl";
 import { StandingBadge } from "@/components/applications/copy-facts";
 import type { DataPanelProps } from "@/components/data-sets/data-kind";
+import { dataTitle } from "@/components/data-sets/data-title";
 import { useInstant } from "@/components/i18n/use-instant";
 import { Badge } from "@/components/ui/badge";
 import { Panel } from "@/components/ui/panel";
@@ -35,7 +36,11 @@ export function DatabasePanels({ cluster, resources }: DataPanelProps) {
     .map(({ name, engine, mode, state, lossSeconds, copies, groups }) => (
       <Panel
         key={name}
-        title={t("panel.title", { name, engine: engineNames[engine], mode: t(`mode.${mode}`) })}
+        title={t("panel.title", {
+          name: dataTitle(cluster, name),
+          engine: engineNames[engine],
+          mode: t(`mode.${mode}`),
+        })}
         badge={<Badge tone={tones[state]}>{t(`state.${state}`)}</Badge>}
       >
         <p>

@@ -195,7 +195,7 @@ it("a snapshot of a shared disk that is offline is not mounted", async () => {
 it("a snapshot that is too small for a resync is named in the settings, and its warning enlarges it", async () => {
   const { owner, file, disk } = await openDisk("Mirror");
   const { page, dialog } = screen;
-  await screen.press("Snapshot Settings…", "Snapshots of Mirror-Files");
+  await screen.press("Snapshot Settings…", "Snapshots of Mirror");
   await dialog.getByLabel("Choose the size").uncheck();
   await dialog.getByLabel("Size of each snapshot").fill("20");
   await screen.shows(/They need 68 MiB/, "snapshot-too-small");
@@ -225,7 +225,7 @@ it("a rollback without room for a resync asks for consent", async () => {
   await owner.writeFile(file, "second");
   await owner.run(["lvcreate", "--yes", "--name=filler", "--extents=100%FREE", "lab"]);
   await screen.shows(`${owner.name}: LVM, 0`, "volume-group-full");
-  await screen.press("Roll Back…", "Snapshots of Mirror-Files");
+  await screen.press("Roll Back…", "Snapshots of Mirror");
   await screen.dialog.getByLabel("I accept that a crash").check();
   await screen.commit("Roll Back");
   expect(await owner.run(["cat", file])).toBe("first");
@@ -273,7 +273,7 @@ it("a LUN is not rolled back under its initiator, and keeps its serial number in
   await screen.openTab("Connections");
   await screen.shows(`from ${client.addresses.public}`, "rollback-session");
   await screen.openTab("Disks, Databases and Folders");
-  await screen.press("Roll Back…", "Snapshots of Bare-Files");
+  await screen.press("Roll Back…", "Snapshots of Bare");
   await screen.shows(/log out first/, "rollback-under-initiator");
   await screen.dialog.getByRole("button", { name: "Cancel" }).click();
   await client.run(["iscsiadm", "--mode=node", "--logout"]);

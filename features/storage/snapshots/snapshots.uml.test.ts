@@ -65,7 +65,7 @@ describe.each([
   it("a snapshot shows the old files read-only, and a rollback reaches the other node", async () => {
     const file = `${placeOf(group)}/letter`;
     const act = async (action: string) => {
-      await screen.press(`${action}…`, `Snapshots of ${group}-Files`);
+      await screen.press(`${action}…`, `Snapshots of ${group}`);
       await screen.commit(action);
     };
     const { owner, standby } = await openDisk(group);
@@ -77,7 +77,7 @@ describe.each([
     const old = (await owner.run(["find", `${placeOf(group)}/.snapshots`, "-name", "letter"])).trim();
     expect(await owner.run(["cat", old])).toBe("first");
     await expect(owner.run(["touch", old])).rejects.toThrow(/Read-only/);
-    await screen.press("Get Files…", `Snapshots of ${group}-Files`);
+    await screen.press("Get Files…", `Snapshots of ${group}`);
     const [download] = await Promise.all([
       screen.page.waitForEvent("download"),
       screen.dialog.getByRole("link", { name: "letter" }).click(),
@@ -101,7 +101,7 @@ it("a snapshot of the former owner is not rolled back to", async () => {
   const { owner, standby } = await openDisk("Mirror");
   const [snapshot = ""] = await snapshotsOn(standby, "lab");
   await screen.page
-    .getByRole("region", { name: "Snapshots of Mirror-Files" })
+    .getByRole("region", { name: "Snapshots of Mirror" })
     .getByRole("row", { name: standby.name })
     .getByRole("button", { name: "Roll Back…" })
     .click();
@@ -146,7 +146,7 @@ it("a full snapshot is reported and never rolled back to, and the disk keeps wor
   await expect(
     stand.client.operate({ type: "snapshot.roll-back", ...named, snapshot, reason: "Test" }),
   ).rejects.toThrow(/is full/);
-  await screen.press("Delete…", "Snapshots of Classic-Files");
+  await screen.press("Delete…", "Snapshots of Classic");
   await screen.commit("Delete");
   expect(await snapshotsOn(owner, "Classic")).toEqual([]);
 });
@@ -198,7 +198,7 @@ it("an export to a server names the missing key, links unchanged files, keeps th
     await server.run(["tee", "--append", "/root/.ssh/authorized_keys"], {
       input: `restrict,from="${host.addresses.public}",${options} ${await host.run(["cat", "/etc/understudy/ssh/export.pub"])}`,
     });
-  await screen.press("Export Settings…", "Snapshots of Tree-Files");
+  await screen.press("Export Settings…", "Snapshots of Tree");
   await screen.dialog.getByRole("textbox", { name: "Server" }).fill(settings.server.host);
   await screen.dialog.getByLabel("Schedule").selectOption("0");
   await screen.dialog.getByLabel("Copies to keep").fill("2");
@@ -228,7 +228,7 @@ it("schedules run without the agent, call the hook and keep the newest snapshot"
   const { owner } = await openDisk("Mirror");
   const hook = "/usr/local/sbin/quiesce";
   for (const host of stand.lab.hosts) await host.writeFile(hook, '#!/bin/sh\necho "$1" >"$2/state"\n', 0o755);
-  await screen.press("Snapshot Settings…", "Snapshots of Mirror-Files");
+  await screen.press("Snapshot Settings…", "Snapshots of Mirror");
   await screen.dialog.getByLabel("Daily to keep").fill("1");
   await screen.dialog.getByLabel("Quiesce program").fill(hook);
   await screen.commit("Save Settings");

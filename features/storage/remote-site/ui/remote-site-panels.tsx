@@ -2,6 +2,7 @@
 import { useTranslations } from "use-intl";
 import { useCluster } from "@/components/console/use-console";
 import type { DataPanelProps } from "@/components/data-sets/data-kind";
+import { dataTitle } from "@/components/data-sets/data-title";
 import { OperationForm } from "@/components/dialogs/operation-form";
 import { ReasonForm } from "@/components/dialogs/reason-form";
 import { useInstant } from "@/components/i18n/use-instant";
@@ -28,7 +29,8 @@ function LinkPanel(here: End) {
   const t = useTranslations("remoteSite");
   const instant = useInstant();
   const text = usePhrase();
-  const { id, role, resource: disk, peerClusterId, everyMinutes } = here.link;
+  const { id, role, resource, peerClusterId, everyMinutes } = here.link;
+  const disk = dataTitle(here.cluster, resource);
   const peer = useCluster(peerClusterId);
   const ends = [
     here,
@@ -95,7 +97,7 @@ function LinkPanel(here: End) {
         {needsChoice ? (
           <DialogButton
             kind="choose-site"
-            element={<ChooseSite clusterId={here.cluster.id} resource={disk} />}
+            element={<ChooseSite clusterId={here.cluster.id} resource={resource} />}
           >
             {t("choose.action")}
           </DialogButton>

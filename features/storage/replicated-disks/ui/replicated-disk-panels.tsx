@@ -1,6 +1,7 @@
 "use client";
 import { useLocale, useTranslations } from "use-intl";
 import type { DataPanelProps } from "@/components/data-sets/data-kind";
+import { dataTitle } from "@/components/data-sets/data-title";
 import { useInstant } from "@/components/i18n/use-instant";
 import { Badge, type Tone } from "@/components/ui/badge";
 import { Panel } from "@/components/ui/panel";
@@ -33,7 +34,7 @@ export function ReplicatedDiskPanels({ cluster, resources }: DataPanelProps) {
     .map((disk) => (
       <Panel
         key={disk.drbd}
-        title={t("title", { disk: disk.name })}
+        title={t("title", { disk: dataTitle(cluster, disk.name) })}
         badge={<Badge tone={toneOf(disk)}>{stateText(disk)}</Badge>}
       >
         <Facts disk={disk} />

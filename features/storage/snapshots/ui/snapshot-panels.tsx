@@ -1,6 +1,7 @@
 "use client";
 import { useLocale, useTranslations } from "use-intl";
 import type { DataPanelProps } from "@/components/data-sets/data-kind";
+import { dataTitle } from "@/components/data-sets/data-title";
 import { OperationForm } from "@/components/dialogs/operation-form";
 import { useInstant } from "@/components/i18n/use-instant";
 import { usePhrase } from "@/components/i18n/use-phrase";
@@ -40,7 +41,7 @@ export function SnapshotPanels({ cluster, resources }: DataPanelProps) {
   return snapshotDisks
     .filter(({ resource }) => resources.includes(resource))
     .map((disk) => (
-      <Panel key={disk.resource} title={t("title", { disk: disk.resource })}>
+      <Panel key={disk.resource} title={t("title", { disk: dataTitle(cluster, disk.resource) })}>
         <RollbackState cluster={cluster} resource={disk.resource} />
         {disk.silent.length > 0 ? (
           <p className="text-ink-soft">{t("silent", { nodes: disk.silent.join(", ") })}</p>
