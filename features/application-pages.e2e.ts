@@ -94,7 +94,10 @@ test("the form of a replicated database says what the nodes lack", async ({ sign
   await createStorage(page, "New Replicated Database…");
   await expect(dialog.getByRole("status")).toContainText("Shop-Database", SLOW);
   await dialog.getByLabel("Engine").selectOption("mariadb");
-  await expect(dialog.getByRole("status")).toContainText(/MariaDB.*alpha.*MariaDB.*bravo/, SLOW);
+  await expect(dialog.getByRole("status")).toContainText(
+    /on alpha. Install the package mariadb-server .*on bravo/,
+    SLOW,
+  );
   await seen(page, "database-check");
 });
 

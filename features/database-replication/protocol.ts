@@ -24,6 +24,7 @@ export const engineSchema = z.enum(["postgresql", "mariadb"]);
 export type Engine = z.infer<typeof engineSchema>;
 export const engineNames = { postgresql: "PostgreSQL", mariadb: "MariaDB" } as const;
 export const enginePackages = { postgresql: "postgresql", mariadb: "mariadb-server" } as const;
+export const oldestVersions = { postgresql: "15", mariadb: "10.11" } as const;
 export const BACKUP_PACKAGE = "mariadb-backup";
 export const databasePackages = [enginePackages.postgresql, enginePackages.mariadb, BACKUP_PACKAGE] as const;
 export const modeSchema = z.enum(["synchronous", "asynchronous"]);

@@ -191,7 +191,7 @@ export const databasePhrases = {
   "replication.left-over":
     "{engine} on {node} is still running under an earlier replication set-up. Remove that replication first.",
   "replication.not-installed":
-    "{engine} is missing or too old on {node}. Install the package `postgresql` (15 or newer) or `mariadb-server` (10.11 or newer).",
+    "{engine} is missing or too old on {node}. Install the package {package} ({version} or newer).",
   "replication.starts-at-boot":
     "{engine} starts at boot on {node}, but only the cluster may start it. Run there: `systemctl disable {detail}`",
   "replication.port-taken":

@@ -180,7 +180,7 @@ const databasePhrases: typeof en.databasePhrases = {
   "attention.database-log-large": "{database} 的主库为备库保留了 {held} MB 日志，剩余空间 {free} MB。",
   "replication.left-over": "{node} 上的 {engine} 仍在以先前的复制配置运行。请先移除该复制。",
   "replication.not-installed":
-    "{node} 上未安装 {engine} 或版本过旧。请安装 `postgresql`（15 及以上）或 `mariadb-server`（10.11 及以上）软件包。",
+    "{node} 上未安装 {engine} 或版本过旧。请安装软件包 {package}（{version} 及以上）。",
   "replication.starts-at-boot":
     "{node} 上的 {engine} 已设为开机启动，但它只能由群集启动。请在该节点运行：`systemctl disable {detail}`",
   "replication.port-taken":

@@ -1,6 +1,11 @@
 import { z } from "zod";
 import { runCommand } from "@/agent/run-command";
-import { type Engine, engineNames } from "@/features/database-replication/protocol";
+import {
+  type Engine,
+  engineNames,
+  enginePackages,
+  oldestVersions,
+} from "@/features/database-replication/protocol";
 import { problemError } from "@/protocol/phrase";
 
 const RESOURCE_AGENT = "/usr/lib/ocf/resource.d/understudy/database";
@@ -56,6 +61,14 @@ export function answerOf(stdout: string, input: { engine: Engine; node: string }
   const { fault, detail } = refusalSchema.parse(answer);
   throw problemError({
     code: `replication.${fault}`,
-    params: { node: input.node, engine: engineNames[input.engine], detail },
+    params: {
+      node: input.node,
+      engine: engineNames[input.engine],
+      detail,
+      ...(fault === "not-installed" && {
+        package: enginePackages[input.engine],
+        version: oldestVersions[input.engine],
+      }),
+    },
   });
 }
