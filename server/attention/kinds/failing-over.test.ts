@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { dataCopy } from "@/protocol/application";
 import type { ClusterState } from "@/protocol/console-state";
 import {
   betaLost,
@@ -84,6 +85,18 @@ describe("a failover that is under way", () => {
       "group-down:Web",
     );
     expect(idsAfter([1, beingFenced], [5, failedAt(1)], [9, failedAt(1)])).toEqual(["failing-over:beta"]);
+  });
+
+  it("is shown if the standby fell behind with the crash, but not if it was behind before", () => {
+    const idsIfBehindFor = (seconds: number) => {
+      const previous = stateWhen(nothing);
+      const behindSince = NOW - seconds * 1000;
+      const copies = [dataCopy({ place: "alpha", standing: "behind", isPresent: true, behindSince })];
+      Object.assign(previous.applications.Web ?? {}, { dataSets: [{ places: "nodes", copies }] });
+      return stateWhen(beingFenced, { previous, now: NOW }).attention.map(({ id }) => id);
+    };
+    expect(idsIfBehindFor(30)).toContain("failing-over:beta");
+    expect(idsIfBehindFor(600)).not.toContain("failing-over:beta");
   });
 
   it("is not shown where no node can take over", () => {
