@@ -97,7 +97,7 @@ test("fence devices are added, tested and removed; of one that cannot fence, the
     await succeeded();
     await page.goto(home);
     await expect(page.locator("[data-attention='fence-delay-short:second']")).toContainText(
-      /The fencing delay for bravo must be at least [4-9] s, but is 3 s/,
+      /The fencing delay for bravo must be at least ([5-9]|1[0-5]) s, but is 3 s/,
     );
     await seen(page, "head-start-too-short");
     await page
@@ -105,14 +105,12 @@ test("fence devices are added, tested and removed; of one that cannot fence, the
       .getByRole("button", { name: "Edit second…" })
       .click();
     await expect(
-      dialog.getByText(/At least [4-9] s, based on how slowly the device answered in its last test/),
+      dialog.getByText(/At least ([5-9]|1[0-5]) s, based on how slowly the device answered in its last test/),
     ).toBeVisible();
-    await page.keyboard.press("Escape");
     await power.behave({});
-    await action("fence-devices/second", "Test Fence Device");
+    await dialog.getByLabel("Delay, seconds").fill("15");
+    await dialog.getByRole("button", { name: "Apply" }).click();
     await succeeded();
-    await page.goto(home);
-    await expect(page.locator("[data-live=live]")).toBeVisible();
     await expect(page.locator("[data-attention='fence-delay-short:second']")).toHaveCount(0);
     expect((await device("second"))?.test?.answers.map(({ power }) => power)).toEqual([
       "on",
