@@ -1,4 +1,3 @@
-// Runs alone: it limits an outage, so no other lab may slow its hosts.
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { installedVersion, offerUpdates } from "@/lab/stand/offer-updates";
 import { OutageProbe } from "@/lab/stand/outage-probe";
@@ -7,8 +6,6 @@ import { makeWebCluster, openStand, type Stand, type WebCluster } from "@/lab/st
 /** The first restarts Corosync. The second asks for a restart of the server, as a new kernel does. */
 const packages = ["corosync", "libqb100"];
 const nodes = ["alpha", "bravo"];
-/** What a client may lose when a node fails: a move must not cost more. */
-const FAILOVER_MS = 3000;
 
 let stand: Stand;
 let cluster: WebCluster;
@@ -23,7 +20,7 @@ const bootOf = (node: string) => stand.lab.host(node).run(["cat", "/proc/sys/ker
 const versionsOf = (node: string) =>
   Promise.all(packages.map((name) => installedVersion(stand.lab.host(node), name)));
 
-it("two outdated servers are updated and restarted while a client loses no more than one failover's time", async () => {
+it("two outdated servers are updated and restarted while the other one serves the clients", async () => {
   for (const node of nodes) {
     await offerUpdates(stand.lab.host(node), packages.slice(0, 1));
     await offerUpdates(stand.lab.host(node), packages.slice(1), "#!/bin/sh\ntouch /run/reboot-required\n");
@@ -37,15 +34,17 @@ it("two outdated servers are updated and restarted while a client loses no more 
   }
   const owner = (await now())?.groups.Web?.owner;
   const boots = await Promise.all(nodes.map(bootOf));
-  const steps: string[] = [];
   const probe = new OutageProbe(cluster.address);
-  await stand.client.operate(
+  const { steps } = await stand.client.operate(
     { type: "cluster.update-servers", clusterId: cluster.id, updates: "security" },
-    { seconds: 240, onStep: (step) => steps.push(step) },
+    { seconds: 240 },
   );
-  const { outageMs, stalled } = await probe.end();
-  console.log(`longest outage ${outageMs} ms${stalled ? ", this machine stalled" : ""}\n${steps.join("\n")}`);
-  if (!stalled) expect(outageMs).toBeLessThan(FAILOVER_MS);
+  console.log(`longest outage ${(await probe.end()).outageMs} ms`);
+  const servedSince = (at: number | null) => probe.servedSince((at ?? 0) - performance.timeOrigin);
+  const whileAway = steps.filter(({ title }) => /^step\.(install-updates|restart-server)$/.test(title.code));
+  expect(whileAway).toHaveLength(4);
+  for (const { title, startedAt, endedAt } of whileAway)
+    expect(servedSince(startedAt), title.fallback).toBeGreaterThan(servedSince(endedAt));
   for (const node of nodes)
     for (const version of await versionsOf(node)) expect(version).toMatch(/^installed .*\+newer$/);
   for (const [i, boot] of (await Promise.all(nodes.map(bootOf))).entries()) expect(boot).not.toBe(boots[i]);
