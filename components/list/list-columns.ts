@@ -96,7 +96,7 @@ export const columnWidths: Record<ColumnId, number> = {
   failover: 200,
   cluster: 140,
   system: 220,
-  time: 190,
+  time: 215,
   event: 220,
   text: 400,
   agent: 230,

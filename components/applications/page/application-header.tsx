@@ -23,7 +23,7 @@ export function ApplicationHeader({ cluster, application }: ApplicationProps) {
   if (!main) return null;
   const place = { kind: "group", clusterId: cluster.id, name } as const;
   const protection = applicationProtection(cluster, application);
-  const nodes = main.owner ?? main.nodes.join(", ");
+  const nodes = main.owner ?? main.nodes.toSorted().join(", ");
   const canMove = main.owner !== null || main.nodes.length < 2;
   const notes = [
     main.description,

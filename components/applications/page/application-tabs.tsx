@@ -7,13 +7,20 @@ import { EventsOf, ObjectDetails } from "@/components/details/object-details";
 import type { ApplicationProps } from "@/components/feature-ui";
 import { ListPage } from "@/components/list/list-page";
 import { nothingSelected, useSelection } from "@/components/place/use-place";
+import { Spinner } from "@/components/ui/spinner";
 import { type TabPage, TabPane } from "@/components/ui/tab-pane";
 import { uiFeatures } from "@/features/ui";
 import { partsOf } from "@/protocol/feature-list";
 
 const featureTabs = partsOf(uiFeatures, "applicationTab").map((tab) => ({
   ...tab,
-  Content: dynamic(tab.load, { loading: () => null }),
+  Content: dynamic(tab.load, {
+    loading: () => (
+      <div className="p-4">
+        <Spinner />
+      </div>
+    ),
+  }),
 }));
 
 export function ApplicationTabs({
