@@ -1,5 +1,6 @@
 import type { Page } from "@playwright/test";
 import { seen } from "@/e2e/seen";
+import { untilLoaded } from "@/e2e/until-loaded";
 
 /** Every pair of language, theme and width occurs. The last one is the default. */
 const looks = [
@@ -18,9 +19,10 @@ export async function seenInEveryLook(page: Page, urls: Record<string, string>):
       await page
         .context()
         .addCookies([{ name: "understudy-language", value: language, url: new URL(url).origin }]);
-      await page.goto(url);
-      await page.locator("main h1").first().waitFor();
-      await page.waitForLoadState("networkidle");
+      await untilLoaded(page, async () => {
+        await page.goto(url);
+        await page.locator("main h1").first().waitFor();
+      });
       await seen(page, `${name}-${language}-${colorScheme}-${width}`);
     }
   }

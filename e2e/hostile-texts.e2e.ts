@@ -1,6 +1,7 @@
 import type { Page } from "@playwright/test";
 import { HOSTILE, hostileCopy } from "@/e2e/hostile-values";
 import { expect, test } from "@/e2e/stand";
+import { untilLoaded } from "@/e2e/until-loaded";
 import { api, type EndpointName } from "@/protocol/api";
 import { consoleToBrowser } from "@/protocol/browser-messages";
 
@@ -40,10 +41,11 @@ test("XSS (pcs CVE-2017-2661): hostile texts in every field that may carry one s
   };
   for (const place of places) {
     await test.step(place, async () => {
-      await page.goto(`${stand.console.url}${place}`);
-      await expect(page.locator("[data-live=live]")).toBeVisible();
-      await expect(page.locator("main")).not.toBeEmpty();
-      await page.waitForLoadState("networkidle");
+      await untilLoaded(page, async () => {
+        await page.goto(`${stand.console.url}${place}`);
+        await expect(page.locator("[data-live=live]")).toBeVisible();
+        await expect(page.locator("main")).not.toBeEmpty();
+      });
       await look(place);
     });
   }
@@ -51,14 +53,15 @@ test("XSS (pcs CVE-2017-2661): hostile texts in every field that may carry one s
     await test.step(verb, async () => {
       await page.goto(`${stand.console.url}${cluster}/groups/Web`);
       await expect(page.locator("[data-details=Web]")).toBeVisible();
-      if (verb === "Properties") await page.keyboard.press("Alt+Enter");
-      else {
-        await page.keyboard.press("Control+K");
-        await page.getByRole("combobox").fill(verb);
-        await page.keyboard.press("Enter");
-      }
-      await expect(page.getByRole("dialog").locator("button").last()).toBeVisible();
-      await page.waitForLoadState("networkidle");
+      await untilLoaded(page, async () => {
+        if (verb === "Properties") await page.keyboard.press("Alt+Enter");
+        else {
+          await page.keyboard.press("Control+K");
+          await page.getByRole("combobox").fill(verb);
+          await page.keyboard.press("Enter");
+        }
+        await expect(page.getByRole("dialog").locator("button").last()).toBeVisible();
+      });
       await look(verb);
     });
   }
