@@ -13,7 +13,7 @@ it("finds the project's tests with their marks", () => {
       { path: "e2e/screens.e2e.ts", part: "browser", isLong: true, runsAlone: false },
       { path: "lab/uml/lab.uml.test.ts", part: "hosts", isLong: true, runsAlone: false },
       { path: "lab/cib-law/law.lab.test.ts", part: "scheduler", isLong: false, runsAlone: false },
-      { path: "features/patching/patching.lab.test.ts", part: "hosts", isLong: false, runsAlone: true },
+      { path: "released/update.uml.test.ts", part: "hosts", isLong: true, runsAlone: true },
     ]),
   );
 });

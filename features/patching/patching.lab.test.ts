@@ -6,6 +6,7 @@ import { makeWebCluster, openStand, type Stand, type WebCluster } from "@/lab/st
 /** The first restarts Corosync. The second asks for a restart of the server, as a new kernel does. */
 const packages = ["corosync", "libqb100"];
 const nodes = ["alpha", "bravo"];
+const MOVE_DEADLINE_MS = 20_000;
 
 let stand: Stand;
 let cluster: WebCluster;
@@ -39,7 +40,7 @@ it("two outdated servers are updated and restarted while the other one serves th
     { type: "cluster.update-servers", clusterId: cluster.id, updates: "security" },
     { seconds: 240 },
   );
-  console.log(`longest outage ${(await probe.end()).outageMs} ms`);
+  expect((await probe.end()).outageMs).toBeLessThan(MOVE_DEADLINE_MS);
   const servedSince = (at: number | null) => probe.servedSince((at ?? 0) - performance.timeOrigin);
   const whileAway = steps.filter(({ title }) => /^step\.(install-updates|restart-server)$/.test(title.code));
   expect(whileAway).toHaveLength(4);
