@@ -20,6 +20,7 @@ export const dataCopySchema = z.strictObject({
     .describe("it lacks the writes after this instant; null: none, or unknown"),
   behindBytes: z.number().nullable().describe("null: none, or unknown"),
   isNeeded: z.literal(true).optional().describe("it may have last writes that no other node has fetched yet"),
+  mayTakeOver: z.literal(true).optional().describe("it is behind, but the cluster would still use it"),
   isRollbackSource: z
     .literal(true)
     .optional()

@@ -87,16 +87,15 @@ describe("a failover that is under way", () => {
     expect(idsAfter([1, beingFenced], [5, failedAt(1)], [9, failedAt(1)])).toEqual(["failing-over:beta"]);
   });
 
-  it("is shown if the standby fell behind with the crash, but not if it was behind before", () => {
-    const idsIfBehindFor = (seconds: number) => {
+  it("is shown for a standby that is behind only if the cluster would use it", () => {
+    const idsIf = (facts: { mayTakeOver?: true }) => {
       const previous = stateWhen(nothing);
-      const behindSince = NOW - seconds * 1000;
-      const copies = [dataCopy({ place: "alpha", standing: "behind", isPresent: true, behindSince })];
+      const copies = [dataCopy({ place: "alpha", standing: "behind", isPresent: true, ...facts })];
       Object.assign(previous.applications.Web ?? {}, { dataSets: [{ places: "nodes", copies }] });
       return stateWhen(beingFenced, { previous, now: NOW }).attention.map(({ id }) => id);
     };
-    expect(idsIfBehindFor(30)).toContain("failing-over:beta");
-    expect(idsIfBehindFor(600)).not.toContain("failing-over:beta");
+    expect(idsIf({ mayTakeOver: true })).toContain("failing-over:beta");
+    expect(idsIf({})).not.toContain("failing-over:beta");
   });
 
   it("is not shown where no node can take over", () => {

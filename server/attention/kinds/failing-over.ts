@@ -13,8 +13,6 @@ import { isOptIn, standbysOf } from "@/server/clusters/standbys";
 const IDLE_MS = 20_000;
 /** Pacemaker dates failures by the node's clock. */
 const CLOCKS_APART_MS = 5000;
-/** An asynchronous standby falls behind with the crash itself, which the cluster declares up to this much later. */
-const DECLARED_WITHIN_MS = 60_000;
 const MOST_STEPS = 8;
 
 type Resource = Situation["cluster"]["resources"][string];
@@ -73,12 +71,10 @@ function failoverFrom(node: NodeState, situation: Situation): Trouble | null {
   };
 }
 
-/** false: before the loss, the other nodes were known to lack the application's data. */
-function hadStandby(application: string, lost: string, { previous, now }: Situation): boolean {
-  const justFellBehind = ({ standing, behindSince }: DataCopy) =>
-    standing === "behind" && behindSince !== null && now - behindSince <= DECLARED_WITHIN_MS;
+/** false: before the loss, the other nodes were known to lack usable data of the application. */
+function hadStandby(application: string, lost: string, { previous }: Situation): boolean {
   const mayTakeOver = (copy: DataCopy) =>
-    copy.place !== lost && (isUpToDate(copy) || copy.standing === "unknown" || justFellBehind(copy));
+    copy.place !== lost && (isUpToDate(copy) || copy.standing === "unknown" || copy.mayTakeOver);
   const dataSets = previous?.applications[application]?.dataSets ?? [];
   return dataSets.every(({ places, copies }) => places !== "nodes" || copies.some(mayTakeOver));
 }

@@ -44,7 +44,7 @@ function conclusionOf(...moments: Moment[]) {
       const own = { ...setup, ...(node === "missing" && { deviceBytes: null }) };
       report.connected = node !== "off" && node !== "silent" && node !== "unclean";
       if (alpha === "unclean") Object.assign(report.view?.pacemaker?.nodes[0] ?? {}, { unclean: true });
-      if (alpha === "silent")
+      if (alpha === "silent" || alpha === "unclean")
         report.view?.pacemaker?.resources.push({ ...sampleResource("Data-Copy", "alpha"), role: "promoted" });
       const hasFile = typeof node === "string" ? node !== "new" : node.setup;
       Object.assign(report.host ?? {}, {
@@ -67,6 +67,7 @@ function conclusionOf(...moments: Moment[]) {
     ...previous?.replicatedDisks[0],
     standings: dataSet?.copies.map(({ standing }) => standing).join(" "),
     behindSince: dataSet?.copies[1]?.behindSince,
+    mayTakeOver: dataSet?.copies[1]?.mayTakeOver,
     needsChoice: dataSet?.needsChoice,
     troubles: diskNotProtected({ cluster: previous, definition } as unknown as Situation),
   };
@@ -116,19 +117,33 @@ describe("the newest copy is not decided by a node's opinion of itself (L2)", ()
     expect(conclusionOf(well, cut, late).standings).toBe("newest behind");
   });
 
-  it("beside a silent owner, a disconnected copy is not used or vouched for until that node is fenced (L3)", () => {
-    const silent: Moment = ["silent", alone("UpToDate")];
-    expect(conclusionOf(well, silent)).toMatchObject({
-      node: "alpha",
-      copies: [{ node: "beta", usable: false }],
-      troubles: [{ phrase: { code: "attention.disk-lost-user" } }],
-    });
-    expect(conclusionOf(well, silent, ["unclean", alone("UpToDate")]).standings).toBe("newest unknown");
+  it.each<Node>(["silent", "unclean"])(
+    "a disconnected copy is not used or vouched for beside an owner that is %s (L3)",
+    (owner) => {
+      expect(conclusionOf(well, [owner, alone("UpToDate")])).toMatchObject({
+        standings: "newest unknown",
+        node: "alpha",
+        copies: [{ node: "beta", usable: false }],
+        troubles: [{ phrase: { code: "attention.disk-lost-user" } }],
+      });
+    },
+  );
+
+  it("a copy that still reports its connection is not the newest beside an unfenced owner (L3)", () => {
+    expect(conclusionOf(well, ["unclean", connected("Secondary")]).standings).toBe("newest current");
   });
 
-  it("a copy is old beside a silent owner that replicates asynchronously", () => {
+  it("a copy is old beside a silent owner that replicates asynchronously, and takes over unless it is barred", () => {
     const details = { asynchronous: { inFlight: null, buffers: null } } as DrbdVolume["details"];
-    expect(conclusionOf(well, ["silent", { ...alone("UpToDate"), details }]).standings).toBe("newest behind");
+    const settings = { ...setup.settings, mode: "asynchronous" } as const;
+    for (const told of [{ details }, { setup: { ...setup, settings } }]) {
+      const standby = { ...alone("UpToDate"), ...told };
+      expect(conclusionOf(well, ["silent", standby])).toMatchObject({
+        standings: "newest behind",
+        mayTakeOver: true,
+      });
+      expect(conclusionOf(well, ["silent", standby, "alpha"]).mayTakeOver).toBeUndefined();
+    }
   });
 
   it("a copy is old beside a silent owner that has barred it, or that may have no handler", () => {

@@ -52,6 +52,7 @@ export function standingsOf(
       servedLast: servedLast ? servedLast === place : (was?.servedLast ?? null),
       behindSince: lacksWrites ? (was?.behindSince ?? fellBehind) : null,
       behindBytes: behindKib ? behindKib * 1024 : null,
+      ...(standing === "behind" && isUsable(place) && !place.isBarred && { mayTakeOver: true }),
       evidence,
     });
   });
@@ -107,9 +108,7 @@ function otherOf(place: Place, newest: Place | undefined, places: readonly Place
   if (volume?.disk === "Inconsistent") return ["copying", phrase("evidence.disk-incomplete")];
   if (isUsable(place) && isConnected(place) && !newest?.volume) return ["current", null];
   // A silent user may have crashed. A synchronous one writes alone only after its handler has barred this copy.
-  const mayHaveCrashed = newest?.isInUse
-    ? !newest.isPresent && !volume?.details?.asynchronous
-    : newest?.isUnfenced && was?.standing === "unknown";
+  const mayHaveCrashed = newest?.isInUse && !newest.isPresent && !isAsynchronous(place);
   if (mayHaveCrashed && isTrusted(place, places, was)) return ["unknown", null];
   if (newest && (newest.isInUse || isAhead(newest, place) || (newest.isNamed && isBarred)))
     return peer ? ["unknown", null] : behind;
@@ -128,6 +127,9 @@ const isTrusted = (place: Place, places: readonly Place[], was: DataCopy | undef
   (place.isBarred === false ||
     (place.isBarred === null && places.every(({ lacks, volume }) => lacks || volume)));
 
+/** DRBD 8.4 does not report its protocol while it stands alone. */
+const isAsynchronous = ({ volume, setup }: Place) =>
+  Boolean(volume?.details?.asynchronous) || setup?.settings.mode === "asynchronous";
 const isUsable = ({ volume }: Place) => volume?.disk === "UpToDate";
 export const isConnected = ({ volume }: Place): boolean =>
   volume?.peers.some(({ connection, isClient }) => connection === "Connected" && !isClient) ?? false;

@@ -19,12 +19,10 @@ export interface Place {
   lacks: "never" | "failed" | null;
   /** Pacemaker could not start DRBD there. */
   cannotStart: boolean;
-  /** By DRBD's word, or by Pacemaker's if the agent is silent. */
+  /** By DRBD's word, or by Pacemaker's if the agent is silent. A lost node may write until it is fenced. */
   isInUse: boolean;
-  /** Pacemaker also calls a copy promoted that became primary behind its back, and marks it as failed. */
+  /** `failed`: its node is lost, or it became primary behind Pacemaker's back. Pacemaker calls both promoted. */
   promotion: keyof typeof promotionRank;
-  /** The cluster has lost it and not fenced it yet, so it may still write. */
-  isUnfenced: boolean;
   /** The handler's constraint names it. */
   isNamed: boolean;
   /** The handler's constraint forbids its use. null: no agent reports it, or a disk of other tools may have no handler. */
@@ -87,11 +85,12 @@ export function placesOf(
   const banned = nodesWithoutCopy(definition, clone);
   const pacemaker = chosen?.pacemaker;
   const promotionOn = (node: string): Place["promotion"] => {
-    if (!pacemaker?.nodes.some((each) => each.name === node && each.online && !each.unclean)) return "none";
-    const instance = pacemaker.resources.find(
+    const member = pacemaker?.nodes.find((each) => each.name === node);
+    if (!member?.online && !member?.unclean) return "none";
+    const instance = pacemaker?.resources.find(
       (each) => isInstanceOf(each.name, name) && each.role === "promoted" && each.nodes.includes(node),
     );
-    return instance ? (instance.failed ? "failed" : "healthy") : "none";
+    return instance ? (instance.failed || member.unclean ? "failed" : "healthy") : "none";
   };
   return reported.map(({ node, host, volume, copy }) => {
     const setup = volume?.setup ?? copy?.setup;
@@ -116,7 +115,6 @@ export function placesOf(
       ),
       isInUse: volume ? volume.role === "Primary" : host === null && promotion !== "none",
       promotion,
-      isUnfenced: pacemaker?.nodes.some((each) => each.name === node && each.unclean) ?? false,
       // Without the console's wrapper, the handler writes the host name.
       isNamed: Boolean(allowedOn) && (is(node) || is(host?.hostname)),
       isBarred: allowedOn ? !is(node) : allowedOn === null && isMadeHere ? false : null,
