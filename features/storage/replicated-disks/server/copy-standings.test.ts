@@ -29,9 +29,9 @@ const connected = (role: string): DrbdVolume => ({
 });
 const writing = alone("UpToDate", "Primary", "b", "a");
 
-/** `silent`: Pacemaker still has it promoted. `unclean`: lost, and not fenced yet.
+/** `silent`: Pacemaker still has it promoted. `unclean`: lost, and not fenced yet. `unread`: silent, and the other node's view is overdue.
  * `stopped`: DRBD does not run. `new`: a machine without DRBD's file. `missing`: the device is gone. */
-type Node = DrbdVolume | "off" | "silent" | "unclean" | "stopped" | "new" | "missing";
+type Node = DrbdVolume | "off" | "silent" | "unclean" | "unread" | "stopped" | "new" | "missing";
 type Moment = [alpha: Node, beta: Node, allowedOn?: string];
 
 /** The conclusion after these moments. */
@@ -42,7 +42,8 @@ function conclusionOf(...moments: Moment[]) {
     for (const [index, report] of Object.values(reports).entries()) {
       const node = index === 0 ? alpha : beta;
       const own = { ...setup, ...(node === "missing" && { deviceBytes: null }) };
-      report.connected = node !== "off" && node !== "silent" && node !== "unclean";
+      report.connected = node !== "off" && node !== "silent" && node !== "unclean" && node !== "unread";
+      if (alpha === "unread") Object.assign(report.view ?? {}, { overdue: true });
       if (alpha === "unclean") Object.assign(report.view?.pacemaker?.nodes[0] ?? {}, { unclean: true });
       if (alpha === "silent" || alpha === "unclean")
         report.view?.pacemaker?.resources.push({ ...sampleResource("Data-Copy", "alpha"), role: "promoted" });
@@ -117,7 +118,7 @@ describe("the newest copy is not decided by a node's opinion of itself (L2)", ()
     expect(conclusionOf(well, cut, late).standings).toBe("newest behind");
   });
 
-  it.each<Node>(["silent", "unclean"])(
+  it.each<Node>(["silent", "unclean", "unread"])(
     "a disconnected copy is not used or vouched for beside an owner that is %s (L3)",
     (owner) => {
       expect(conclusionOf(well, [owner, alone("UpToDate")])).toMatchObject({
@@ -185,6 +186,12 @@ it.each<[string, Moment[], string]>([
     "newest current",
   ],
   ["the standby has taken over", [well, ["off", writing, "beta"]], "behind newest"],
+  ["it has taken over before its view arrives", [well, ["unread", writing]], "behind newest"],
+  [
+    "a view is overdue after the fencing",
+    [well, ["off", alone("UpToDate")], ["unread", alone("UpToDate")]],
+    "newest current",
+  ],
   ["the old copy was chosen", [well, cut, ["off", alone("UpToDate"), "beta"]], "behind newest"],
   ["only the standby's agent is silent", [[connected("Primary"), "off"]], "newest current"],
   ["the disk is offline", [well, ["stopped", "stopped"]], "newest current"],

@@ -2,6 +2,7 @@ import { nodesWithoutCopy } from "@/features/storage/replicated-disks/compiler/f
 import type { DrbdResource } from "@/features/storage/replicated-disks/model/drbd-resources";
 import type { DrbdVolume } from "@/features/storage/replicated-disks/protocol";
 import type { CopySetup } from "@/features/storage/replicated-disks/protocol-upkeep";
+import type { DataCopy } from "@/protocol/application";
 import { isInstanceOf } from "@/protocol/clone-instance";
 import type { Definition } from "@/protocol/definition";
 import type { Evidence } from "@/server/clusters/evidence";
@@ -62,11 +63,13 @@ const isUnconfigured = ({ role, disk, peers, isClient }: DrbdVolume): boolean =>
   disk === "Diskless" &&
   peers.every(({ connection }) => connection === "StandAlone");
 
+/** `previous`: the last conclusion about the copies. */
 export function placesOf(
   definition: Definition,
-  { nodes, chosen }: Evidence,
+  { nodes, chosen, overdue }: Evidence,
   { name, drbd, clone }: DrbdResource,
   number: number,
+  previous: readonly DataCopy[],
 ): Place[] {
   const reported = nodes.map(({ host, view, definition: { name: node } }) => ({
     node,
@@ -92,6 +95,11 @@ export function placesOf(
     );
     return instance ? (instance.failed || member.unclean ? "failed" : "healthy") : "none";
   };
+  // Without Pacemaker's view, nothing shows that a silent user was fenced (L3).
+  const lastUser =
+    overdue && !reported.some(({ volume }) => volume?.role === "Primary")
+      ? previous.find(({ evidence }) => evidence?.code === "evidence.disk-in-use")?.place
+      : undefined;
   return reported.map(({ node, host, volume, copy }) => {
     const setup = volume?.setup ?? copy?.setup;
     const hasFailed = volume ? failedStates.includes(volume.disk) : setup?.deviceBytes === null;
@@ -113,7 +121,9 @@ export function placesOf(
       cannotStart: (pacemaker?.failures ?? []).some(
         (each) => isInstanceOf(each.resource, name) && each.node === node && each.operation === "start",
       ),
-      isInUse: volume ? volume.role === "Primary" : host === null && promotion !== "none",
+      isInUse: volume
+        ? volume.role === "Primary"
+        : host === null && (promotion !== "none" || node === lastUser),
       promotion,
       // Without the console's wrapper, the handler writes the host name.
       isNamed: Boolean(allowedOn) && (is(node) || is(host?.hostname)),

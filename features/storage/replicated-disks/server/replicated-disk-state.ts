@@ -47,8 +47,9 @@ export const replicatedDisksPart: StatePart<ClusterState["replicatedDisks"]> = (
       .filter((each) => each.kind === "replicated-disk" && each.resource === name);
     const sources = rollbackSources(definition, evidence, name, previous[0]?.copies ?? []);
     return numbers.map((number, index) => {
-      const places = placesOf(definition, evidence, resource, number);
-      const copies = standingsOf(places, previous[index]?.copies ?? [], moment?.now);
+      const earlier = previous[index]?.copies ?? [];
+      const places = placesOf(definition, evidence, resource, number, earlier);
+      const copies = standingsOf(places, earlier, moment?.now);
       const named = { name, drbd: numbers.length > 1 ? `${drbd}/${number}` : drbd };
       const disk = withSince({ ...named, ...protectionOf(places, copies) }, moment);
       const dataSet: DataSet = {
