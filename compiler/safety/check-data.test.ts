@@ -416,6 +416,16 @@ describe.each([
     });
   });
 
+  it("is not given up while its last writes can be fetched, although its host report is late (L4)", () => {
+    const state = stateWith(before, { ...allCurrent, alpha: "unknown, off", bravo: "newest" });
+    for (const { dataSets } of Object.values(state.applications))
+      for (const copy of dataSets.flatMap(({ copies }) => copies))
+        if (copy.place === "alpha") copy.isNeeded = true;
+    expect(refusalOf(() => requireDataSafe(before, evicted, state, { abandonData: true }))).toMatchObject({
+      code: "safety.copy-needed",
+    });
+  });
+
   it("is given up only on request, and only on a node that does not answer (L4)", () => {
     const abandoning = (alpha: "newest" | "newest, off" | "unknown, off") =>
       refusalOf(() =>

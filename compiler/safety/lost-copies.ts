@@ -26,7 +26,7 @@ export function lostCopies(
       (copies) =>
         lastCopyLost(
           { before, after, claim, now },
-          copies.filter((copy) => copy.isPresent || !abandonData),
+          copies.filter((copy) => copy.isPresent || copy.isNeeded || !abandonData),
           application,
         ) ??
         renamedTooEarly(claim, now, copies, application) ??
