@@ -29,3 +29,8 @@ it("one answer in the middle does not shorten an outage, and the console's own o
   expect(measuredOutage(split, "Web", 0, 60_000, 60_000)).toBeNull();
   expect(measuredOutage([measured(0, 600_000, 1250)], "Web", 300_000, 305_000, 5000)).toBeNull();
 });
+
+it("checks that missed a part of an outage do not shorten it", () => {
+  const seen = [measured(0, 3000, 1250), { ...measured(4000, 20_000, 1250), isPartial: true }];
+  expect(measuredOutage(seen, "Web", 0, 300_000, 300_000)).toBeNull();
+});

@@ -15,6 +15,8 @@ export interface MeasuredOutage {
   moreMs: number;
   /** A figure that differs by up to this is the same outage, timed more exactly. Missing: this is the most exact one. */
   toleranceMs?: number;
+  /** A coarse measurement did not see its begin or its end. */
+  isPartial?: boolean;
 }
 
 /** Reads the outages of a cluster's groups that a feature has measured since an instant. */
@@ -54,6 +56,7 @@ export function measuredOutage(
 
 /** An outage that shares neither end with the nodes' records has another cause, such as the console's own network. */
 function correction(coarse: readonly MeasuredOutage[], from: number, to: number, recordedMs: number) {
+  if (coarse.some(({ isPartial }) => isPartial)) return null;
   const toleranceMs = coarse.reduce((sum, each) => sum + (each.toleranceMs ?? 0), 0);
   const isNear = (one: number, other: number) => Math.abs(one - other) <= APART_MS + toleranceMs;
   const isSame = coarse.some((each) => isNear(each.from, from) || isNear(each.to, to));

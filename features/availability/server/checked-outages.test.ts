@@ -4,7 +4,7 @@ import { SpanStore } from "@/features/availability/server/span-store";
 import { ConsoleUnderTest } from "@/server/testing/console-under-test";
 import { joinedCluster } from "@/server/testing/joined-cluster";
 
-it("an outage counts only if the checks saw it begin and end", async () => {
+it("an outage is whole only if the checks saw it begin and end", async () => {
   const tested = await ConsoleUnderTest.start();
   onTestFinished(() => tested.stop());
   const { clusterId } = await joinedCluster(tested, await tested.signIn());
@@ -20,7 +20,10 @@ it("an outage counts only if the checks saw it begin and end", async () => {
       );
   await spans.save();
   expect(await readCheckedOutages(database, clusterId, 0, ["Shop", "Web"])).toMatchObject([
-    { group: "Shop", from: 2000, to: 5000, outageMs: 3000 },
+    { group: "Shop", from: 2000, to: 5000, outageMs: 3000, isPartial: false },
+    { from: 7000, isPartial: true },
+    { to: 14_000, isPartial: true },
+    { from: 16_000, isPartial: true },
   ]);
-  expect(await readCheckedOutages(database, clusterId, 6000, ["Shop"])).toEqual([]);
+  expect(await readCheckedOutages(database, clusterId, 18_000, ["Shop"])).toEqual([]);
 }, 60_000);

@@ -8,10 +8,18 @@ const LATE_MS = 250;
 /** How far the measured length of an outage may be from the true one. */
 export const toleranceOf = (everySeconds: number): number => everySeconds * 1000 + LATE_MS;
 
-/** The outages that the checks saw from begin to end. */
+interface DownSpan {
+  group: string;
+  from: Date;
+  to: Date;
+  everySeconds: number;
+  isPartial: boolean;
+}
+
+/** The outages that the checks saw. */
 export const readCheckedOutages: ReadOutages = async ({ prisma }, clusterId, since, groups) => {
-  const rows = await prisma.$queryRaw<{ group: string; from: Date; to: Date; everySeconds: number }[]>`
-    SELECT "group", "from", "to", "everySeconds" FROM (
+  const rows = await prisma.$queryRaw<DownSpan[]>`
+    SELECT "group", "from", "to", "everySeconds", "isWhole" IS NOT TRUE AS "isPartial" FROM (
       SELECT span.*,
         lag("up") OVER in_time AND lag("to") OVER in_time = "from" AND
         lead("up") OVER in_time AND lead("from") OVER in_time = "to" AS "isWhole"
@@ -20,10 +28,10 @@ export const readCheckedOutages: ReadOutages = async ({ prisma }, clusterId, sin
         WHERE "clusterId" = ${clusterId}::uuid AND "group" = wanted."name" ORDER BY "to" DESC LIMIT ${NEWEST_SPANS}
       ) span
       WINDOW in_time AS (PARTITION BY "group" ORDER BY "to", "from")
-    ) spans WHERE NOT "up" AND "isWhole" AND "everySeconds" IS NOT NULL AND "to" >= ${new Date(since)}`;
-  return rows.map(({ group, everySeconds, ...span }) => {
+    ) spans WHERE NOT "up" AND "everySeconds" IS NOT NULL AND "to" >= ${new Date(since)}`;
+  return rows.map(({ group, everySeconds, isPartial, ...span }) => {
     const gap = { from: span.from.getTime(), to: span.to.getTime() };
     const toleranceMs = toleranceOf(everySeconds);
-    return { group, ...gap, gaps: [gap], outageMs: gap.to - gap.from, moreMs: 0, toleranceMs };
+    return { group, ...gap, gaps: [gap], outageMs: gap.to - gap.from, moreMs: 0, toleranceMs, isPartial };
   });
 };
