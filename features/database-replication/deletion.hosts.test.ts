@@ -55,7 +55,7 @@ it("deleting a renamed database names the newest copy, and a node that was silen
   await bravo.run(["systemctl", "stop", "understudy-agent"]);
   await until("a silent agent", 60, async () => (await cluster())?.nodes.bravo?.agent === "silent");
   for (const { name } of scene.clients) {
-    await screen.press("Remove Database Replication…", `${name}: `);
+    await screen.press("Remove Database Replication…", `${name}2: `);
     await screen.dialog.getByText(/newest data of .* stays on alpha/).waitFor();
     await screen.commit("Delete Application");
   }
