@@ -48,5 +48,6 @@ export const storageProtocol = {
   operations: storageOperations,
   tasks: storageTasks,
   packages: storagePackages,
+  attention: { "disk-unfinished": "drift" },
   report: { unfinishedDisks: z.array(unfinishedDiskSchema).optional() },
 } as const satisfies FeatureProtocol;

@@ -88,6 +88,7 @@ export const diskColumns = {
 
 /** Sentences that the console and agents send. */
 export const storagePhrases = {
+  "attention.disk-unfinished": "The set-up of the disk {name} was interrupted. Undo it on the Storage page.",
   "disk.claimed": "The cluster uses {device} for {user}. Nothing was changed.",
   "disk.used-elsewhere": "{node} uses {device}, or a clone of its file system. Nothing was changed.",
   "disk.seen-elsewhere":

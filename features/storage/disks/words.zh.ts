@@ -87,6 +87,7 @@ const diskColumns = {
 };
 
 const storagePhrases: Record<keyof typeof phrases, string> = {
+  "attention.disk-unfinished": "磁盘 {name} 的创建过程已中断。请在“存储”页面撤销。",
   "disk.claimed": "群集已将 {device} 用于 {user}。未做任何更改。",
   "disk.used-elsewhere": "{node} 正在使用 {device} 或其文件系统的克隆。未做任何更改。",
   "disk.seen-elsewhere":

@@ -164,12 +164,14 @@ export const undecidedStates: readonly Protection[] = ["both-changed", "old-only
 /** Kind of an attention item, and the kind that it is listed after. */
 export const replicatedDiskAttention = {
   "disk-not-protected": "node-down",
+  "disk-settings": "fence-device-untested",
   "timeout-too-short": "fence-device-untested",
 } as const;
 export const replicatedDiskRemedies = [
   /** Chooses the copy to keep of a disk that was changed on two nodes. */
   z.strictObject({ do: z.literal("choose-data"), resource: z.string() }),
   z.strictObject({ do: z.literal("repair-copies"), resource: z.string() }),
+  z.strictObject({ do: z.literal("replication-settings"), resource: z.string() }),
   z.strictObject({ do: z.literal("replace-disk"), resource: z.string() }),
 ] as const;
 

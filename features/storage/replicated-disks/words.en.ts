@@ -56,11 +56,8 @@ export const replicatedDisks = {
     stalled: "stalled",
   },
   panel: {
-    noSecret: "The nodes do not authenticate each other. Set a secret in Replication Settings.",
     version9:
       "This disk uses DRBD 9. The console has not been tested with it: try a failover before you rely on it.",
-    kernelName:
-      "{device} on {node} can mean another disk after a restart. Drain that node, and enter a name from /dev/disk/by-id or by-path in /etc/drbd.d/{drbd}.res on both nodes.",
     title: "Replicated disk {disk}",
     copy: {
       missing: "{node}: needs a disk",
@@ -76,8 +73,6 @@ export const replicatedDisks = {
     equal: "Last comparison: {at}, no differences",
     different: "Last comparison: {at}, {size} differed",
     neverCompared: "Last comparison: never",
-    settingsDiffer:
-      "The nodes report different settings. If this stays, apply the replication settings again.",
   },
   settings: {
     newSecret: "Set a new secret with which the nodes authenticate each other",
@@ -180,6 +175,13 @@ export const replicatedDiskPhrases = {
     "{node} has lost DRBD's quorum for {drbd}. Writes resume when enough nodes are connected: start them, or repair the replication network.",
   "attention.disk-suspended-no-data":
     "{node} reaches no current copy. Connect the node that has one, or repair the disk and run `drbdadm attach {drbd}`.",
+  "attention.disk-settings": "The disk of {disk} has unsafe settings.",
+  "attention.disk-no-secret":
+    "The nodes do not authenticate each other. Set a secret in Replication Settings.",
+  "attention.disk-kernel-name":
+    "{device} on {node} can mean another disk after a restart. Drain that node, and enter a name from /dev/disk/by-id or by-path in /etc/drbd.d/{drbd}.res on both nodes.",
+  "attention.disk-settings-differ":
+    "The nodes report different settings. If this stays, apply the replication settings again.",
   "attention.disk-secrets-differ":
     "The nodes do not have the same secret for {disk}, so they cannot reconnect. Set a new secret in Replication Settings.",
   "finding.drbd-untested":
@@ -393,6 +395,7 @@ export const replicatedDiskOperationTypes = {
 /** Buttons of attention items. */
 export const replicatedDiskRemedies = {
   "repair-copies": "Repair Differences…",
+  "replication-settings": "Replication Settings…",
   "replace-disk": "Replace Failed Disk…",
   "choose-data": "Choose Data to Keep…",
 };

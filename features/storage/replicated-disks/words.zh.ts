@@ -59,10 +59,7 @@ const replicatedDisks: typeof en = {
     stalled: "已停滞",
   },
   panel: {
-    noSecret: "节点之间未进行身份验证。请在“复制设置”中设置密钥。",
     version9: "此磁盘使用 DRBD 9。控制台未经该版本测试，投入使用前请先测试故障转移。",
-    kernelName:
-      "重启后 {node} 上的 {device} 可能指向其他磁盘。请排空该节点，并在两个节点的 /etc/drbd.d/{drbd}.res 中改用 /dev/disk/by-id 或 by-path 下的名称。",
     title: "复制磁盘 {disk}",
     copy: {
       missing: "{node}：需要一块磁盘",
@@ -78,7 +75,6 @@ const replicatedDisks: typeof en = {
     equal: "上次校验：{at}，没有差异",
     different: "上次校验：{at}，发现 {size} 差异",
     neverCompared: "上次校验：从未校验",
-    settingsDiffer: "两个节点报告的设置不一致。如果持续如此，请重新应用复制设置。",
   },
   settings: {
     newSecret: "设置用于节点相互验证身份的新密钥",
@@ -175,6 +171,11 @@ const replicatedDiskPhrases: Record<keyof typeof enPhrases, string> = {
     "{node} 已失去 {drbd} 的 DRBD 仲裁。连接足够的节点后写入即恢复：请启动这些节点或修复复制网络。",
   "attention.disk-suspended-no-data":
     "{node} 无法访问任何最新副本。请连接拥有最新副本的节点，或修复磁盘后运行 `drbdadm attach {drbd}`。",
+  "attention.disk-settings": "{disk} 的磁盘设置存在隐患。",
+  "attention.disk-no-secret": "节点之间未进行身份验证。请在“复制设置”中设置密钥。",
+  "attention.disk-kernel-name":
+    "重启后 {node} 上的 {device} 可能指向其他磁盘。请排空该节点，并在两个节点的 /etc/drbd.d/{drbd}.res 中改用 /dev/disk/by-id 或 by-path 下的名称。",
+  "attention.disk-settings-differ": "两个节点报告的设置不一致。如果持续如此，请重新应用复制设置。",
   "attention.disk-secrets-differ":
     "两个节点上 {disk} 的密钥不一致，节点之间将无法重新连接。请在“复制设置”中设置新密钥。",
   "finding.drbd-untested": "控制台未经 DRBD 9 测试。投入使用前请先测试故障转移。",
@@ -357,6 +358,7 @@ const replicatedDiskOperationTypes: typeof enOperationTypes = {
 /** Buttons of attention items. */
 const replicatedDiskRemedies = {
   "repair-copies": "修复差异…",
+  "replication-settings": "复制设置…",
   "replace-disk": "更换故障磁盘…",
   "choose-data": "选择要保留的数据…",
 };

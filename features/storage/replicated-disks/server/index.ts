@@ -9,6 +9,7 @@ import { replicatedDiskLifecycle } from "@/features/storage/replicated-disks/ser
 import { newDiskOperations } from "@/features/storage/replicated-disks/server/new-disk";
 import { replicatedDisksPart } from "@/features/storage/replicated-disks/server/replicated-disk-state";
 import { shortTimeouts } from "@/features/storage/replicated-disks/server/short-timeouts";
+import { unsafeSettings } from "@/features/storage/replicated-disks/server/unsafe-settings";
 import { upkeepOperations } from "@/features/storage/replicated-disks/server/upkeep-operations";
 import type { FeatureServer } from "@/server/feature-server";
 
@@ -21,7 +22,7 @@ export const replicatedDiskServer = {
     ...upkeepOperations(parts, requireUnusedDisks),
   }),
   states: { replicatedDisks: replicatedDisksPart },
-  troubles: [diskNotProtected, shortTimeouts],
+  troubles: [diskNotProtected, shortTimeouts, unsafeSettings],
   lifecycles: { "replicated-disk": replicatedDiskLifecycle },
   provides: { groupsOnDisk },
 } as const satisfies FeatureServer;

@@ -3,19 +3,15 @@ import { useLocale, useTranslations } from "use-intl";
 import type { DataPanelProps } from "@/components/data-sets/data-kind";
 import { dataTitle } from "@/components/data-sets/data-title";
 import { useInstant } from "@/components/i18n/use-instant";
+import { usePhrase } from "@/components/i18n/use-phrase";
 import { Badge, type Tone } from "@/components/ui/badge";
 import { Panel } from "@/components/ui/panel";
 import { sizeText } from "@/components/ui/size-text";
 import { VerbButton } from "@/components/verbs/verb-button";
-import {
-  isMadeHere,
-  lacksSecret,
-  settingsDiffer,
-} from "@/features/storage/replicated-disks/model/upkeep-offers";
+import { isMadeHere } from "@/features/storage/replicated-disks/model/upkeep-offers";
 import type { ReplicatedDisk } from "@/features/storage/replicated-disks/protocol";
 import { undecidedStates } from "@/features/storage/replicated-disks/protocol";
 import { useStateText } from "@/features/storage/replicated-disks/ui/use-state-text";
-import { isKernelName } from "@/protocol/disk-names";
 
 const verbs = [
   "replication-settings",
@@ -29,6 +25,10 @@ const verbs = [
 export function ReplicatedDiskPanels({ cluster, resources }: DataPanelProps) {
   const t = useTranslations("replicatedDisks.panel");
   const stateText = useStateText();
+  const text = usePhrase();
+  const faultsOf = ({ name }: ReplicatedDisk) =>
+    cluster.attention.find(({ kind, about }) => kind === "disk-settings" && about.name === name)?.causes ??
+    [];
   return cluster.replicatedDisks
     .filter(({ name }) => resources.includes(name))
     .map((disk) => (
@@ -38,6 +38,11 @@ export function ReplicatedDiskPanels({ cluster, resources }: DataPanelProps) {
         badge={<Badge tone={toneOf(disk)}>{stateText(disk)}</Badge>}
       >
         <Facts disk={disk} />
+        {faultsOf(disk).map((fault) => (
+          <p key={fault.fallback} className="break-words text-bad">
+            {text(fault)}
+          </p>
+        ))}
         {undecidedStates.includes(disk.state) ? (
           <VerbButton
             id="choose-data"
@@ -112,16 +117,7 @@ function Facts({ disk }: { disk: ReplicatedDisk }) {
         </li>
       ) : null}
       {settings && !last ? <li>{t("neverCompared")}</li> : null}
-      {copies.map(({ node, setup }) =>
-        setup && isKernelName(setup.device) ? (
-          <li key={node} className="text-bad">
-            {t("kernelName", { node, device: setup.device, drbd: disk.drbd })}
-          </li>
-        ) : null,
-      )}
-      {lacksSecret(disk) ? <li className="text-bad">{t("noSecret")}</li> : null}
       {disk.version9 ? <li>{t("version9")}</li> : null}
-      {settingsDiffer(disk) ? <li className="text-bad">{t("settingsDiffer")}</li> : null}
     </ul>
   );
 }
