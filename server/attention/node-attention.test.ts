@@ -18,9 +18,14 @@ describe("the attention list", () => {
     const previous = stateWhen(nothing);
     const lost = stateWhen(betaLost(true), { previous });
     expect(lost.attention.map(({ id }) => id)).toEqual(["failing-over:beta"]);
-    const nodes = { ...lost.nodes };
-    if (nodes.beta) nodes.beta = { ...nodes.beta, since: NOW - 20_000 };
-    const [first] = attentionWhen(betaLost(true), { previous: { ...lost, nodes } });
+    const slow = { ...provenTest, answers: provenTest.answers.map((each) => ({ ...each, tookMs: 8000 })) };
+    const firstAfter = (ms: number) => {
+      const nodes = { ...lost.nodes };
+      if (nodes.beta) nodes.beta = { ...nodes.beta, since: NOW - ms };
+      return attentionWhen(betaLost(true), { previous: { ...lost, nodes }, fenceTests: { Power: slow } })[0];
+    };
+    expect(firstAfter(27_000)?.id).toBe("failing-over:beta");
+    const first = firstAfter(28_000);
     expect(first && told(first)).toEqual([
       ...[
         "node-not-fenced:beta",
