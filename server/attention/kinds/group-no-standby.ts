@@ -28,7 +28,14 @@ export const groupNoStandby: FindTrouble = (situation) => {
     known.groups.push(group.name);
     alike.set(key, known);
   }
-  return [...alike.values()].flatMap(({ owner, groups, unable }) => {
+  const applicationOf = applicationNames(cluster.applications);
+  return [...alike.values()].flatMap(({ owner, groups: withParts, unable }) => {
+    // An application's main group stands for its other parts.
+    const listed = new Set(withParts);
+    const groups = withParts.filter((group) => {
+      const main = applicationOf.get(group) ?? group;
+      return main === group || !listed.has(main);
+    });
     const item = (about: Trouble["about"], what: Trouble["phrase"]): Trouble => ({
       kind: "group-no-standby",
       level: "at-risk",
@@ -48,7 +55,6 @@ export const groupNoStandby: FindTrouble = (situation) => {
         item({ kind: "group", name: group }, phrase("attention.group-no-standby", { group, owner })),
       );
     const params = { count: groups.length, owner };
-    const applicationOf = applicationNames(cluster.applications);
     const applications = [...new Set(groups.flatMap((group) => applicationOf.get(group) ?? []))];
     return [
       { ...item({ kind: "node", name: owner }, phrase("attention.groups-no-standby", params)), applications },
