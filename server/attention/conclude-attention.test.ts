@@ -167,5 +167,8 @@ describe("the attention list", () => {
     expect([only?.phrase.fallback, only?.causes[0]?.fallback]).toEqual([
       ...["alpha failed.", "Web moved to beta, down for 4.65 s"],
     ]);
+    const groups = incident.groups.map((group) => ({ ...group, newOwnerWasAway: true as const }));
+    const [powerCut] = attentionWhen(nothing, { incidents: [{ ...incident, groups }] });
+    expect(powerCut?.phrase.fallback).toBe("alpha failed, and beta was down too.");
   });
 });

@@ -26,10 +26,13 @@ export const failover: FindTrouble = ({ incidents, now }) =>
       remedies: [{ do: "show-incident", incident: incident.id }],
     }));
 
-const failed = ({ kind, subject, node }: Incident) =>
-  kind === "node" || node === null
-    ? phrase("attention.failed", { name: subject })
-    : phrase("attention.failed-on", { name: subject, node });
+function failed({ kind, subject: name, node, groups }: Incident): Phrase {
+  if (kind !== "node" && node !== null) return phrase("attention.failed-on", { name, node });
+  const other = groups.find(({ newOwnerWasAway, to }) => newOwnerWasAway && to !== name)?.to;
+  return other
+    ? phrase("attention.failed-with", { name, node: other })
+    : phrase("attention.failed", { name });
+}
 
 function whereItWent({
   name: group,
