@@ -9,6 +9,7 @@ import type { FindTrouble } from "@/server/attention/situation";
 import type { Change, PastDefinition, StoredCluster } from "@/server/clusters/definition-store";
 import type { DraftFenceTests } from "@/server/clusters/draft-fence-tests";
 import type { NodeReport } from "@/server/clusters/evidence";
+import type { LastFailover } from "@/server/clusters/merge";
 import type { TimedEvent } from "@/server/clusters/outage";
 import type { HistoryCluster } from "@/server/history/incident-reader";
 
@@ -44,6 +45,8 @@ export interface Clusters {
   measureOutages(clusterId: string): Promise<void>;
   /** The same within the cluster's share of readings. */
   measureOutagesSoon(clusterId: string): void;
+  /** A group's last failover or move, by the newest records and measurements. */
+  readLastFailover(clusterId: string, group: string): Promise<LastFailover | undefined>;
   /** Keeps what came of asking a fence device; `definition` is what it was asked as. */
   recordFenceTest(
     stored: { clusterId: string; definition: Definition },

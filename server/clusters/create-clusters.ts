@@ -302,6 +302,10 @@ export async function createClusters(parts: ClustersParts): Promise<Clusters> {
     readIncidents: (cluster, time) => readIncidents({ database, outages }, cluster, time, Date.now()),
     measureOutages,
     measureOutagesSoon: measureSoon,
+    async readLastFailover(clusterId, group) {
+      await measureOrRetry(clusterId);
+      return failovers.get(clusterId)?.lastFailovers[group];
+    },
     async recordFenceTest({ clusterId, definition }, device, test) {
       await fenceTests.record(clusterId, definition, device, test);
       recompute(clusterId);

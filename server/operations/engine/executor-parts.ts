@@ -61,7 +61,10 @@ export function executorParts(
         return outageSince(events, resources, owner, since)?.outageMs ?? false;
       };
       const outage = await poll(recorded, { withinMs: RECORDS_WAIT_MS, everyMs: 100 });
-      return outage === false ? null : outage;
+      if (outage === false) return null;
+      // The dashboard shows what clients measured, where that contradicts the records.
+      const last = await clusters.readLastFailover(clusterId, group);
+      return (last?.kind === "move" && last.at >= since ? last.outageMs : null) ?? outage;
     },
     groupsOn: (clusterId, node) => groupsOn(clusters.state(clusterId)?.groups ?? {}, node),
     clusterNames: () => clusters.all().map(({ definition }) => definition.name),
