@@ -23,6 +23,12 @@ export function rowsOf(cluster: ClusterState): AttentionRow[] {
   }));
 }
 
+/** A cause is as urgent as its worst consequence of the same level. */
+const rankOf = ({ item, consequences }: AttentionRow): number =>
+  consequences
+    .filter(({ level }) => level === item.level)
+    .reduce((rank, { kind }) => Math.min(rank, kinds.indexOf(kind)), kinds.indexOf(item.kind));
+
 /** The rows of several clusters and of the console in one list. */
 export const worstFirst = (
   clusters: readonly ClusterState[],
@@ -31,6 +37,6 @@ export const worstFirst = (
   [...ofConsole.map((item) => ({ cluster: null, item, consequences: [] })), ...clusters.flatMap(rowsOf)].sort(
     (a, b) =>
       levels.indexOf(a.item.level) - levels.indexOf(b.item.level) ||
-      kinds.indexOf(a.item.kind) - kinds.indexOf(b.item.kind) ||
+      rankOf(a) - rankOf(b) ||
       (a.cluster?.name ?? "").localeCompare(b.cluster?.name ?? ""),
   );
