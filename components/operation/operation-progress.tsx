@@ -37,13 +37,7 @@ export function OperationProgress({ operation }: { operation: Operation }) {
           </p>
         ) : null}
         {operation.state === "succeeded" ? (
-          <p
-            className={
-              operation.steps.some(({ state }) => state === "warning")
-                ? "font-medium"
-                : "font-medium text-good"
-            }
-          >
+          <p className={hasWarning(operation) ? "font-medium" : "font-medium text-good"}>
             {operation.outageMs !== null
               ? operation.outageMs === 0
                 ? t("neverAway")
@@ -68,6 +62,9 @@ export function OperationProgress({ operation }: { operation: Operation }) {
 }
 
 const problemOf = (operation: Operation) => ("problem" in operation ? operation.problem : null);
+
+/** Such an operation is never green, although it succeeded: a drill whose verdict is bad, for example. */
+export const hasWarning = ({ steps }: Operation): boolean => steps.some(({ state }) => state === "warning");
 
 /** Whether an operation has ended, one way or another. */
 export const hasEnded = (operation: Operation | null): boolean =>

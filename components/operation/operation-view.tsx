@@ -3,7 +3,7 @@ import { useTranslations } from "use-intl";
 import { Age } from "@/components/console/age";
 import { Queries } from "@/components/console/queries";
 import { useDuration } from "@/components/console/use-age";
-import { OperationProgress } from "@/components/operation/operation-progress";
+import { hasWarning, OperationProgress } from "@/components/operation/operation-progress";
 import { ProblemView } from "@/components/operation/problem-view";
 import { useLoadedOperation } from "@/components/operation/use-loaded-operation";
 import { useOperationName } from "@/components/operation/use-operation-name";
@@ -35,11 +35,15 @@ function LoadedOperation({ id }: { id: string }) {
   );
 }
 
-/** One line that opens to the steps; open by itself while it runs, when it did not end well, and until an emergency is acknowledged. */
-export function OperationLine({ operation }: { operation: Operation }) {
+/**
+ * One line that opens to the steps. It is open while it runs, when it did not end well, and until an emergency is acknowledged.
+ * `isRetried`: a later attempt is listed too, so a failure stays folded.
+ */
+export function OperationLine({ operation, isRetried }: { operation: Operation; isRetried?: boolean }) {
+  const isSettled = operation.state === "succeeded" || (operation.state === "failed" && isRetried);
   return (
     <details
-      open={operation.state !== "succeeded" || awaitsAcknowledgement(operation)}
+      open={!isSettled || awaitsAcknowledgement(operation)}
       className="rounded-md border border-line bg-surface"
     >
       <summary className="cursor-default px-3 py-1.5 hover:bg-hover">
@@ -65,7 +69,9 @@ function OperationHeading({ operation }: { operation: Operation }) {
       </strong>
       <StateBadge kind="operation" state={operation.state} since={operation.requestedAt} />
       {operation.state === "succeeded" && typeof operation.outageMs === "number" ? (
-        <span className="text-good">{d("served", { outage: duration(operation.outageMs) })}</span>
+        <span className={hasWarning(operation) ? "text-warn" : "text-good"}>
+          {d("served", { outage: duration(operation.outageMs) })}
+        </span>
       ) : null}
       <span className="text-ink-soft text-xs">
         <Age ago at={operation.requestedAt} /> · {operation.requestedBy}

@@ -21,6 +21,7 @@ import { VerbButton } from "@/components/verbs/verb-button";
 import { uiFeatures } from "@/features/ui";
 import { type ConsoleState, serverName } from "@/protocol/console-state";
 import { mergedParts } from "@/protocol/feature-list";
+import type { Operation } from "@/protocol/operation";
 
 /** Only an empty console shows it. */
 const FirstJoinLine = dynamic(() =>
@@ -133,7 +134,7 @@ export function Dashboard() {
           <ul className="flex flex-col gap-2">
             {recent.map((each) => (
               <li key={each.id}>
-                <OperationLine operation={each} />
+                <OperationLine operation={each} isRetried={recent.some((other) => isRetryOf(each, other))} />
               </li>
             ))}
           </ul>
@@ -142,3 +143,9 @@ export function Dashboard() {
     </div>
   );
 }
+
+const isRetryOf = (first: Operation, other: Operation): boolean =>
+  other.requestedAt > first.requestedAt &&
+  other.type === first.type &&
+  other.clusterId === first.clusterId &&
+  other.subject === first.subject;
