@@ -19,7 +19,7 @@ export interface Claim {
   user: User;
   named: Named;
   /** Where a resource mounts it, and the nodes on which that resource is online. */
-  mounted: { directory: string; nodes: readonly string[] } | null;
+  mounted: { directory: string; nodes: readonly string[]; fileSystem?: string } | null;
 }
 
 const diskFencing = ["fence_scsi", "fence_mpath", "fence_sbd"];
@@ -61,7 +61,9 @@ export function claimsOf(
   const ofResources = Object.values(resources).flatMap(({ name, type, parameters, nodes }): Claim[] => {
     const named = namedBy[type]?.(parameters);
     const directory = type === "ocf:heartbeat:Filesystem" ? parameters.directory : undefined;
-    const mounted = directory ? { directory: directory.replace(/(.)\/+$/, "$1"), nodes } : null;
+    const mounted = directory
+      ? { directory: directory.replace(/(.)\/+$/, "$1"), nodes, fileSystem: parameters.fstype }
+      : null;
     return named ? [{ user: { kind: "resource", name }, named, mounted }] : [];
   });
   const decided = diskWitness?.decided ? pathOfDisk(diskWitness.decided.disk) : null;

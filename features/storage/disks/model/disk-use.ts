@@ -25,7 +25,7 @@ export function isMeant({ named, mounted }: Claim, node: string, disk: HostDisk)
   return volume?.group === named.group && (named.volume ?? volume.volume) === volume.volume;
 }
 
-const isReplicated = ({ name }: HostDisk): boolean => /^drbd\d/.test(name);
+export const isReplicated = ({ name }: HostDisk): boolean => /^drbd\d/.test(name);
 /** Signatures of disks that something else is made of: nobody mounts them. */
 const membership = /_member$|^(drbd|swap|crypto_LUKS)$/;
 

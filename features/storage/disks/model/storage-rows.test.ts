@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { parseDisks } from "@/agent/host/disks";
 import { disksOf } from "@/agent/host/example-disks";
 import type { StorageRow } from "@/features/storage/disks/model/storage-row";
-import { rowsOf, systemDisk } from "@/features/storage/disks/testing/example-disks";
+import { rowsOf, SNAPSHOT, systemDisk } from "@/features/storage/disks/testing/example-disks";
 
 const GIB = 1024 ** 3;
 const nodesOf = ({ seenBy }: StorageRow) => seenBy.map(({ node }) => node).join("+");
@@ -181,4 +181,17 @@ describe("fencing by disk", () => {
     expect(usesIn(rowsOf(disk, {}, { fencing }))).toEqual({ "alpha sdb": "unknown?scsi" });
     expect(usesIn(rowsOf(disk, {}, { fencing }, { scsi: "" }))).toEqual({ "alpha sdb": "free" });
   });
+});
+
+it("a replicated disk shows its file system and the volume below it, but not its snapshots", () => {
+  const alpha = disksOf(
+    { name: "vg-data", type: "lvm", fstype: "ext4", children: [{ name: "drbd0", mountpoint: "/srv" }] },
+    { name: `vg-${SNAPSHOT}`, type: "lvm", fstype: "drbd" },
+  );
+  const parameters = { device: "/dev/drbd0", directory: "/srv", fstype: "ext4" };
+  const rows = rowsOf({ alpha }, { Files: { parameters, nodes: ["alpha"] } });
+  expect(rows.map(({ seenBy, content }) => `${seenBy[0]?.name} ${content}`)).toEqual([
+    "vg-data drbd",
+    "drbd0 ext4",
+  ]);
 });

@@ -4,6 +4,7 @@ import {
   distinct,
   isEmpty,
   isMeant,
+  isReplicated,
   mayBeMeant,
   type Use,
 } from "@/features/storage/disks/model/disk-use";
@@ -11,6 +12,7 @@ import { type Sight, sameDisks } from "@/features/storage/disks/model/same-disks
 import type { StorageRow } from "@/features/storage/disks/model/storage-row";
 import { unseenRows } from "@/features/storage/disks/model/unseen-rows";
 import type { ClusterState, ConsoleState } from "@/protocol/console-state";
+import { volumeOf } from "@/protocol/device-names";
 import { persistentNames } from "@/protocol/disk-names";
 import { type Device, devicesOf, isPath, isStorage } from "@/protocol/node-devices";
 
@@ -35,7 +37,9 @@ export function storageRows(
   const sights = reports.flatMap(({ node, report }): Sight[] =>
     report ? devicesOf(report.disks).map((device) => ({ node, report, device })) : [],
   );
-  const disks = sameDisks(sights.filter(({ device }) => isStorage(device) && !isPath(device)));
+  const disks = sameDisks(
+    sights.filter((sight) => isStorage(sight.device) && !isPath(sight.device) && !isSnapshot(sight)),
+  );
   const sbdDisks = reports.flatMap(({ report }) => report?.sbd?.disks ?? []);
   const found = claimsOf(cluster, fenceDisks, sbdDisks).map((claim) => find(claim, sights, disks));
   // The last report of a silent agent says nothing of a disk that was connected since.
@@ -43,7 +47,13 @@ export function storageRows(
     ({ report, isSilent }) => !isSilent && report?.disks.every(({ ids }) => ids !== undefined),
   );
   const unseen = found.filter(({ devices }) => devices.size === 0).map(({ claim }) => claim);
-  return [...disks.map((disk) => rowOf(disk, usesOf(disk, found))), ...unseenRows(unseen, namesAreReported)];
+  return [...disks.map((disk) => rowOf(disk, found)), ...unseenRows(unseen, namesAreReported)];
+}
+
+/** The snapshots of a cluster disk are listed with that disk. */
+function isSnapshot({ report, device }: Sight): boolean {
+  const volume = volumeOf(device.disk)?.volume;
+  return (report.snapshots ?? []).some(({ store }) => store?.snapshots.some(({ name }) => name === volume));
 }
 
 function find(claim: Claim, sights: readonly Sight[], disks: readonly Sight[][]): Found {
@@ -68,7 +78,7 @@ function usesOf(disk: readonly Sight[], found: readonly Found[]): Use[] {
   return [isFree ? { kind: "free" } : { kind: "unknown", possibly: distinct(possibly) }];
 }
 
-function rowOf(sights: readonly Sight[], uses: Use[]): StorageRow {
+function rowOf(sights: readonly Sight[], found: readonly Found[]): StorageRow {
   const disks = sights.map(({ device }) => device.disk);
   const parents = sights.flatMap(({ device }) => device.parents).filter((parent) => !isPath(parent));
   const type = disks[0]?.type ?? null;
@@ -77,8 +87,6 @@ function rowOf(sights: readonly Sight[], uses: Use[]): StorageRow {
     const free = report.fileSystems.find((each) => each.mountPoint === mountPoint)?.free ?? null;
     return mountPoint === null ? [] : [{ node, mountPoint, free }];
   });
-  // For a partition lsblk tells the table that it is in.
-  const signatures = disks.map((disk) => disk.fileSystem ?? (type === "part" ? null : disk.partitionTable));
   return {
     key: sights.map(({ node, device }) => `${node}:${device.disk.path}`).join(" "),
     seenBy: sights.map(({ node, device }) => ({ node, name: device.disk.name })),
@@ -86,12 +94,28 @@ function rowOf(sights: readonly Sight[], uses: Use[]): StorageRow {
     names: [...new Set(disks.flatMap(persistentNames))],
     size: Math.max(...disks.map(({ size }) => size)) || null,
     // The kernel calls a replicated disk a disk.
-    type: type === "disk" && /^drbd\d/.test(disks[0]?.name ?? "") ? "drbd" : type,
+    type: type === "disk" && disks.some(isReplicated) ? "drbd" : type,
     on: [...new Set(parents.map(({ disk }) => disk.name))],
-    // What is mounted has a file system, also where udev did not note it.
-    content: signatures.find(Boolean) ?? (mounts.length > 0 ? null : ""),
+    content: contentOf(sights, found),
     mounts,
     readOnlyOn: sights.filter(({ device }) => device.disk.readOnly).map(({ node }) => node),
-    uses,
+    uses: usesOf(sights, found),
   };
+}
+
+function contentOf(sights: readonly Sight[], found: readonly Found[]): StorageRow["content"] {
+  const devices = sights.map(({ device }) => device);
+  // Below DRBD, udev finds either DRBD's metadata or the file system.
+  if (devices.some(({ children }) => children.some(({ disk }) => isReplicated(disk)))) return "drbd";
+  // For a partition, lsblk names the table that it is in.
+  const signature = devices
+    .map(({ disk }) => disk.fileSystem ?? (disk.type === "part" ? null : disk.partitionTable))
+    .find(Boolean);
+  if (signature) return signature;
+  if (devices.every(({ disk }) => disk.mountPoint === null)) return "";
+  // A mounted disk has a file system, also where udev did not note it.
+  const mounter = found.find(
+    ({ claim, devices: meant }) => claim.mounted?.nodes.length && devices.some((each) => meant.has(each)),
+  );
+  return mounter?.claim.mounted?.fileSystem ?? null;
 }

@@ -14,6 +14,9 @@ export const systemDisk: Printed = {
   ],
 };
 
+/** Every node reports a snapshot of this name. */
+export const SNAPSHOT = "monday";
+
 const [example] = Object.values(exampleState.clusters);
 type Resource = Partial<ClusterState["resources"][string]>;
 
@@ -29,6 +32,7 @@ export function rowsOf(
   const serverOf = (node: string) => `server-${node}`;
   const report = (own: readonly HostDisk[]) => ({
     disks: own,
+    snapshots: [{ store: { snapshots: [{ name: SNAPSHOT }] } }],
     fileSystems: own.flatMap(({ mountPoint, size }) =>
       mountPoint === null ? [] : [{ mountPoint, size, free: size / 2 }],
     ),
