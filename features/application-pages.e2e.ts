@@ -34,6 +34,16 @@ test("each application is once in the tree, the table and the picture", async ({
   await expect(page.locator("main")).not.toContainText("Replicas");
 });
 
+test("the search and Planning know the parts of an application", async ({ signedIn: page }) => {
+  await page.keyboard.press("Control+k");
+  await page.getByRole("dialog").getByRole("combobox").fill("Shop");
+  await expect(page.getByRole("option", { name: /^Shop-Replicas/ })).toContainText("Part of Shop");
+  await seen(page, "search");
+  await page.goto(`${home}/planning/dependencies`);
+  await expect(page.locator("main h2 + div > div")).toHaveText([/^Site/, /^Web/]);
+  await seen(page, "dependencies");
+});
+
 test("a database's page says how to connect and where its copies are", async ({ signedIn: page, stand }) => {
   await page.goto(`${home}/groups/Shop`);
   const [primary] = await locate(stand, "alpha", "Shop");

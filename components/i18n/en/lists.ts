@@ -95,6 +95,7 @@ export const lists = {
     "past-cluster": "Past cluster",
     page: "Page",
   },
+  partOf: "Part of {application}",
   kindIn: "{kind} in {cluster}",
   titleOf: "{list} of {name}",
   filter: "Filter",

@@ -96,6 +96,7 @@ export const lists: typeof en = {
     "past-cluster": "历史群集",
     page: "页面",
   },
+  partOf: "应用程序 {application} 的组成部分",
   kindIn: "{cluster} 中的{kind}",
   titleOf: "{name} 的{list}",
   filter: "筛选",

@@ -23,7 +23,9 @@ export function DependencyMap({ cluster }: { cluster: ClusterState }) {
   if (error) return <ProblemView problem={toProblem(error)} />;
   if (!rules) return <Spinner />;
   const linked = new Set(rules.flatMap(({ from, to }) => [from.group, to.group]));
-  const others = Object.keys(cluster.groups).filter((name) => !linked.has(name));
+  const others = Object.values(cluster.applications)
+    .filter(({ groups }) => !groups.some((group) => linked.has(group)))
+    .map(({ name }) => name);
   return (
     <>
       <p>
