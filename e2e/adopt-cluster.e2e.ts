@@ -95,7 +95,7 @@ test("a cluster made by hand is adopted without a change on its nodes, and one e
     const constraints = await first.run(["cibadmin", "--query", "--scope", "constraints"]);
     await page.goto(`${stand.console.url}/clusters/${state.id}/groups/c_db`);
     await page.getByRole("toolbar").getByRole("button", { name: "Move Group" }).click();
-    await expect(dialog.getByText("Move the promoted role of c_db")).toBeVisible();
+    await expect(dialog.getByText("Move the primary role of c_db")).toBeVisible();
     await dialog.getByRole("radio", { name: to }).check();
     await expect(dialog.getByText(new RegExp(`p_db:\\d is promoted on ${to}`))).toBeVisible({
       timeout: 15_000,

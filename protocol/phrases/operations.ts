@@ -231,5 +231,5 @@ export const operations = {
   "step.maintenance-on": "Put {node} into maintenance",
   "step.maintenance-off": "Take {node} out of maintenance",
   "step.clear-move": "Remove the constraint of the interrupted move of {group}",
-  "step.move-promoted": "Move the promoted role of {group} to {node}",
+  "step.move-promoted": "Move the primary role of {group} to {node}",
 } as const;

@@ -408,13 +408,13 @@ export const problems = {
   "node.maintenance-unknown":
     "The maintenance of {node} has not changed after {seconds} s. Another setting may override it, such as the maintenance of the whole cluster.",
   "promoted.cannot-move":
-    "The promoted role of {group} cannot go to {node}: Pacemaker would not promote it there.",
+    "The primary role of {group} cannot go to {node}: Pacemaker would not promote it there.",
   "promoted.would-move-back":
     "{group} was promoted on {node} but would not stay there: another node has a higher score.",
-  "promoted.not-there": "The promoted role of {group} cannot go to {node}: {group} is not running there.",
+  "promoted.not-there": "The primary role of {group} cannot go to {node}: {group} is not running there.",
   "promoted.timeout":
-    "{group} was not promoted on {node} within {seconds} s. The move's constraint was removed. Check where the promoted role is now.",
-  "group.not-promotable": "{group} has no promoted role. Nothing was changed.",
+    "{group} was not promoted on {node} within {seconds} s. The move's constraint was removed. Check where the primary role is now.",
+  "group.not-promotable": "{group} has no primary role. Nothing was changed.",
   "revision.unknown": "This cluster has no revision {revision}. Nothing was changed.",
   "definition.changed-meanwhile":
     "Another person changed the configuration while you were editing. It is now at revision {now}; your change is based on revision {expected}. Nothing was changed. Compare both and repeat your change.",

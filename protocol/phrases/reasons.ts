@@ -57,7 +57,7 @@ export const reasons = {
   "reason.in-maintenance": "In maintenance: the cluster does not monitor, restart or move it.",
   "reason.process-ended": "Its process on {node} has ended.",
   "reason.to-be-stopped": "{resource} still runs, but the cluster was told to take it offline.",
-  "reason.not-promoted": "It runs, but no node has the promoted role.",
+  "reason.not-promoted": "It runs, but no node has the primary role.",
   "reason.not-everywhere": "It is not running on {node}.",
   "reason.not-started": "The cluster has not started it.",
   "reason.failed-over-too-often":

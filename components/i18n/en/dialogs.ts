@@ -94,7 +94,7 @@ export const dialogs = {
     "cluster/undo-create": "Everything that was written for {subject} is removed from its servers.",
   },
   move: {
-    titlePromoted: "Move the promoted role of {group}",
+    titlePromoted: "Move the primary role of {group}",
     title: "Move group {group}",
     action: "Move",
     from: "Now on {owner}.",

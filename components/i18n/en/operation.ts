@@ -146,7 +146,7 @@ export const operation = {
     "node/maintenance": "Maintenance of the node",
     "group/maintenance": "Maintenance of the group",
     "resource/maintenance": "Maintenance of the resource",
-    "group/move-promoted": "Move promoted role",
+    "group/move-promoted": "Move primary role",
     "fencing/check": "Test fencing",
     "fencing/test": "Test fence device",
     ...mergedParts(featureTexts, "operations"),
