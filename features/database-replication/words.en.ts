@@ -49,7 +49,7 @@ export const databases = {
     postgresqlTimeline: "Timeline",
     mariadbTimeline: "GTID position",
     at: "Measured",
-    behind: "{seconds} s, {size}",
+    behind: "{lag}, {size}",
   },
   notes: {
     rewound: "{node} had diverged from the primary and was rewound ({at}).",

@@ -49,7 +49,7 @@ const databases: typeof en.databases = {
     postgresqlTimeline: "时间线",
     mariadbTimeline: "GTID 位置",
     at: "测量时间",
-    behind: "{seconds} 秒，{size}",
+    behind: "{lag}，{size}",
   },
   notes: {
     rewound: "{node} 曾与主库分叉，已回退（{at}）。",

@@ -262,7 +262,7 @@ export const drillPhrases = {
   "fault.left":
     "A fault from another drill ({kind}) is still active on this server and ends in {seconds} s. Nothing was done. Try again then.",
   "notification.drill-exceeded":
-    "A drill failed: the service was down for {outage} s, but the limit is {promised} s.",
+    "A drill failed: the service was down for {outageMs}, but the limit is {promisedMs}.",
   "notification.drill-not-back": "A drill failed: the cluster has not fully recovered from it.",
   "notification.drill-not-run": "A scheduled drill did not finish. The drills page shows why.",
   "drill.disk-not-protected": "{resource} is not a replicated disk with two complete copies.",

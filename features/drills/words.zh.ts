@@ -244,7 +244,7 @@ const drillPhrases: Record<keyof typeof phrases, string> = {
     "此服务器上的 chrony 未与其他时钟同步，因此不会校正自己的时钟。未执行任何操作。请等待同步完成，或选择其他节点。",
   "fault.left":
     "另一次演练的人为故障（{kind}）在此服务器上仍然有效，将在 {seconds} 秒后结束。未执行任何操作。请届时重试。",
-  "notification.drill-exceeded": "演练未通过：服务中断 {outage} 秒，上限为 {promised} 秒。",
+  "notification.drill-exceeded": "演练未通过：服务中断 {outageMs}，上限为 {promisedMs}。",
   "notification.drill-not-back": "演练未通过：群集未从演练中完全恢复。",
   "notification.drill-not-run": "计划的演练未能完成，原因请见演练页面。",
   "drill.disk-not-protected": "{resource} 不是拥有两份完整副本的复制磁盘。",

@@ -17,7 +17,7 @@ export const failoverCost = {
 export const costPhrases = {
   "cost.no-data": "What {group} would lose is unknown: the console found no protected data in this group.",
   "cost.nothing": "{group} would lose nothing that is saved in {source}.",
-  "cost.seconds": "{group} would lose at most {seconds} s of writes in {source}.",
+  "cost.seconds": "{group} would lose at most {lossMs} of writes in {source}.",
   "cost.bytes": "{group} would lose at most {mib} MiB of writes in {source}.",
   "cost.unprotected": "{group} is not protected: no other node has the current data of {source}.",
   "cost.unknown": "What {group} would lose in {source} is unknown at the moment.",

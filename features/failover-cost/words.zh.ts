@@ -19,7 +19,7 @@ const failoverCost: typeof en.failoverCost = {
 const costPhrases: typeof en.costPhrases = {
   "cost.no-data": "{group} 的数据损失未知：控制台未发现该组有受保护的数据。",
   "cost.nothing": "{group} 不会丢失已保存到 {source} 的数据。",
-  "cost.seconds": "{group} 最多丢失 {source} 中 {seconds} 秒的写入。",
+  "cost.seconds": "{group} 最多丢失 {source} 中 {lossMs}的写入。",
   "cost.bytes": "{group} 最多丢失 {source} 中 {mib} MiB 的写入。",
   "cost.unprotected": "{group} 未受保护：其他节点都没有 {source} 的最新数据。",
   "cost.unknown": "目前无法确定 {group} 会丢失 {source} 中的多少数据。",

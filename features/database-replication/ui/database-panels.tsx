@@ -13,6 +13,7 @@ import { canRepair, hazardsOf } from "@/features/database-replication/model/haza
 import { type DatabaseCopy, engineNames } from "@/features/database-replication/protocol";
 import { HazardList } from "@/features/database-replication/ui/hazard-list";
 import type { DataCopy } from "@/protocol/application";
+import { durationText } from "@/protocol/duration-text";
 
 const tones = {
   protected: "good",
@@ -116,7 +117,10 @@ function CopyRow(props: DatabaseCopy & { dataCopy: DataCopy | undefined }) {
       <td>
         {lagSeconds === null || lagBytes === null
           ? "–"
-          : t("panel.behind", { seconds: lagSeconds, size: sizeText(lagBytes, locale) })}
+          : t("panel.behind", {
+              lag: durationText(lagSeconds * 1000, locale),
+              size: sizeText(lagBytes, locale),
+            })}
       </td>
       <td>{logBytes === null ? "–" : sizeText(logBytes, locale)}</td>
       <td>{report?.timeline ?? "–"}</td>

@@ -17,13 +17,11 @@ export function plannedFailures(database: Database): ReadPlannedFailures {
 
 function complaintOf(drill: Drill): Phrase | null {
   const verdict = verdictOf(drill);
-  const seconds = (ms: number | null) => Math.round((ms ?? 0) / 100) / 10;
+  const seconds = (ms: number) => Math.round(ms / 100) / 10;
   if (verdict === "exceeded") {
-    return {
-      code: "notification.drill-exceeded",
-      params: { outage: seconds(worstOutage(drill)), promised: seconds(drill.plan.promisedMs) },
-      fallback: "A drill failed: the service was down for longer than the limit.",
-    };
+    const [outageMs, promisedMs] = [worstOutage(drill) ?? 0, drill.plan.promisedMs];
+    const forPrograms = { outage: seconds(outageMs), promised: seconds(promisedMs) };
+    return phrase("notification.drill-exceeded", { outageMs, promisedMs, ...forPrograms });
   }
   if (verdict === "data-lost") return phrase("notification.drill-data-lost");
   if (verdict === "not-back") {

@@ -66,7 +66,7 @@ function lossSentence(group: string, { source, kind, seconds, bytes = 0 }: Loss)
   if (kind !== "limited") return phrase(`cost.${kind}`, { group, source });
   return seconds === undefined
     ? phrase("cost.bytes", { group, source, mib: Math.ceil(bytes / 2 ** 20) })
-    : phrase("cost.seconds", { group, source, seconds });
+    : phrase("cost.seconds", { group, source, seconds, lossMs: seconds * 1000 });
 }
 
 const timeSentence = (group: string, time: FailoverCost["time"]): Phrase =>

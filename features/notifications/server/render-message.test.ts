@@ -13,3 +13,14 @@ it("keeps a node's text short and on its own line, and keeps the time", () => {
   expect(text).toMatch(/…\nTime: .*1970.*$/);
   expect(Buffer.byteLength(title + text)).toBeLessThan(4000);
 });
+
+it("a message that an earlier version queued without today's parameters keeps its own words", () => {
+  const phrases = [
+    { code: "notification.drill-exceeded", params: { outage: 9 }, fallback: "A drill failed." },
+  ];
+  const alert = { phrases, causes: [], incidents: [], begin: 0 } as unknown as Alert;
+  const telling = { alert, part: "begin" as const, at: 0, remaining: [], standby: [] };
+  expect(renderMessage(telling, "shop", { language: "en", timeZone: "UTC" }).title).toBe(
+    "[shop] A drill failed.",
+  );
+});

@@ -74,7 +74,10 @@ class Words {
   /** In the sender's English where there are no other words. */
   phrase = ({ code, params, fallback }: Phrase): string => {
     const key = phraseKey(code) as "phrases";
-    return this.#phrases.has(key) ? this.#phrases(key, paramTexts(params, this.#tag)) : fallback;
+    if (!this.#phrases.has(key)) return fallback;
+    const text = this.#phrases(key, paramTexts(params, this.#tag));
+    // A phrase that an earlier version stored may lack a parameter. The translator then returns its key.
+    return text.startsWith("phrases.") ? fallback : text;
   };
 
   begin({ phrases, incidents }: Alert): string[] {

@@ -12,7 +12,7 @@ export const syncedFolders = {
     "both-ways": "Both ways",
   },
   inactive: "No node reports that it synchronises this folder. The copies may differ.",
-  behind: "{way}: at most {seconds} s behind (measured every 10 s).",
+  behind: "{way}: at most {lag} behind (measured every 10 s).",
   notYet: "{way}: not fully synchronised.",
   excluded: "Excluded: {names}",
   conflicts: "Conflict copies on {node}: {count}. Restore the ones you need, then remove them all.",

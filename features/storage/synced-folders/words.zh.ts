@@ -14,7 +14,7 @@ const syncedFolders: typeof en.syncedFolders = {
     "both-ways": "双向",
   },
   inactive: "没有节点报告正在同步此文件夹，各副本可能不一致。",
-  behind: "{way}：最多落后 {seconds} 秒（每 10 秒测量一次）。",
+  behind: "{way}：最多落后 {lag}（每 10 秒测量一次）。",
   notYet: "{way}：尚未完成同步。",
   excluded: "排除：{names}",
   conflicts: "{node} 上有 {count} 个冲突副本。请恢复需要的副本，然后全部删除。",

@@ -16,6 +16,7 @@ import { FolderForm } from "@/features/storage/synced-folders/ui/folder-form";
 import { OldVersions } from "@/features/storage/synced-folders/ui/old-versions";
 import { ReviewFolder } from "@/features/storage/synced-folders/ui/review-folder";
 import { StopSynchronising } from "@/features/storage/synced-folders/ui/stop-synchronising";
+import { durationText } from "@/protocol/duration-text";
 
 export const FolderPanels = ({ cluster, resources }: DataPanelProps) =>
   cluster.syncedFolders
@@ -40,7 +41,7 @@ function FolderPanel({ clusterId, folder }: { clusterId: string; folder: SyncedF
           <li key={copy.node} className={isBehind(copy, settings) ? "text-bad" : undefined}>
             {t(copy.behindSeconds === null ? "notYet" : "behind", {
               way: `${active} ${settings.direction === "one-way" ? "→" : "⇄"} ${copy.node}`,
-              seconds: copy.behindSeconds ?? 0,
+              lag: durationText((copy.behindSeconds ?? 0) * 1000, locale),
             })}{" "}
             {copy.problem ? text(copy.problem) : null}
             {copy.transfer ? <TransferProgress {...copy.transfer} /> : null}
