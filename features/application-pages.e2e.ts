@@ -98,6 +98,18 @@ test("a database in the gallery leads to the replicated database, whose form che
   await expect(dialog).toContainText("Another machine uses this address.", SLOW);
 });
 
+test("the form of a web farm checks its address on the first page", async ({ signedIn: page, stand }) => {
+  const dialog = page.getByRole("dialog");
+  await page.goto(`${home}/farms`);
+  await page
+    .getByRole("main")
+    .getByRole("button", { name: /^New Web Farm/ })
+    .click();
+  await dialog.getByLabel("Address for clients").fill(stand.lab.host("bravo").addresses.public);
+  await expect(dialog).toContainText("Another machine uses this address.", SLOW);
+  await expect(dialog.getByRole("button", { name: "Next" })).toBeDisabled();
+});
+
 test("the form of a replicated database says what the nodes lack", async ({ signedIn: page }) => {
   const dialog = page.getByRole("dialog");
   await page.goto(`${home}/storage`);

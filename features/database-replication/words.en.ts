@@ -75,9 +75,7 @@ export const databases = {
   },
   create: {
     open: "Open {name}",
-    addressElsewhere: "Enter an address in one of the cluster's networks: {subnets}.",
     unchecked: "Not every node could be checked now. The set-up checks them before it changes anything.",
-    addressTaken: "Another machine uses this address.",
     title: "New Replicated Database",
     action: "Set Up Replication",
     text: "Each node keeps its own copy, so no shared disk is needed. Install the same version of the database on every node first. The database restarts during set-up.",
@@ -89,7 +87,6 @@ export const databases = {
     network: "Replication network",
     address: "Address for clients",
     readAddress: "Read-only address (optional)",
-    addressInvalid: "Enter an IP address.",
     instance: "Instance",
     chooseInstance: "Choose an instance",
     instanceText: "{name}, port {port}, {folder}",

@@ -73,9 +73,7 @@ const databases: typeof en.databases = {
   },
   create: {
     open: "打开 {name}",
-    addressElsewhere: "请输入群集网络中的地址：{subnets}。",
     unchecked: "目前无法检查所有节点。配置过程会在更改之前检查这些节点。",
-    addressTaken: "其他机器正在使用此地址。",
     title: "新建复制数据库",
     action: "配置复制",
     text: "每个节点各保存一份数据，无需共享磁盘。请先在所有节点上安装相同版本的数据库。配置期间数据库会重启。",
@@ -87,7 +85,6 @@ const databases: typeof en.databases = {
     network: "复制网络",
     address: "虚拟 IP",
     readAddress: "只读虚拟 IP（可选）",
-    addressInvalid: "请输入 IP 地址。",
     instance: "实例",
     chooseInstance: "请选择实例",
     instanceText: "{name}，端口 {port}，{folder}",

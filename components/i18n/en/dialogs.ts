@@ -207,6 +207,11 @@ export const dialogs = {
     parameters: "Parameters",
     dependsOn: "Depends on (started first)",
   },
+  newAddress: {
+    invalid: "Enter an IP address.",
+    elsewhere: "Enter an address in one of the cluster's networks: {subnets}.",
+    taken: "Another machine uses this address.",
+  },
   newDisk: {
     group: "Name of the new group",
     mountPoint: "Mount point",

@@ -204,6 +204,11 @@ export const dialogs: typeof en = {
     parameters: "参数",
     dependsOn: "依赖于（先启动）",
   },
+  newAddress: {
+    invalid: "请输入 IP 地址。",
+    elsewhere: "请输入群集网络中的地址：{subnets}。",
+    taken: "其他机器正在使用此地址。",
+  },
   newDisk: {
     group: "新组的名称",
     mountPoint: "挂载点",

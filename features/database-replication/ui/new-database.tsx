@@ -5,6 +5,7 @@ import { Queries } from "@/components/console/queries";
 import { useCluster, useConsole } from "@/components/console/use-console";
 import { OperationForm } from "@/components/dialogs/operation-form";
 import { TextField } from "@/components/forms/text-field";
+import { useAddressError } from "@/components/forms/use-address-error";
 import { useNameError } from "@/components/forms/use-name-error";
 import { Button } from "@/components/ui/button";
 import { Choice } from "@/components/ui/choice";
@@ -13,7 +14,6 @@ import { useRunVerb } from "@/components/verbs/use-run-verb";
 import { type Engine, engineNames, engineSchema, type Mode } from "@/features/database-replication/protocol";
 import { ModeChoice } from "@/features/database-replication/ui/database-fields";
 import { NodeCheck, useNodeCheck } from "@/features/database-replication/ui/node-check";
-import { useAddressError } from "@/features/database-replication/ui/use-address-error";
 
 interface Props {
   clusterId: string;

@@ -8,6 +8,7 @@ import { useRequestOperation } from "@/components/console/use-request-operation"
 import { draftFaults } from "@/components/forms/draft-faults";
 import { RefusedFields } from "@/components/forms/refused-fields";
 import { TextField } from "@/components/forms/text-field";
+import { useAddressError } from "@/components/forms/use-address-error";
 import { useNameError } from "@/components/forms/use-name-error";
 import { isMade } from "@/components/operation/is-made";
 import { OperationProgress } from "@/components/operation/operation-progress";
@@ -96,6 +97,8 @@ function Wizard({ cluster }: { cluster: ClusterState }) {
   );
   const isAddress = !isWrong("address") && subnets.some((subnet) => isHostAddress(address, subnet));
   const addressHint = t("form.addressHint", { subnets: subnets.join(", ") });
+  const takenError = useAddressError(cluster, isAddress && !operation ? address : "");
+  const addressError = address && !isAddress ? addressHint : takenError;
   const refusal = problem ?? (test.error && !test.isFetching ? toProblem(test.error) : null);
 
   const page = (id: (typeof pageIds)[number], isBlocked: boolean, content: ReactNode): WizardPage => ({
@@ -112,7 +115,11 @@ function Wizard({ cluster }: { cluster: ClusterState }) {
   const pages = [
     page(
       "servers",
-      !name || nameError !== undefined || !isAddress || isWrong("settings.servers"),
+      !name ||
+        nameError !== undefined ||
+        !isAddress ||
+        takenError !== undefined ||
+        isWrong("settings.servers"),
       <>
         <TextField
           label={t("form.name")}
@@ -125,7 +132,7 @@ function Wizard({ cluster }: { cluster: ClusterState }) {
         />
         <Field
           label={t("form.address")}
-          {...(address && !isAddress ? { error: addressHint } : { hint: addressHint })}
+          {...(addressError ? { error: addressError } : { hint: addressHint })}
           required
         >
           <Input value={address} onChange={({ target }) => setAddress(target.value.trim())} />

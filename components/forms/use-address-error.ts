@@ -5,9 +5,9 @@ import type { ClusterState } from "@/protocol/console-state";
 import { ipAddressSchema } from "@/protocol/names";
 import { isHostAddress } from "@/protocol/subnet";
 
-/** What is wrong with an address of a new database, asked of the nodes while the user types. */
+/** What is wrong with a new address for clients, asked of the nodes while the user types. */
 export function useAddressError(cluster: ClusterState | null, address: string): string | undefined {
-  const t = useTranslations("databases.create");
+  const t = useTranslations("dialogs.newAddress");
   const isAddress = ipAddressSchema.safeParse(address).success;
   // In a cloud, the address is outside the nodes' subnets, and only the set-up can check it.
   const networks = cluster?.cloud ? null : Object.values(cluster?.networks ?? {});
@@ -16,8 +16,8 @@ export function useAddressError(cluster: ClusterState | null, address: string): 
     : undefined;
   const { data } = useFreeAddress(cluster, { network: network ?? "", address }, !network);
   if (address === "") return undefined;
-  if (!isAddress) return t("addressInvalid");
+  if (!isAddress) return t("invalid");
   if (networks && !network)
-    return t("addressElsewhere", { subnets: networks.map(({ subnet }) => subnet).join(", ") });
-  return data?.taken ? t("addressTaken") : undefined;
+    return t("elsewhere", { subnets: networks.map(({ subnet }) => subnet).join(", ") });
+  return data?.taken ? t("taken") : undefined;
 }
