@@ -25,7 +25,7 @@ export function Badge({
   return (
     <span
       className={classNames(
-        "inline-flex items-center gap-1 rounded px-1.5 py-px font-medium text-xs",
+        "inline-flex items-center gap-1 break-keep rounded px-1.5 py-px font-medium text-xs",
         tones[tone],
         className,
       )}
