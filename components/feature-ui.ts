@@ -56,6 +56,8 @@ export interface FeatureUi {
   applicationCells?: Loaded<ComponentType<NamedApplication>>;
   /** Cards on the page of an application. */
   applicationCards?: Loaded<OfApplication>;
+  /** Lines below its addresses. */
+  connectionHints?: Loaded<OfApplication>;
   /** A tab there. */
   applicationTab?: {
     id: string;

@@ -49,6 +49,7 @@ test("a database's page says how to connect and where its copies are", async ({ 
   const [primary] = await locate(stand, "alpha", "Shop");
   const top = page.locator("[data-details=Shop]");
   await expect(top.getByRole("button", { name: `Copy ${threeAddresses(stand).Shop}:5432` })).toBeVisible();
+  await expect(top).toContainText(`psql -h ${threeAddresses(stand).Shop} -p 5432`);
   await expect(top.locator("[data-copy]")).toHaveText([
     new RegExp(`^${primary}Primary.*free of`),
     /Standbycurrent/,

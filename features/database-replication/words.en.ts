@@ -35,6 +35,10 @@ export const databases = {
     rejoining: "Rejoining",
     silent: "No report",
   },
+  connect: {
+    postgresql: "Your accounts and passwords stay valid. pg_hba.conf must admit the client on every node.",
+    mariadb: "Your accounts and passwords stay valid. The account must allow the client's host.",
+  },
   panel: {
     title: "{name}: {engine}, {mode}",
     node: "Node",

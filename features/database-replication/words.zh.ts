@@ -36,6 +36,10 @@ const databases: typeof en.databases = {
     rejoining: "正在重新加入",
     silent: "无上报",
   },
+  connect: {
+    postgresql: "原有账户和密码仍然有效。每个节点的 pg_hba.conf 都须允许该客户端。",
+    mariadb: "原有账户和密码仍然有效。账户须允许从该客户端主机登录。",
+  },
   panel: {
     title: "{name}：{engine}，{mode}",
     node: "节点",

@@ -9,6 +9,7 @@ import { Queries } from "@/components/console/queries";
 import { useCluster } from "@/components/console/use-console";
 import { CopiesPicture } from "@/components/data-sets/copies-picture";
 import { dataItemsOf } from "@/components/data-sets/data-items";
+import type { FeatureUi } from "@/components/feature-ui";
 import { LastFailover } from "@/components/list/last-failover";
 import { Card } from "@/components/ui/card";
 import { Readiness } from "@/components/why/readiness";
@@ -18,9 +19,10 @@ import { applicationNamed } from "@/protocol/application-health";
 import type { ClusterState } from "@/protocol/console-state";
 import { mergedParts } from "@/protocol/feature-list";
 
-const cards = Object.entries(mergedParts(uiFeatures, "applicationCards")).map(
-  ([id, load]) => [id, dynamic(load, { loading: () => null })] as const,
-);
+const lazyParts = (parts: NonNullable<FeatureUi["applicationCards"]>) =>
+  Object.entries(parts).map(([id, load]) => [id, dynamic(load, { loading: () => null })] as const);
+const cards = lazyParts(mergedParts(uiFeatures, "applicationCards"));
+const hints = lazyParts(mergedParts(uiFeatures, "connectionHints"));
 
 /** Whether an application works, how clients reach it, how its data is protected, and what a failover would cost. */
 export function ApplicationPage({ clusterId, name }: { clusterId: string; name: string }) {
@@ -35,7 +37,12 @@ export function ApplicationPage({ clusterId, name }: { clusterId: string; name: 
         <div data-details={name} className="flex flex-col gap-3 p-4">
           <ApplicationHeader cluster={cluster} application={application} />
           <AttentionAbout place={{ kind: "group", clusterId, name }} />
-          <EndpointList endpoints={application.endpoints} />
+          <div className="empty:hidden">
+            <EndpointList endpoints={application.endpoints} />
+            {hints.map(([id, Hint]) => (
+              <Hint key={id} cluster={cluster} application={application} />
+            ))}
+          </div>
           {items.map((item) => (
             <CopiesPicture key={item.key} cluster={cluster} item={item} />
           ))}

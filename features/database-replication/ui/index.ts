@@ -3,4 +3,8 @@ import { databaseVerbs } from "@/features/database-replication/ui/database-verbs
 
 export const databaseUi = {
   verbs: databaseVerbs,
+  connectionHints: {
+    database: () =>
+      import("@/features/database-replication/ui/connection-hint").then((m) => m.ConnectionHint),
+  },
 } as const satisfies FeatureUi;
