@@ -62,7 +62,7 @@ function OperationHeading({ operation }: { operation: Operation }) {
   const a = useTranslations("approval");
   const duration = useDuration();
   return (
-    <span className="inline-flex items-center gap-2 align-middle">
+    <span className="inline-flex max-w-[calc(100%-1.25rem)] flex-wrap items-center gap-x-2 align-top">
       <strong>
         {name(operation)} · {operation.subject}
         {operation.target ? ` → ${operation.target}` : ""}
