@@ -40,7 +40,7 @@ test("the search and Planning know the parts of an application", async ({ signed
   await expect(page.getByRole("option", { name: /^Shop-Replicas/ })).toContainText("Part of Shop");
   await seen(page, "search");
   await page.goto(`${home}/planning/dependencies`);
-  await expect(page.locator("main h2 + div > div")).toHaveText([/^Site/, /^Web/]);
+  await expect(page.locator("main h2 + div > div")).toHaveText([/^Web/, /^Site/]);
   await seen(page, "dependencies");
 });
 
