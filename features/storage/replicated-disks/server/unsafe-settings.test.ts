@@ -7,18 +7,17 @@ import { BETA, sampleDefinition } from "@/server/clusters/sample-reports";
 
 const definition = withReplicatedDisk(sampleDefinition, { group: "Data", minor: 0, mountPoint: "/srv/data" });
 const usual = { device: "/dev/vg/data", deviceBytes: 1e9, settings: defaultSettings };
-const volume = { resource: "Data", volume: 0, role: "Secondary", disk: "UpToDate", peers: [] };
 
 const itemWith = (ofBeta: Partial<CopySetup>, changing = false) =>
   attentionWhen(
     ({ report }, server) => {
       const setup = { ...usual, ...(server === BETA && ofBeta) };
-      Object.assign(report.host ?? {}, { drbd: [{ ...volume, setup }] });
+      Object.assign(report.host ?? {}, { drbd: [], drbdCopies: [{ resource: "Data", setup }] });
     },
     { definition, changing },
   ).find(({ kind }) => kind === "disk-settings");
 
-it("a device name that can change at a restart is a risk (L8)", () => {
+it("a device name that can change at a restart is a risk, also while the disk is offline (L8)", () => {
   expect(itemWith({})).toBeUndefined();
   expect(itemWith({ device: "/dev/sdb" })).toMatchObject({
     level: "at-risk",

@@ -1,22 +1,25 @@
 import { dataName } from "@/compiler/applications/data-name";
-import { lacksSecret, settingsDiffer } from "@/features/storage/replicated-disks/model/upkeep-offers";
+import { drbdResources } from "@/features/storage/replicated-disks/model/drbd-resources";
 import { isKernelName } from "@/protocol/disk-names";
 import { phrase } from "@/protocol/phrase";
 import type { FindTrouble } from "@/server/attention/situation";
 
-/** Faults in DRBD's files that do no harm yet. */
-export const unsafeSettings: FindTrouble = ({ cluster, definition, changing }) =>
-  cluster.replicatedDisks.flatMap((disk) => {
-    const { name: resource, drbd, copies } = disk;
-    const devices = copies.flatMap(({ node, setup }) =>
-      setup && isKernelName(setup.device)
-        ? [phrase("attention.disk-kernel-name", { node, device: setup.device, drbd })]
-        : [],
-    );
+/** Faults in DRBD's files that do no harm yet. They count also while DRBD does not run. */
+export const unsafeSettings: FindTrouble = ({ definition, hosts, changing }) =>
+  drbdResources(definition).flatMap(({ name: resource, drbd }) => {
+    const setups = Object.entries(hosts).flatMap(([node, host]) => {
+      const reports = [...(host?.drbd ?? []), ...(host?.drbdCopies ?? [])];
+      const setup = reports.find((each) => each.resource === drbd && each.setup)?.setup;
+      return setup ? [{ node, ...setup }] : [];
+    });
+    const devices = setups
+      .filter(({ device }) => isKernelName(device))
+      .map(({ node, device }) => phrase("attention.disk-kernel-name", { node, device, drbd }));
+    // An operation changes the nodes one after the other.
+    const differ = !changing && new Set(setups.map((each) => JSON.stringify(each.settings))).size > 1;
     const settings = [
-      ...(lacksSecret(disk) ? [phrase("attention.disk-no-secret")] : []),
-      // A change reaches the nodes one after the other.
-      ...(settingsDiffer(disk) && !changing ? [phrase("attention.disk-settings-differ")] : []),
+      ...(setups.some(({ secretId }) => secretId === null) ? [phrase("attention.disk-no-secret")] : []),
+      ...(differ ? [phrase("attention.disk-settings-differ")] : []),
     ];
     if (devices.length + settings.length === 0) return [];
     return [
