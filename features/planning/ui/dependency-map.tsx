@@ -9,6 +9,7 @@ import { StateBadge } from "@/components/state/state-badge";
 import { Link } from "@/components/ui/link";
 import { Spinner } from "@/components/ui/spinner";
 import { mapLayout } from "@/features/planning/model/map-layout";
+import { applicationNames } from "@/protocol/application-service";
 import type { ClusterState } from "@/protocol/console-state";
 import type { GroupRule } from "@/protocol/dependencies";
 import { toProblem } from "@/protocol/problem";
@@ -22,10 +23,10 @@ export function DependencyMap({ cluster }: { cluster: ClusterState }) {
   });
   if (error) return <ProblemView problem={toProblem(error)} />;
   if (!rules) return <Spinner />;
-  const linked = new Set(rules.flatMap(({ from, to }) => [from.group, to.group]));
-  const others = Object.values(cluster.applications)
-    .filter(({ groups }) => !groups.some((group) => linked.has(group)))
-    .map(({ name }) => name);
+  // A group that other tools added belongs to no application yet.
+  const wholeOf = (group: string) => applicationNames(cluster.applications).get(group) ?? group;
+  const linked = new Set(rules.flatMap(({ from, to }) => [from.group, to.group]).map(wholeOf));
+  const others = Object.keys(cluster.groups).filter((name) => wholeOf(name) === name && !linked.has(name));
   return (
     <>
       <p>
