@@ -78,3 +78,12 @@ export function hastyDevices({ nodes, witness, fencing }: Fenced) {
     return exact.seconds < needed ? [{ name, ...exact, needed }] : [];
   });
 }
+
+/** How long healthy fencing is known to take: the node's fencing delay, and the slowest answer in the device's last test. */
+export function knownFencingMs(node: string, { fencing }: Pick<Fenced, "fencing">): number {
+  const waits = Object.values(fencing.devices).map(({ delay, test }) => {
+    const answersMs = test?.answers.flatMap(({ target, tookMs }) => (target === node && tookMs) || []) ?? [];
+    return (delay?.node === node ? delay.seconds * 1000 : 0) + Math.max(0, ...answersMs);
+  });
+  return Math.max(0, ...waits);
+}

@@ -62,5 +62,7 @@ test("an operation that waits for a node that nothing fences offers to confirm t
   };
   expect(nextSteps(waiting, fencing, 1000)).toEqual([]);
   expect(nextSteps(waiting, fencing, 20_000)).toEqual([{ do: "confirm-off", node }]);
+  const devices = { Power: { delay: { node, seconds: 30 }, test: null } } as never;
+  expect(nextSteps(waiting, { ...fencing, fencing: { ...cluster.fencing, devices } }, 40_000)).toEqual([]);
   expect(nextSteps(waiting, cluster, 20_000)).toEqual([]);
 });

@@ -1,11 +1,12 @@
 import type { AttentionRemedy } from "@/protocol/attention";
 import type { ClusterState } from "@/protocol/console-state";
+import { knownFencingMs } from "@/protocol/head-start";
 import type { Operation } from "@/protocol/operation";
 
-/** Fencing that takes longer is unlikely to succeed: a device answers within seconds. */
+/** Fencing that takes this much longer than expected is unlikely to succeed. */
 const FENCED_WITHIN_MS = 15_000;
 
-type Cluster = Pick<ClusterState, "groups" | "resources" | "nodes">;
+type Cluster = Pick<ClusterState, "groups" | "resources" | "nodes" | "fencing">;
 
 /** Remedies for an operation that waits for a node to be fenced, or that failed; the best first. */
 export function nextSteps(operation: Operation, cluster: Cluster, now: number): AttentionRemedy[] {
@@ -13,9 +14,14 @@ export function nextSteps(operation: Operation, cluster: Cluster, now: number): 
   return "problem" in operation ? afterFailure(operation, operation.problem, cluster) : [];
 }
 
-const waitsFor = ({ nodes }: Cluster, now: number): AttentionRemedy[] =>
-  Object.values(nodes)
-    .filter(({ state, since }) => state === "fencing" && since !== null && now - since > FENCED_WITHIN_MS)
+const waitsFor = (cluster: Cluster, now: number): AttentionRemedy[] =>
+  Object.values(cluster.nodes)
+    .filter(
+      ({ name, state, since }) =>
+        state === "fencing" &&
+        since !== null &&
+        now - since > FENCED_WITHIN_MS + knownFencingMs(name, cluster),
+    )
     .map(({ name }) => ({ do: "confirm-off", node: name }));
 
 function afterFailure(

@@ -43,6 +43,8 @@ export const attention = {
   "attention.step.starting": "Start {application} ({resource})",
   "attention.step.started": "{application} runs on {node}",
   "attention.node-down": "{node} is down.",
+  "attention.fencing-slow":
+    "{node} is lost and has not been fenced yet. The cluster waits for its fence device.",
   "attention.node-not-fenced":
     "{node} is lost and has not been fenced. If you are sure that it is off, confirm it.",
   "attention.waits-for-fencing": "Down until then: {groups}",

@@ -24,7 +24,7 @@ describe("the attention list", () => {
       if (nodes.beta) nodes.beta = { ...nodes.beta, since: NOW - ms };
       return attentionWhen(betaLost(true), { previous: { ...lost, nodes }, fenceTests: { Power: slow } })[0];
     };
-    expect(firstAfter(27_000)?.id).toBe("failing-over:beta");
+    expect(firstAfter(27_000)).toMatchObject({ id: "node-not-fenced:beta", remedies: [] });
     const first = firstAfter(28_000);
     expect(first && told(first)).toEqual([
       ...[

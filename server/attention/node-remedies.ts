@@ -1,14 +1,16 @@
 import type { AttentionRemedy } from "@/protocol/attention";
 import type { NodeState } from "@/protocol/console-state";
+import { knownFencingMs } from "@/protocol/head-start";
 import type { Situation } from "@/server/attention/situation";
-import { canFence } from "@/server/clusters/unfenceable";
+import { FENCING_HANGS_MS } from "@/server/clusters/service-down";
+import { canFence, unfenceable } from "@/server/clusters/unfenceable";
 
 /** Commands after which the node can run groups again. */
 export function nodeRemedies(
-  { name: node, state, agent, reason }: NodeState,
-  { cluster }: Situation,
+  { name: node, state, agent, reason, since }: NodeState,
+  { cluster, definition, now }: Situation,
 ): AttentionRemedy[] {
-  const { devices } = cluster.fencing;
+  const { enabled, devices } = cluster.fencing;
   const hasSwitch = Object.values(devices).some(
     // Without quorum the cluster stops its fence devices, but still uses them for a manual request.
     (device) =>
@@ -26,8 +28,13 @@ export function nodeRemedies(
       return cluster.maintenance
         ? [{ do: "end-maintenance", kind: "cluster", name: cluster.name }]
         : [{ do: "end-maintenance", kind: "node", name: node }];
-    case "fencing":
-      return [{ do: "confirm-off", node }];
+    case "fencing": {
+      // A wrong confirmation can destroy data, so it is not offered while the device may still succeed.
+      const isOverdue = since === null || now - since >= FENCING_HANGS_MS + knownFencingMs(node, cluster);
+      return isOverdue || unfenceable(definition, enabled, devices).includes(node)
+        ? [{ do: "confirm-off", node }]
+        : [];
+    }
     case "down":
       // An interrupted eviction leaves it so, and there is nothing to start.
       if (reason?.code === "reason.no-cluster-here") return [{ do: "evict", node }];

@@ -65,7 +65,7 @@ describe("a failover that is under way", () => {
   });
 
   it("gives way to the repair buttons when a step stalls", () => {
-    expect(idsAfter([1, beingFenced], [22, beingFenced])).toEqual(["node-not-fenced:beta"]);
+    expect(idsAfter([1, beingFenced], [21, beingFenced])).toEqual(["node-not-fenced:beta"]);
     expect(idsAfter([1, beingFenced], [5, stopped], [25, stopped])).toEqual([
       "group-down:Web",
       "node-down:beta",

@@ -42,6 +42,7 @@ export const attention: Record<keyof typeof english, string> = {
   "attention.step.starting": "启动 {application}（{resource}）",
   "attention.step.started": "{application} 已在 {node} 上运行",
   "attention.node-down": "{node} 已停机。",
+  "attention.fencing-slow": "{node} 已失联，但尚未被隔离。群集正在等待隔离设备。",
   "attention.node-not-fenced": "{node} 已失联，但尚未被隔离。如果您确定它已关闭，请手动确认。",
   "attention.waits-for-fencing": "在此之前保持中断：{groups}",
   "attention.node-unfenceable":
