@@ -28,8 +28,16 @@ it("finds the disk that fills among thousands of mounts, and keeps a hundred in 
   }));
   for (let minute = 0; minute <= 20; minute++) {
     const filling = { mountPoint: "/srv", size: 100 * GIB, free: (40 - minute) * GIB };
-    const sample = recorder.take("alpha", report(minute, [...mounts, filling]), minute * 60_000);
+    const sample = recorder.take("alpha", report(minute * 60_000, [...mounts, filling]), minute * 60_000);
     expect(sample?.fileSystems).toHaveLength(100);
   }
   expect(recorder.fillingOn("alpha")).toEqual(["/srv"]);
+});
+
+it("dates a late sample by its measurement, and keeps the next one", () => {
+  const recorder = new LoadRecorder();
+  const clock = { offsetMs: 7000, roundTripMs: 1 };
+  expect(recorder.take("alpha", { ...report(7000), clock }, 30_000)?.at).toBe(0);
+  expect(recorder.take("alpha", { ...report(67_000), clock }, 60_000)?.at).toBe(60_000);
+  expect(recorder.take("alpha", { ...report(12_000), clock }, 61_000)).toBeNull();
 });

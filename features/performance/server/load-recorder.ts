@@ -18,13 +18,16 @@ interface Recent {
 export class LoadRecorder {
   readonly #recent = new Map<string, Recent>();
 
-  /** null: the report has no new sample. `at`: when it arrived. */
-  take(serverId: string, { load, fileSystems }: HostReport, at: number): LoadSample | null {
+  /** null: the report has no new sample. */
+  take(serverId: string, { load, fileSystems, clock }: HostReport, arrivedAt: number): LoadSample | null {
     const recent = this.#recent.get(serverId);
     if (!load || load.at === recent?.measuredAt) return null;
-    // By the console's clock, which may also have been set back.
-    if (Math.abs(at - (recent?.samples.at(-1)?.at ?? Number.NEGATIVE_INFINITY)) < SAMPLES_APART_MS)
-      return null;
+    // After a reconnection, a report repeats a sample that is up to a minute old. Any other age comes from a wrong clock.
+    const ageMs = Math.round(arrivedAt - load.at + (clock.offsetMs ?? 0));
+    const at = ageMs > 0 && ageMs < SAMPLE_EVERY_MS ? arrivedAt - ageMs : arrivedAt;
+    const lastAt = recent?.samples.at(-1)?.at ?? Number.NEGATIVE_INFINITY;
+    const wasClockSetBack = lastAt - arrivedAt >= SAMPLES_APART_MS;
+    if (at - lastAt < SAMPLES_APART_MS && !wasClockSetBack) return null;
     const sample = { ...load, at, fileSystems: fullest(withoutMirrorsOfRoot(fileSystems)) };
     const samples = [
       ...(recent?.samples ?? []).filter((each) => each.at < at && each.at >= at - TREND_MS),
