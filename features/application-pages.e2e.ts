@@ -37,7 +37,7 @@ test("each application is once in the tree, the table and the picture", async ({
 test("the search and Planning know the parts of an application", async ({ signedIn: page }) => {
   await page.keyboard.press("Control+k");
   await page.getByRole("dialog").getByRole("combobox").fill("Shop");
-  await expect(page.getByRole("option", { name: /^Shop-Replicas/ })).toContainText("Part of Shop");
+  await expect(page.getByRole("option")).toContainText([/^ShopGroup/, /^Shop-ReplicasPart of Shop/]);
   await seen(page, "search");
   await page.goto(`${home}/planning/dependencies`);
   await expect(page.locator("main h2 + div > div")).toHaveText([/^Web/, /^Site/]);

@@ -34,3 +34,7 @@ export const applicationNames = perObject(
   (applications: ClusterState["applications"]): ReadonlyMap<string, string> =>
     new Map(Object.values(applications).flatMap(({ name, groups }) => groups.map((group) => [group, name]))),
 );
+
+/** The main group of a group's application. A group that other tools added has no application yet, and stands for itself. */
+export const mainGroupOf = ({ applications }: Pick<ClusterState, "applications">, group: string): string =>
+  applicationNames(applications).get(group) ?? group;

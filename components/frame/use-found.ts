@@ -2,7 +2,7 @@
 import { useMemo, useState } from "react";
 import { useTranslations } from "use-intl";
 import { useConsole } from "@/components/console/use-console";
-import { usePlaceWords } from "@/components/frame/use-place-words";
+import { usePlaceWords, wholeOf } from "@/components/frame/use-place-words";
 import type { verbs as texts } from "@/components/i18n/en/verbs";
 import { addressOf, type Place } from "@/components/place/place";
 import { useGo } from "@/components/place/use-place";
@@ -26,10 +26,12 @@ const SHOWN = 12;
 /** Objects offered for one command. */
 const SHOWN_OF_ONE = 5;
 
-/** Every object: what stands in the tree, then what only lists show. */
+/** Every object: what stands in the tree, with the parts of applications last, then what only lists show. */
 function placesOf(state: ConsoleState, tree: Tree): Place[] {
+  const inTree = [...tree.values()].flatMap((item) => item.place ?? []);
   return [
-    ...[...tree.values()].flatMap((item) => item.place ?? []),
+    ...inTree.filter((place) => !wholeOf(place, state)),
+    ...inTree.filter((place) => wholeOf(place, state)),
     ...Object.values(state.servers).map(({ id }): Place => ({ kind: "server", id })),
     ...Object.values(state.clusters).flatMap(({ id, resources }) =>
       Object.keys(resources).map((name): Place => ({ kind: "resource", clusterId: id, name })),

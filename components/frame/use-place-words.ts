@@ -4,8 +4,8 @@ import { useTranslations } from "use-intl";
 import { useConsole } from "@/components/console/use-console";
 import type { Place } from "@/components/place/place";
 import { nameOf } from "@/components/tree/tree-items";
-import { applicationNames } from "@/protocol/application-service";
-import type { ClusterState } from "@/protocol/console-state";
+import { mainGroupOf } from "@/protocol/application-service";
+import type { ConsoleState } from "@/protocol/console-state";
 
 export interface PlaceWords {
   name: string;
@@ -18,10 +18,12 @@ function kindOf(place: Place) {
   return place.kind === "cluster" ? place.kind : "page";
 }
 
-/** The application of a group that is not its main group. */
-function wholeOf({ applications }: ClusterState, group: string): string | undefined {
-  const name = applicationNames(applications).get(group);
-  return name === group ? undefined : name;
+/** The application of a place that is one of its parts, other than its main group. */
+export function wholeOf(place: Place, state: ConsoleState | null): string | undefined {
+  if (place.kind !== "group") return undefined;
+  const cluster = state?.clusters[place.clusterId];
+  const main = cluster && mainGroupOf(cluster, place.name);
+  return main === place.name ? undefined : main;
 }
 
 /** What an object or page is called, what it is, and in which cluster. */
@@ -31,7 +33,7 @@ export function usePlaceWords(): (place: Place) => PlaceWords {
   return useCallback(
     (place) => {
       const cluster = "clusterId" in place && place.kind !== "cluster" && state?.clusters[place.clusterId];
-      const application = cluster && place.kind === "group" && wholeOf(cluster, place.name);
+      const application = wholeOf(place, state);
       const words = application ? t("partOf", { application }) : t(`kinds.${kindOf(place)}`);
       return {
         name: nameOf(place, state, (key) => t(`titles.${key}`)),

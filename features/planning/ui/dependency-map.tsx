@@ -9,7 +9,7 @@ import { StateBadge } from "@/components/state/state-badge";
 import { Link } from "@/components/ui/link";
 import { Spinner } from "@/components/ui/spinner";
 import { mapLayout } from "@/features/planning/model/map-layout";
-import { applicationNames } from "@/protocol/application-service";
+import { mainGroupOf } from "@/protocol/application-service";
 import type { ClusterState } from "@/protocol/console-state";
 import type { GroupRule } from "@/protocol/dependencies";
 import { toProblem } from "@/protocol/problem";
@@ -23,8 +23,7 @@ export function DependencyMap({ cluster }: { cluster: ClusterState }) {
   });
   if (error) return <ProblemView problem={toProblem(error)} />;
   if (!rules) return <Spinner />;
-  // A group that other tools added belongs to no application yet.
-  const wholeOf = (group: string) => applicationNames(cluster.applications).get(group) ?? group;
+  const wholeOf = (group: string) => mainGroupOf(cluster, group);
   const linked = new Set(rules.flatMap(({ from, to }) => [from.group, to.group]).map(wholeOf));
   const others = Object.keys(cluster.groups).filter((name) => wholeOf(name) === name && !linked.has(name));
   return (

@@ -1,4 +1,4 @@
-import { applicationNames } from "@/protocol/application-service";
+import { applicationNames, mainGroupOf } from "@/protocol/application-service";
 import { dataGapOf } from "@/protocol/data-gap";
 import { phrase } from "@/protocol/phrase";
 import { nodeRemedies } from "@/server/attention/node-remedies";
@@ -33,7 +33,7 @@ export const groupNoStandby: FindTrouble = (situation) => {
     // An application's main group stands for its other parts.
     const listed = new Set(withParts);
     const groups = withParts.filter((group) => {
-      const main = applicationOf.get(group) ?? group;
+      const main = mainGroupOf(cluster, group);
       return main === group || !listed.has(main);
     });
     const item = (about: Trouble["about"], what: Trouble["phrase"]): Trouble => ({
