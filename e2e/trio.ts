@@ -1,3 +1,4 @@
+import { clusterEvidence } from "@/e2e/cluster-evidence";
 import { Person } from "@/e2e/person";
 import { locate, type Stand, test as standing, type WebCluster } from "@/e2e/stand";
 import { makeWebCluster } from "@/lab/stand/stand";
@@ -15,7 +16,11 @@ export const test = standing.extend<{ person: Person; trio: WebCluster }, { made
     { scope: "worker", timeout: 300_000 },
   ],
   trio: async ({ stand, madeTrio }, use) => {
-    await isWell(stand, madeTrio);
+    await isWell(stand, madeTrio).catch(async (cause) => {
+      throw new Error(`The previous test left the cluster unwell.\n${await clusterEvidence(stand.lab)}`, {
+        cause,
+      });
+    });
     await use(madeTrio);
   },
   person: async ({ signedIn }, use) => use(new Person(signedIn)),
