@@ -59,7 +59,7 @@ function conclusionOf(...moments: Moment[]) {
       replicatedDisks: state,
       applications: { Data: { name: "Data", dataSets } },
       resources: {},
-      nodes: { alpha: { name: "alpha", state: "down", agent: "silent" } },
+      nodes: { alpha: { name: "alpha", state: alpha === "unclean" ? "fencing" : "down", agent: "silent" } },
       fencing: { devices: { switch: { state: "online", plugs: {} } } },
     } as unknown as ClusterState;
   }
@@ -205,4 +205,9 @@ it.each<Node>(["new", "missing"])("a node whose disk is %s is offered one from t
     needDisk: ["beta"],
     troubles: [{ remedies: [{ do: "replace-disk" }] }],
   });
+});
+
+it("the warning follows from the loss of the owner while it is fenced, but not from its silent agent", () => {
+  expect(conclusionOf(well, ["unclean", alone("UpToDate")]).troubles).toMatchObject([{ lacks: ["alpha"] }]);
+  expect(conclusionOf(well, ["silent", alone("UpToDate")]).troubles).toMatchObject([{ lacks: ["beta"] }]);
 });

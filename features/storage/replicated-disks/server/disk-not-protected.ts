@@ -75,10 +75,7 @@ function protectionOf(disk: ReplicatedDisk, situation: Situation): Told | null {
       : causes,
     remedies,
     ...(disk.state === "alone" &&
-      remedies.length === 0 && {
-        lacks: otherCopies(disk, situation).map(({ place }) => place),
-        isDisconnected: true,
-      }),
+      remedies.length === 0 && { lacks: missingNodes(disk, situation), isDisconnected: true }),
   };
 }
 
@@ -90,6 +87,12 @@ function withSilentUser(disk: ReplicatedDisk, name: string, situation: Situation
     ({ standing, isPresent }) => isPresent && standing === "unknown",
   );
   return unsure ? [phrase("attention.disk-lost-user", { disk: name, node: unsure.place, user })] : null;
+}
+
+/** A lost node counts as the disk's user until it is fenced. Meanwhile that node is missing, not its standby. */
+function missingNodes(disk: ReplicatedDisk, situation: Situation): string[] {
+  if (disk.node && situation.cluster.nodes[disk.node]?.state === "fencing") return [disk.node];
+  return otherCopies(disk, situation).map(({ place }) => place);
 }
 
 /** The copies of the disk, besides the newest. */

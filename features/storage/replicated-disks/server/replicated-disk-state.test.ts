@@ -71,7 +71,7 @@ describe("a replicated disk", () => {
     const { state: replicatedDisks } = concluded(told("alone-alpha"), standby);
     expect(replicatedDisks).toMatchObject([{ state: "apart", node: "alpha" }]);
     const [trouble] = diskNotProtected({
-      cluster: { replicatedDisks, resources: {} },
+      cluster: { replicatedDisks, nodes: {}, resources: {} },
       definition: sampleDefinition,
     } as unknown as Situation);
     expect(trouble?.causes[0]?.fallback).toContain("`drbdadm connect r0` on beta.");
@@ -191,6 +191,7 @@ describe("what needs attention", () => {
       definition: sampleDefinition,
       cluster: {
         applications: {},
+        nodes: {},
         resources: {},
         replicatedDisks: [{ ...disk, state, node: "alpha", behindKib: 2000, copies: [], ...change }],
       },

@@ -56,7 +56,7 @@ function conclude(statuses: Record<string, string | null>, moment?: Moment) {
     moment,
   );
   const [trouble] = diskNotProtected({
-    cluster: { replicatedDisks: state, applications: {}, resources: {} },
+    cluster: { replicatedDisks: state, applications: {}, nodes: {}, resources: {} },
     definition,
   } as Situation);
   return {
