@@ -82,6 +82,8 @@ test("two nodes have crashed", async ({ stand, trio, person }) => {
   await person.cure("quorum-lost:trio", "power-on");
   await isServed(stand, trio, lost[0]);
   person.hasClickedAtMost(CLICKS);
+  // Pacemaker may not fence an idle node that was lost together with the DC. Then nothing restarts it.
+  for (const name of lost) await new SwitchControl(stand.lab).press(name, "on");
 });
 
 test("the witness and a node are lost", async ({ stand, trio, person }) => {
