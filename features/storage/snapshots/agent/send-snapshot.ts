@@ -9,6 +9,7 @@ import { mountSnapshot } from "@/features/storage/snapshots/agent/mount-snapshot
 import { openStore, requireStore } from "@/features/storage/snapshots/agent/open-store";
 import { removeSnapshots } from "@/features/storage/snapshots/agent/remove-snapshots";
 import { connect } from "@/features/storage/snapshots/agent/rsync";
+import { whileStoreLocked } from "@/features/storage/snapshots/agent/store";
 import { takeSnapshot } from "@/features/storage/snapshots/agent/take-snapshot";
 import { isDue } from "@/features/storage/snapshots/model/schedule";
 import {
@@ -59,7 +60,8 @@ async function send(disk: ClusterDisk, destination: Destination, job?: Job): Pro
   for (const old of earlier) if (!bases.includes(old) && !complete.includes(old)) await directory.remove(old);
 
   const snapshot = await takeSnapshot(disk, "transfer");
-  await mountSnapshot(disk, await requireStore(disk), snapshot);
+  // The schedule runs at the same minute, and a mount can fail while LVM adds or removes another snapshot of the volume.
+  await whileStoreLocked(disk.resource, async () => mountSnapshot(disk, await requireStore(disk), snapshot));
   // The newest copy must sort last, even if a clock was wrong.
   const name = stampOf(Math.max(timeOf(snapshot), ...earlier.map((old) => timeOf(old) + 1000)));
   const transfer = async (held: string) => {
