@@ -251,6 +251,7 @@ export const replicatedDiskPhrases = {
   "evidence.disk-in-use": "It is in use.",
   "evidence.disk-wrote-alone": "It continued without the other copy.",
   "evidence.disk-seen-last": "It had the newest data when it last reported.",
+  "evidence.disk-used-last": "It used the disk last, and may hold writes that it did not send.",
   "evidence.disk-barred": "DRBD barred it when the connection was lost.",
   "evidence.disk-missed-writes": "The other node continued without it.",
   "evidence.disk-incomplete": "It is incomplete.",

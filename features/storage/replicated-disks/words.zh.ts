@@ -232,6 +232,7 @@ const replicatedDiskPhrases: Record<keyof typeof enPhrases, string> = {
   "evidence.disk-in-use": "正在使用。",
   "evidence.disk-wrote-alone": "它在没有另一份副本的情况下继续运行过。",
   "evidence.disk-seen-last": "它最后一次报告时拥有最新数据。",
+  "evidence.disk-used-last": "它最后使用该磁盘，可能有尚未发送的写入。",
   "evidence.disk-barred": "连接中断时 DRBD 已禁止使用它。",
   "evidence.disk-missed-writes": "另一个节点在没有它的情况下继续运行过。",
   "evidence.disk-incomplete": "副本不完整。",

@@ -147,6 +147,31 @@ describe("the newest copy is not decided by a node's opinion of itself (L2)", ()
     }
   });
 
+  it("an asynchronous copy stays old after its owner was fenced, and takes over without a choice (L3)", () => {
+    const settings = { ...setup.settings, mode: "asynchronous" } as const;
+    const standby = { ...alone("UpToDate"), setup: { ...setup, settings } };
+    const fenced: Moment = ["off", standby];
+    const histories: Moment[][] = [
+      [fenced],
+      [fenced, fenced],
+      [["unclean", standby], fenced],
+      [["off", { ...connected("Secondary"), setup: standby.setup }], fenced],
+    ];
+    for (const moments of histories)
+      expect(conclusionOf(well, ...moments)).toMatchObject({
+        state: "alone",
+        standings: "newest behind",
+        mayTakeOver: true,
+        needsChoice: false,
+      });
+    expect(conclusionOf(well, fenced, ["off", { ...standby, role: "Primary" }]).standings).toBe(
+      "behind newest",
+    );
+    expect(conclusionOf(well, ["off", standby, "alpha"]).needsChoice).toBe(true);
+    const demoted: Moment = [connected("Secondary"), connected("Secondary")];
+    expect(conclusionOf(well, demoted, fenced).standings).toBe("newest current");
+  });
+
   it("a copy is old beside a silent owner that has barred it, or that may have no handler", () => {
     expect(conclusionOf(well, ["silent", alone("UpToDate"), "alpha"]).standings).toBe("newest behind");
     const adopted = { ...alone("UpToDate"), setup: undefined };

@@ -40,7 +40,7 @@ export function standingsOf(
         ? ["unknown", phrase("evidence.disk-both-changed")]
         : place === newest?.place
           ? ["newest", newest.evidence]
-          : otherOf(place, newest?.place, places, was);
+          : otherOf(place, newest?.place, places, earlier);
     const lacksWrites = standing === "behind" || standing === "copying";
     const fellBehind = was && isUpToDate(was) && was.isPresent && now ? now - NOTICED_WITHIN_MS : null;
     const behindKib = lacksWrites ? peerAt(place, newest?.place.volume)?.behindKib : null;
@@ -69,6 +69,7 @@ function newestOf(all: readonly Place[], earlier: Earlier): { place: Place; evid
       first(usersAmong(places).filter((each) => !each.volume || isUsable(each))),
       phrase("evidence.disk-in-use"),
     ],
+    [nobodyWroteAlone ? lostWriterOf(places, earlier) : undefined, phrase("evidence.disk-used-last")],
     [first(places.filter((each) => isUsable(each) && isConnected(each))), null],
     [
       places.find((each) => each.isNamed && !/Outdated|Inconsistent/.test(each.volume?.disk ?? "")),
@@ -88,8 +89,23 @@ function newestOf(all: readonly Place[], earlier: Earlier): { place: Place; evid
   return place ? { place, evidence } : null;
 }
 
-function otherOf(place: Place, newest: Place | undefined, places: readonly Place[], was?: DataCopy): Verdict {
+/** An asynchronous disk's user that went away. Even once it is fenced, it may hold writes that it never sent. */
+function lostWriterOf(places: readonly Place[], earlier: Earlier): Place | undefined {
+  const wasInUse = (place: Place) =>
+    ["evidence.disk-in-use", "evidence.disk-used-last"].includes(earlier(place)?.evidence?.code ?? "");
+  return places.some(isAsynchronous)
+    ? places.find((each) => !each.isPresent && !each.isBarred && wasInUse(each))
+    : undefined;
+}
+
+function otherOf(
+  place: Place,
+  newest: Place | undefined,
+  places: readonly Place[],
+  earlier: Earlier,
+): Verdict {
   const { volume, isBarred } = place;
+  const was = earlier(place);
   const behind: Verdict = [
     "behind",
     phrase(isBarred ? "evidence.disk-barred" : "evidence.disk-missed-writes"),
@@ -112,6 +128,7 @@ function otherOf(place: Place, newest: Place | undefined, places: readonly Place
   if (mayHaveCrashed && isTrusted(place, places, was)) return ["unknown", null];
   if (newest && (newest.isInUse || isAhead(newest, place) || (newest.isNamed && isBarred)))
     return peer ? ["unknown", null] : behind;
+  if (newest && newest === lostWriterOf(places, earlier)) return behind;
   if (volume?.disk === "Outdated" || was?.standing === "behind") return behind;
   if (isTrusted(place, places, was)) return ["current", null];
   if (volume) return ["unknown", phrase("evidence.disk-restarted")];
@@ -128,7 +145,7 @@ const isTrusted = (place: Place, places: readonly Place[], was: DataCopy | undef
     (place.isBarred === null && places.every(({ lacks, volume }) => lacks || volume)));
 
 /** DRBD 8.4 does not report its protocol while it stands alone. */
-const isAsynchronous = ({ volume, setup }: Place) =>
+export const isAsynchronous = ({ volume, setup }: Place): boolean =>
   Boolean(volume?.details?.asynchronous) || setup?.settings.mode === "asynchronous";
 const isUsable = ({ volume }: Place) => volume?.disk === "UpToDate";
 export const isConnected = ({ volume }: Place): boolean =>

@@ -11,6 +11,7 @@ import {
 } from "@/features/storage/replicated-disks/protocol";
 import { COPIES } from "@/features/storage/replicated-disks/protocol-new-disk";
 import {
+  isAsynchronous,
   isConnected,
   standingsOf,
   wereChangedApart,
@@ -134,11 +135,12 @@ function protectionOf(
   const standingOf = ({ node }: Place) => standings.find(({ place }) => place === node)?.standing;
   const running = places.filter(({ volume }) => volume);
   const silentUser = places.find(({ isInUse, volume }) => isInUse && !volume);
+  // The cluster promotes an asynchronous copy without the last writes, and asks nobody.
+  const isTooOld = (place: Place) =>
+    standingOf(place) === "behind" && !(isAsynchronous(place) && place.isBarred === false);
   const isUsable = (place: Place) =>
     place.volume?.disk === "UpToDate" &&
-    (place.isInUse ||
-      isConnected(place) ||
-      (!silentUser && !place.isBarred && standingOf(place) !== "behind"));
+    (place.isInUse || isConnected(place) || (!silentUser && !place.isBarred && !isTooOld(place)));
   const leading = usersAmong(running)[0] ?? running.find(isUsable);
   const details = leading?.volume?.details;
   const behind = (leading?.volume?.peers ?? []).flatMap(({ behindKib }) => behindKib ?? []);
