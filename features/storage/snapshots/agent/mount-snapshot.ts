@@ -12,7 +12,10 @@ import { problemError } from "@/protocol/phrase";
 /** For the snapshots of a node that does not use the disk now. */
 const STANDBY_FOLDER = "/run/understudy/snapshots";
 
-/** Only root can open its folder: a web or file server must not serve deleted files. */
+/**
+ * Only root can open its folder: a web or file server must not serve deleted files.
+ * Hold the store's lock, as a mount can fail while LVM adds or removes another snapshot of the volume.
+ */
 export async function mountSnapshot(disk: ClusterDisk, store: Store, name: string): Promise<void> {
   const mountIn = async (parent: string) => {
     const folder = join(parent, name);

@@ -60,7 +60,6 @@ async function send(disk: ClusterDisk, destination: Destination, job?: Job): Pro
   for (const old of earlier) if (!bases.includes(old) && !complete.includes(old)) await directory.remove(old);
 
   const snapshot = await takeSnapshot(disk, "transfer");
-  // The schedule runs at the same minute, and a mount can fail while LVM adds or removes another snapshot of the volume.
   await whileStoreLocked(disk.resource, async () => mountSnapshot(disk, await requireStore(disk), snapshot));
   // The newest copy must sort last, even if a clock was wrong.
   const name = stampOf(Math.max(timeOf(snapshot), ...earlier.map((old) => timeOf(old) + 1000)));

@@ -95,15 +95,16 @@ export const snapshotExecutors: { [Type in TaskType]: Executor<Type> } = {
     if (store) requireRoomForSchedule(store.facts, settings);
     return {};
   },
-  async "snapshot.mount"({ mounted, ...named }) {
-    const { disk, store, snapshot } = await (mounted ? findUsable : find)(named);
-    // Also a read-only mount replays the journal, so the two halves of the disk would no longer match.
-    if (mounted && isPinned(store.facts, snapshot.name))
-      throw problemError({ code: "snapshot.pinned", params: { snapshot: snapshot.name } });
-    await unmountSnapshot(snapshot);
-    if (mounted) await mountSnapshot(disk, store, snapshot.name);
-    return {};
-  },
+  "snapshot.mount": ({ mounted, ...named }) =>
+    whileStoreLocked(named.resource, async () => {
+      const { disk, store, snapshot } = await (mounted ? findUsable : find)(named);
+      // Also a read-only mount replays the journal, so the two halves of the disk would no longer match.
+      if (mounted && isPinned(store.facts, snapshot.name))
+        throw problemError({ code: "snapshot.pinned", params: { snapshot: snapshot.name } });
+      await unmountSnapshot(snapshot);
+      if (mounted) await mountSnapshot(disk, store, snapshot.name);
+      return {};
+    }),
   async "snapshot.delete"(named) {
     const { store, snapshot } = await find(named);
     await unmountSnapshot(snapshot);
