@@ -20,7 +20,8 @@ def certainly_off(status: Element, peers: Iterable[str]) -> set[str]:
     """Those that were fenced, left in order or were evicted. Without quorum, nothing is certain.
 
     An unmanaged resource may still run on a node that left in order. With `startup-fencing=false`, Pacemaker also vouches for
-    a node that it has never seen.
+    a node that it has never seen. It treats a node that was lost together with the DC as one that left in order, unless
+    fencing is on and a managed resource ran there (`join_make_offer`, `process_rsc_state`).
     """
     if not has_quorum(status):
         return set()
