@@ -13,8 +13,8 @@ import { durationText } from "@/protocol/duration-text";
 /** The application Shop in a cluster "pair" of alpha and bravo. It replicates over the network private. */
 export interface Shop {
   clusterId: string;
-  address: string;
-  port: number;
+  /** Where clients connect: to Shop, and to the applications beside it. */
+  services: Record<string, { address: string; port: number; isFarm?: true }>;
   /** Leaves the standby with old data. */
   outdate(standby: LabHost): Promise<unknown>;
 }
@@ -74,7 +74,7 @@ export function testFailures(makeShop: (stand: Stand) => Promise<Shop>, unnamed:
     stand,
   }) => {
     const lost = stand.lab.host(await primaryOf(stand));
-    const clientOutage = await watchOutage(shop.address, shop.port);
+    const clients = await startClients(shop);
     // Fencing restarts the node. Without the cluster service it stays down.
     await lost.run(["systemctl", "disable", "pacemaker", "corosync"]);
     await lost.run(["sync"]);
@@ -94,7 +94,8 @@ export function testFailures(makeShop: (stand: Stand) => Promise<Shop>, unnamed:
       expect(title).toContain(`[pair] ${lost.name} failed.`);
       expect(title).toContain(`Shop moved to ${otherThan(lost.name)}`);
       expect(JSON.stringify(pager.pages)).not.toMatch(unnamed);
-      expectOutage(title.slice(title.indexOf("Shop moved")), clientOutage());
+      for (const { name, isFarm, outageMs } of clients())
+        if (!isFarm) expectOutage(pager.pages[0], `${name} moved`, outageMs);
     });
 
     await test.step("the dashboard and Availability have the same figure", async () => {
@@ -140,7 +141,7 @@ export function testFailures(makeShop: (stand: Stand) => Promise<Shop>, unnamed:
     const stale = stand.lab.host(otherThan(newest.name));
     await shop.outdate(stale);
     await isShown(stand, shop, "unprotected");
-    const clientOutage = await watchOutage(shop.address, shop.port);
+    const clients = await startClients(shop);
     await Promise.all([newest.crash(), stale.crash()]);
 
     await test.step("nothing answers: the row and the tab are red", async () => {
@@ -179,10 +180,10 @@ export function testFailures(makeShop: (stand: Stand) => Promise<Shop>, unnamed:
       await expect(cure).toHaveText(`Switch On ${newest.name}`);
       await cure.click();
       await isProtected(stand, shop);
-      const [begin, end = "", ...more] = await titles(() => pager.pages, 2);
+      const [begin, , ...more] = await titles(() => pager.pages, 2);
       expect([begin, more]).toEqual([expect.stringContaining("may be without power"), []]);
-      expect(end).toContain("Shop works again");
-      expectOutage(end.slice(end.indexOf("Shop works again")), clientOutage());
+      for (const { name, outageMs } of clients())
+        expectOutage(pager.pages[1], `${name} works again`, outageMs);
       await expect(page.locator("link[rel=icon]")).toHaveAttribute("href", "/icon.svg");
     });
   });
@@ -226,9 +227,25 @@ async function titles(pages: () => Paged[], count: number): Promise<string[]> {
   return all();
 }
 
-function expectOutage(sentence: string, measuredMs: number): void {
+/** One client for each service. The result ends them, and returns what they measured. */
+async function startClients({ services }: Shop) {
+  const clients = await Promise.all(
+    Object.entries(services).map(async ([name, { address, port, isFarm }]) => ({
+      name,
+      isFarm,
+      stop: await watchOutage(address, port),
+    })),
+  );
+  return () => clients.map(({ stop, ...service }) => ({ ...service, outageMs: stop() }));
+}
+
+/** Compares the first outage that the message names after `start`. */
+function expectOutage(message: Paged | undefined, start: string, measuredMs: number): void {
+  const whole = `${message?.title} ${message?.text}`;
+  expect(whole).toContain(start);
+  const sentence = whole.slice(whole.indexOf(start));
   const [, minutes = "0", seconds = "0"] = /down for (?:(\d+) min ?)?(?:([\d.]+) s)?/.exec(sentence) ?? [];
   const toldMs = (Number(minutes) * 60 + Number(seconds)) * 1000;
-  console.log(`The client measured ${durationText(measuredMs, "en")}.`);
-  expect(Math.abs(toldMs - measuredMs), sentence).toBeLessThanOrEqual(Math.max(1000, measuredMs / 10));
+  console.log(`${start}: the message says ${toldMs} ms, the client measured ${Math.round(measuredMs)} ms.`);
+  expect.soft(Math.abs(toldMs - measuredMs), sentence).toBeLessThanOrEqual(Math.max(1000, measuredMs / 10));
 }

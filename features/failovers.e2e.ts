@@ -10,12 +10,15 @@ test.use({ standName: "failovers", checksServices: true });
 const unnamed = /Site|Replicas|Shop-Database/;
 
 testFailures(async (stand) => {
-  const [alpha, address] = [stand.lab.host("alpha"), threeAddresses(stand).Shop];
-  const shop = new DatabaseClient("postgresql", "Shop", address, "", alpha);
+  const [alpha, addresses] = [stand.lab.host("alpha"), threeAddresses(stand)];
+  const shop = new DatabaseClient("postgresql", "Shop", addresses.Shop, "", alpha);
   return {
     clusterId: await makeThreeApplications(stand, "pair", () => shop.seed(alpha)),
-    address,
-    port: 5432,
+    services: {
+      Shop: { address: addresses.Shop, port: 5432 },
+      Web: { address: addresses.Web, port: 80 },
+      Site: { address: addresses.Site, port: 80, isFarm: true },
+    },
     outdate: (standby) => standby.run(["systemctl", "stop", "pacemaker"], { timeoutMs: 120_000 }),
   };
 }, unnamed);

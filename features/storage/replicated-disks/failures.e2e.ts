@@ -32,5 +32,5 @@ testFailures(async (stand) => {
     params: { id: clusterId, name: "Shop" },
     body: { ...service, enabled: true, path: null, everySeconds: 1 },
   });
-  return { ...service, clusterId, outdate: (standby) => standby.unplug("private") };
+  return { clusterId, services: { Shop: service }, outdate: (standby) => standby.unplug("private") };
 }, unnamed);
