@@ -58,6 +58,11 @@ test("the cable of the owner comes back by itself at its time, though its agent 
   await page.goto(`${stand.console.url}/clusters/${clusterId}/drills/${id}`);
   await expect(page.getByText(/^Outage too long: .*, limit 0\.1 s\.$/)).toBeVisible();
   await seen(page, "drill-not-kept");
+  await page.goto(stand.console.url);
+  const heading = page.locator("main li > details > summary").filter({ hasText: /drill/i }).first();
+  await expect(heading.locator(".text-warn")).toContainText(/\d s/);
+  await heading.scrollIntoViewIfNeeded();
+  await seen(page, "drill-not-kept-dashboard");
   await servedBy(webCluster.address, (await locate(stand, "alpha", "Web-Server"))[0] ?? "");
   expect((await host.exec(["ls", "/run/understudy/fault.json"])).code).not.toBe(0);
   await waitHealthy(stand, webCluster);

@@ -118,6 +118,15 @@ it("DRBD's metadata is found and erased on a disk whose size is no multiple of 4
   await expectNothingLeft();
 });
 
+it("the dashboard unfolds only the last of several failed attempts", async () => {
+  const { page } = screen;
+  await page.goto(stand.console.url);
+  await screen.shows(/mkfs.ext4 failed/, "failed-attempts");
+  const attempts = page.locator("main li > details").filter({ hasText: "More" });
+  const unfolded = await attempts.evaluateAll((lines) => lines.map((line) => line.hasAttribute("open")));
+  expect(unfolded.slice(0, 2)).toEqual([true, false]);
+});
+
 it("an undo does not erase the copy of another disk that has taken the device's name (L8)", async () => {
   // The set-up fails, and so does its rollback on alpha.
   await run("alpha", "mount", "--bind", "/bin/false", "/usr/sbin/mke2fs");
@@ -157,6 +166,10 @@ it("a set-up during which a node crashes is undone from the screen", async () =>
   await creating;
   await stand.console.start();
   await waitSettled(stand, clusterId);
+  await screen.page.goto(stand.console.url);
+  const row = screen.page.locator("[data-attention='disk-unfinished:More']");
+  await screen.shows(/Undo it on the Storage page/, "disk-unfinished-row");
+  await row.locator("[data-remedy=storage]").click();
   await screen.shows(/set-up of the disk More was interrupted/, "disk-unfinished");
   await screen.press("Undo Set-Up…");
   await screen.commit("Undo Set-Up");
@@ -205,6 +218,17 @@ it("a disk with data is never overwritten, but is taken over and copied, althoug
   );
   await stand.client.operate({ type: "group.move", clusterId, group: "Data", node: standby.name });
   expect(await standby.run(["cat", `${mountPoint}/file`])).toBe("kept");
+});
+
+it("the Devices tab names the file system of a replicated disk", async () => {
+  await screen.openTab("Devices");
+  await screen.page
+    .getByRole("row")
+    .filter({ hasText: /drbd0.*ext4/ })
+    .first()
+    .waitFor();
+  await screen.shows("drbd0", "disk-devices");
+  await screen.openTab("Disks, Databases and Folders");
 });
 
 it("after a split brain nothing moves, the screen shows both sides' files, and a snapshot keeps the side that is given up", async () => {
