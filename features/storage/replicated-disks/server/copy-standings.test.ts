@@ -147,31 +147,6 @@ describe("the newest copy is not decided by a node's opinion of itself (L2)", ()
     }
   });
 
-  it("an asynchronous copy stays old after its owner was fenced, and takes over without a choice (L3)", () => {
-    const settings = { ...setup.settings, mode: "asynchronous" } as const;
-    const standby = { ...alone("UpToDate"), setup: { ...setup, settings } };
-    const fenced: Moment = ["off", standby];
-    const histories: Moment[][] = [
-      [fenced],
-      [fenced, fenced],
-      [["unclean", standby], fenced],
-      [["off", { ...connected("Secondary"), setup: standby.setup }], fenced],
-    ];
-    for (const moments of histories)
-      expect(conclusionOf(well, ...moments)).toMatchObject({
-        state: "alone",
-        standings: "newest behind",
-        mayTakeOver: true,
-        needsChoice: false,
-      });
-    expect(conclusionOf(well, fenced, ["off", { ...standby, role: "Primary" }]).standings).toBe(
-      "behind newest",
-    );
-    expect(conclusionOf(well, ["off", standby, "alpha"]).needsChoice).toBe(true);
-    const demoted: Moment = [connected("Secondary"), connected("Secondary")];
-    expect(conclusionOf(well, demoted, fenced).standings).toBe("newest current");
-  });
-
   it("a copy is old beside a silent owner that has barred it, or that may have no handler", () => {
     expect(conclusionOf(well, ["silent", alone("UpToDate"), "alpha"]).standings).toBe("newest behind");
     const adopted = { ...alone("UpToDate"), setup: undefined };
@@ -235,4 +210,46 @@ it.each<Node>(["new", "missing"])("a node whose disk is %s is offered one from t
 it("the warning follows from the loss of the owner while it is fenced, but not from its silent agent", () => {
   expect(conclusionOf(well, ["unclean", alone("UpToDate")]).troubles).toMatchObject([{ lacks: ["alpha"] }]);
   expect(conclusionOf(well, ["silent", alone("UpToDate")]).troubles).toMatchObject([{ lacks: ["beta"] }]);
+});
+
+describe("the standby of an asynchronous disk whose owner was fenced", () => {
+  const settings = { ...setup.settings, mode: "asynchronous" } as const;
+  const standby = { ...alone("UpToDate"), setup: { ...setup, settings } };
+  const details = { asynchronous: { inFlight: null, buffers: null } } as DrbdVolume["details"];
+  const fenced: Moment = ["off", standby];
+  const unnoticed: Moment = ["off", { ...connected("Secondary"), setup: standby.setup }];
+
+  it.each<[string, Moment[]]>([
+    ["at once", [fenced]],
+    ["in a later report", [fenced, fenced]],
+    ["after the wait for fencing", [["unclean", standby], fenced]],
+    ["after a late report", [unnoticed, fenced]],
+    ["if other tools made the disk", [["off", { ...standby, setup: undefined, details }]]],
+  ])("is behind, and takes over without a choice: %s", (_when, moments) => {
+    expect(conclusionOf(well, ...moments)).toMatchObject({
+      standings: "newest behind",
+      mayTakeOver: true,
+      needsChoice: false,
+      troubles: [{ phrase: { fallback: "beta can take over Data, but may lack the last writes of alpha." } }],
+    });
+  });
+
+  it("is not current before it has noticed the loss (L3)", () => {
+    expect(conclusionOf(well, unnoticed).standings).toBe("newest unknown");
+  });
+
+  it("is the newest once it is promoted, or once the owner's disk is gone", () => {
+    const promoted: Moment = ["off", { ...standby, role: "Primary" }];
+    expect(conclusionOf(well, fenced, promoted).standings).toBe("behind newest");
+    expect(conclusionOf(well, fenced, ["missing", standby]).standings).toBe("absent newest");
+  });
+
+  it("needs a choice if the owner has barred it", () => {
+    expect(conclusionOf(well, ["off", standby, "alpha"]).needsChoice).toBe(true);
+  });
+
+  it("is current if the owner had stopped using the disk", () => {
+    const demoted: Moment = [connected("Secondary"), connected("Secondary")];
+    expect(conclusionOf(well, demoted, fenced).standings).toBe("newest current");
+  });
 });

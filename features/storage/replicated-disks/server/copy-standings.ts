@@ -84,6 +84,13 @@ function newestOf(all: readonly Place[], earlier: Earlier): { place: Place; evid
       phrase("evidence.disk-seen-last"),
     ],
     [first(places.filter((each) => isTrusted(each, places, earlier(each)))), null],
+    // The unsent writes are gone with the other disk.
+    [
+      places.length === 1
+        ? places.find((each) => isAsynchronous(each) && isUsable(each) && !each.isBarred)
+        : undefined,
+      null,
+    ],
   ];
   const [place, evidence = null] = candidates.find(([found]) => found) ?? [];
   return place ? { place, evidence } : null;
@@ -94,7 +101,9 @@ function lostWriterOf(places: readonly Place[], earlier: Earlier): Place | undef
   const wasInUse = (place: Place) =>
     ["evidence.disk-in-use", "evidence.disk-used-last"].includes(earlier(place)?.evidence?.code ?? "");
   return places.some(isAsynchronous)
-    ? places.find((each) => !each.isPresent && !each.isBarred && wasInUse(each))
+    ? places.find(
+        (each) => !each.isPresent && !each.isInUse && !each.isBarred && !each.isNamed && wasInUse(each),
+      )
     : undefined;
 }
 
@@ -122,13 +131,15 @@ function otherOf(
         ? ["absent", phrase("evidence.disk-failed")]
         : ["copying", null];
   if (volume?.disk === "Inconsistent") return ["copying", phrase("evidence.disk-incomplete")];
+  if (newest && newest === lostWriterOf(places, earlier) && isUsable(place) && !isBarred)
+    // A copy that still reports its connection has not noticed the loss yet.
+    return isConnected(place) ? ["unknown", null] : ["behind", phrase("evidence.disk-last-writes")];
   if (isUsable(place) && isConnected(place) && !newest?.volume) return ["current", null];
   // A silent user may have crashed. A synchronous one writes alone only after its handler has barred this copy.
   const mayHaveCrashed = newest?.isInUse && !newest.isPresent && !isAsynchronous(place);
   if (mayHaveCrashed && isTrusted(place, places, was)) return ["unknown", null];
   if (newest && (newest.isInUse || isAhead(newest, place) || (newest.isNamed && isBarred)))
     return peer ? ["unknown", null] : behind;
-  if (newest && newest === lostWriterOf(places, earlier)) return behind;
   if (volume?.disk === "Outdated" || was?.standing === "behind") return behind;
   if (isTrusted(place, places, was)) return ["current", null];
   if (volume) return ["unknown", phrase("evidence.disk-restarted")];
@@ -136,6 +147,10 @@ function otherOf(
   const isIdle = places.every((each) => each.lacks || (each.isPresent && !each.volume));
   return isIdle && was && was.standing !== "newest" ? [was.standing, was.evidence] : ["unknown", null];
 }
+
+/** The cluster promotes such a copy, and asks nobody. */
+export const lacksOnlyLastWrites = ({ evidence }: DataCopy): boolean =>
+  evidence?.code === "evidence.disk-last-writes";
 
 /** A disconnected copy that calls itself up to date is right, unless the other node went on without it. */
 const isTrusted = (place: Place, places: readonly Place[], was: DataCopy | undefined): boolean =>
@@ -145,7 +160,7 @@ const isTrusted = (place: Place, places: readonly Place[], was: DataCopy | undef
     (place.isBarred === null && places.every(({ lacks, volume }) => lacks || volume)));
 
 /** DRBD 8.4 does not report its protocol while it stands alone. */
-export const isAsynchronous = ({ volume, setup }: Place): boolean =>
+const isAsynchronous = ({ volume, setup }: Place) =>
   Boolean(volume?.details?.asynchronous) || setup?.settings.mode === "asynchronous";
 const isUsable = ({ volume }: Place) => volume?.disk === "UpToDate";
 export const isConnected = ({ volume }: Place): boolean =>

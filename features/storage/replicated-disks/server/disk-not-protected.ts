@@ -56,7 +56,10 @@ function awaitedNode(disk: ReplicatedDisk, situation: Situation): Told | null {
 
 function protectionOf(disk: ReplicatedDisk, situation: Situation): Told | null {
   const name = dataName(situation.definition, disk.name);
-  const said = withSilentUser(disk, name, situation) ?? sentences[disk.state]?.({ ...disk, name });
+  const said =
+    withSilentUser(disk, name, situation) ??
+    withLostWriter(disk, name, situation) ??
+    sentences[disk.state]?.({ ...disk, name });
   const [what, ...causes] = [
     ...(said ?? []),
     ...(disk.lacking ?? []).map((node) => phrase("reason.node-lacks-data", { node, disk: name })),
@@ -87,6 +90,17 @@ function withSilentUser(disk: ReplicatedDisk, name: string, situation: Situation
     ({ standing, isPresent }) => isPresent && standing === "unknown",
   );
   return unsure ? [phrase("attention.disk-lost-user", { disk: name, node: unsure.place, user })] : null;
+}
+
+/** An asynchronous disk's user is gone, and its standby has not taken over yet. */
+function withLostWriter(disk: ReplicatedDisk, name: string, situation: Situation): Phrase[] | null {
+  if (disk.state !== "alone" || !disk.node) return null;
+  const lost = otherCopies(disk, situation).find(
+    ({ evidence }) => evidence?.code === "evidence.disk-used-last",
+  );
+  return lost
+    ? [phrase("attention.disk-last-writes", { disk: name, node: disk.node, user: lost.place })]
+    : null;
 }
 
 /** A lost node counts as the disk's user until it is fenced. Meanwhile that node is missing, not its standby. */

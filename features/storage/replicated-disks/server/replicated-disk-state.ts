@@ -11,8 +11,8 @@ import {
 } from "@/features/storage/replicated-disks/protocol";
 import { COPIES } from "@/features/storage/replicated-disks/protocol-new-disk";
 import {
-  isAsynchronous,
   isConnected,
+  lacksOnlyLastWrites,
   standingsOf,
   wereChangedApart,
 } from "@/features/storage/replicated-disks/server/copy-standings";
@@ -132,12 +132,10 @@ function protectionOf(
   places: readonly Place[],
   standings: readonly DataCopy[],
 ): Omit<ReplicatedDisk, "name" | "drbd"> {
-  const standingOf = ({ node }: Place) => standings.find(({ place }) => place === node)?.standing;
+  const isTooOld = ({ node }: Place) =>
+    standings.some((copy) => copy.place === node && copy.standing === "behind" && !lacksOnlyLastWrites(copy));
   const running = places.filter(({ volume }) => volume);
   const silentUser = places.find(({ isInUse, volume }) => isInUse && !volume);
-  // The cluster promotes an asynchronous copy without the last writes, and asks nobody.
-  const isTooOld = (place: Place) =>
-    standingOf(place) === "behind" && !(isAsynchronous(place) && place.isBarred === false);
   const isUsable = (place: Place) =>
     place.volume?.disk === "UpToDate" &&
     (place.isInUse || isConnected(place) || (!silentUser && !place.isBarred && !isTooOld(place)));
