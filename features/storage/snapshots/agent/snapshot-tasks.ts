@@ -105,12 +105,13 @@ export const snapshotExecutors: { [Type in TaskType]: Executor<Type> } = {
       if (mounted) await mountSnapshot(disk, store, snapshot.name);
       return {};
     }),
-  async "snapshot.delete"(named) {
-    const { store, snapshot } = await find(named);
-    await unmountSnapshot(snapshot);
-    await store.remove(snapshot.name);
-    return {};
-  },
+  "snapshot.delete": (named) =>
+    whileStoreLocked(named.resource, async () => {
+      const { store, snapshot } = await find(named);
+      await unmountSnapshot(snapshot);
+      await store.remove(snapshot.name);
+      return {};
+    }),
   async "snapshot.enlarge"(named) {
     const { disk, store, snapshot } = await findUsable(named);
     const [lvm, sizeMib] = [await openLvmStore(disk), enlargedSize(store.facts, snapshot)];
