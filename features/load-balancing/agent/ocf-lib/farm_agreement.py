@@ -114,6 +114,10 @@ class Agreement:
     def has_heard(self, nodes: set[str]) -> bool:
         return self._members <= self._heard.keys() and nodes <= {offer.node for offer, _ in self._heard.values()}
 
+    def is_starting(self) -> bool:
+        """This server still waits for unknown leases, and no other one answers clients."""
+        return self.is_new and not any(other.claims for other in self._others())
+
     def unshared(self) -> int:
         """The held shares in which no other member can have a connection."""
         shares = self.held

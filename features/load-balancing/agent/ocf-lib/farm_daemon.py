@@ -15,6 +15,8 @@ from understudy.commands import Failure
 REPORT_SECONDS = 1
 # How long a stop waits for open connections.
 STOP_SECONDS = 20
+# How long a start waits until the farm answers. Pacemaker plans nothing new meanwhile.
+START_SECONDS = 15
 
 
 def notify_systemd() -> None:
@@ -34,7 +36,7 @@ def serve(ip: str) -> None:
     stopped_at: list[float] = []
     if isinstance(balancer, Shares):
         signal.signal(signal.SIGTERM, lambda *_: stopped_at.append(time.monotonic()))
-    reported_at = 0.0
+    reported_at, ready_by = 0.0, time.monotonic() + START_SECONDS
     while all(thread.is_alive() for thread in threads):
         answer = health.answer
         balancer.step("stopped" if stopped_at else answer.fault)
@@ -44,7 +46,9 @@ def serve(ip: str) -> None:
         report = {**balancer.report(), "address": ip, "isDrained": settings.own["drained"], "detail": answer.detail,
                   "page": answer.page}
         replace_file(folder_of(ip) / "report.json", json.dumps(report))
-        notify_systemd()
+        if reported_at >= ready_by or not (isinstance(balancer, Shares) and balancer.is_starting()):
+            ready_by = 0.0
+            notify_systemd()
         if stopped_at and reported_at - stopped_at[0] > (STOP_SECONDS if report["open"] else 0.5):
             return
         if (latest := load_settings(ip)) != settings:

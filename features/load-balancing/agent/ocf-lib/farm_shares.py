@@ -94,6 +94,9 @@ class Shares:
                 self._is_path_lost, path_read_at = 'value="lost"' in answer, now
             time.sleep(0.2)
 
+    def is_starting(self) -> bool:
+        return self._agreement.is_starting()
+
     def report(self) -> Json:
         settings, agreement, now = self._settings, self._agreement, time.monotonic()
         self._wish = self._wish._replace(lease=self._lease())
