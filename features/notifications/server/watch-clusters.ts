@@ -10,7 +10,7 @@ import { failedDrill } from "@/features/notifications/server/failed-drill";
 import { dueAt } from "@/features/notifications/server/quiet-hours";
 import { renderMessage } from "@/features/notifications/server/render-message";
 import { SeenItems } from "@/features/notifications/server/seen-items";
-import { serviceOf } from "@/protocol/application-service";
+import { settledService } from "@/features/notifications/server/settled-service";
 import { attentionLevelSchema } from "@/protocol/attention-level";
 import type { ClusterState } from "@/protocol/console-state";
 import type { Incident } from "@/protocol/history";
@@ -106,10 +106,7 @@ export class ClusterWatch {
       nodesUp: new Set(up.map(({ name }) => name)),
       silentNodes: nodes.filter(({ agent }) => agent !== "connected").map(({ name }) => name),
       isMonitored: cluster.quorum?.quorate === true && !cluster.maintenance,
-      serviceOf: (group) => ({
-        service: serviceOf(cluster, group),
-        since: cluster.groups[group]?.since ?? null,
-      }),
+      serviceOf: (group) => settledService(cluster, group),
       standby: new Set((cluster.survives ?? 0) > 0 ? Object.keys(cluster.groups) : []),
       changing: this.parts.operations.changeOf(cluster.id) !== null,
       windows: this.windowsOf(cluster.id),
