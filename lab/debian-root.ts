@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
-import { mkdir, mkdtemp, readdir, rename, rm } from "node:fs/promises";
+import { mkdir, mkdtemp, readdir, rename, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { lockFolder, type Release } from "@/lab/folder-lock";
 import { labsFolder } from "@/lab/layout";
@@ -171,11 +171,13 @@ export const removeOlder = (suite: string, keep: string): Promise<void> =>
   removeFromCache(new RegExp(`^${suite}-[0-9a-f]{12}$|^making-`), keep);
 
 /** Removes nothing while labs stand, whose hosts run on the cache. */
-export async function removeFromCache(older: RegExp, keep: string): Promise<void> {
+export async function removeFromCache(older: RegExp, keep: string, minimumAgeMs = 0): Promise<void> {
   const labs = await readdir(labsFolder).catch((): string[] => []);
   if (labs.some((name) => !name.startsWith("."))) return;
   for (const entry of await readdir(cacheFolder())) {
-    if (entry !== keep && older.test(entry))
-      await rm(join(cacheFolder(), entry), { recursive: true, force: true });
+    if (entry === keep || !older.test(entry)) continue;
+    const path = join(cacheFolder(), entry);
+    if (minimumAgeMs && Date.now() - (await stat(path)).mtimeMs < minimumAgeMs) continue;
+    await rm(path, { recursive: true, force: true });
   }
 }

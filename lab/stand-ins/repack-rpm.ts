@@ -1,7 +1,7 @@
 import { mkdir, readdir, readFile, rm, symlink, writeFile } from "node:fs/promises";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
+import type { Repack } from "@/lab/stand-ins/repack";
 import { buildStep, runIn, writeIn } from "@/lab/stand-ins/root";
-import type { Repack } from "@/lab/stand-ins/rpm-systems";
 
 /** Has the files and the spec of each RPM. Hosts see it too, and build updates from it. */
 const SOURCES = "/opt/packages/sources";
@@ -30,13 +30,20 @@ export async function writeRpmSource(
     await copyFiles(repack, pacemaker, await readdir(pacemaker, { recursive: true }), join(root, tree));
   else if (repack.files !== "none")
     await copyFiles(repack, root, await installedPaths(root, repack.debian), join(root, tree));
-  // Debian's package makes this link in a script.
-  if (repack.name === "nginx")
-    await symlink("../sites-available/default", join(root, tree, "etc/nginx/sites-enabled/default"));
+  await addFiles(repack, join(root, tree));
   const status = await runIn(root, ["dpkg-query", "--status", repack.debian[0]]);
   const version = /^Version: (?:\d+:)?(\d+(?:\.\d+)*)/m.exec(status)?.[1];
   if (!version) throw new Error(`dpkg knows no version of ${repack.debian[0]}`);
   await writeIn(root, `${tree}.spec`, specOf(repack, version, tag, await fileLines(root, tree)));
+}
+
+async function addFiles({ written = {}, links = {} }: Repack, tree: string): Promise<void> {
+  for (const [path, text] of Object.entries(written))
+    await writeIn(tree, path, text, text.startsWith("#!") ? 0o755 : 0o644);
+  for (const [path, target] of Object.entries(links)) {
+    await mkdir(dirname(join(tree, path)), { recursive: true });
+    await symlink(target, join(tree, path));
+  }
 }
 
 async function installedPaths(root: string, packages: string[]): Promise<string[]> {
@@ -47,7 +54,7 @@ async function installedPaths(root: string, packages: string[]): Promise<string[
 
 /** Copies the package's share of the paths, with /etc/sysconfig in place of /etc/default. */
 async function copyFiles(
-  { only, without }: Repack,
+  { only, without, moved }: Repack,
   from: string,
   paths: string[],
   tree: string,
@@ -61,10 +68,13 @@ async function copyFiles(
     [...tar, "--create", `--directory=${from}`, "--no-recursion", "--files-from=-"],
     chosen.join("\n"),
   );
-  await buildStep([...tar, "--extract", `--directory=${tree}`, "--transform=s,^etc/default,etc/sysconfig,"]);
+  const moves = Object.entries({ ...moved, "etc/default": "etc/sysconfig" }).map(
+    ([old, now]) => `--transform=s,^${old},${now},`,
+  );
+  await buildStep([...tar, "--extract", `--directory=${tree}`, ...moves]);
   await rm(archive);
-  for (const path of chosen.filter((candidate) => candidate.endsWith(".service"))) {
-    const unit = join(tree, path);
+  const units = await buildStep(["find", tree, "-type", "f", "-name", "*.service"]);
+  for (const unit of units.split("\n").filter(Boolean)) {
     await writeFile(unit, (await readFile(unit, "utf8")).replaceAll("/etc/default/", "/etc/sysconfig/"));
   }
 }

@@ -2,10 +2,11 @@ import { mkdir, rename } from "node:fs/promises";
 import { join } from "node:path";
 import { cachePartsIn, type DebianCache } from "@/lab/debian-root";
 import { pacemakerOfEl } from "@/lab/stand-ins/pacemaker-build";
+import type { Repack } from "@/lab/stand-ins/repack";
 import { rpmbuild, writeRpmSource } from "@/lab/stand-ins/repack-rpm";
 import { copyTree, purgeIn, removeIn, runIn, writeIn, writeOsRelease } from "@/lab/stand-ins/root";
-import { type Repack, type RpmSystem, repositoryFile, rpmSystems } from "@/lab/stand-ins/rpm-systems";
-import { rpmToolsRoot } from "@/lab/stand-ins/rpm-tools";
+import { type RpmSystem, repositoryFile, rpmSystems } from "@/lab/stand-ins/rpm-systems";
+import { rpmToolsRoot, services } from "@/lab/stand-ins/rpm-tools";
 import { type Say, stage } from "@/lab/stand-ins/stage";
 
 const PACKAGES = "/opt/packages";
@@ -21,6 +22,10 @@ const dropped = [
   ...["libcib27", "libcrmcluster29", "libcrmcommon34", "libcrmservice28", "liblrmd28", "libpacemaker1"],
   ...["libpe-rules26", "libpe-status28", "libstonithd26"],
 ];
+const leftByServices = [
+  ...["/etc/apache2", "/etc/chrony", "/etc/mysql", "/etc/postgresql", "/etc/postgresql-common"],
+  ...["/var/lib/mysql", "/var/lib/postgresql", "/var/log/postgresql", "/run/mysqld", "/run/postgresql"],
+];
 
 const namesOf = (repacks: Repack[]) => repacks.map(({ name }) => name);
 
@@ -33,26 +38,32 @@ export async function rpmRoots(
   const system = rpmSystems[name];
   const tools = await rpmToolsRoot(debian, say);
   const pacemaker = await pacemakerOfEl(debian, say);
-  const made = await stage(name, [tools, pacemaker, system, dropped, 1], say, async (folder) => {
-    const { base, cluster, packages } = cachePartsIn(folder);
-    await copyTree(tools, base);
-    const repacks = [...system.system, ...system.base, ...system.cluster];
-    for (const repack of repacks) await writeRpmSource(base, repack, system.tag, pacemaker);
-    await buildRepository(base, "base", [...system.system, ...system.base]);
-    await buildRepository(base, "cluster", system.cluster);
-    const replaced = repacks.flatMap((repack) => (repack.files === "none" ? [] : repack.debian));
-    await purgeIn(base, [...new Set(replaced), ...dropped, ...system.lacks]);
-    await leaveDebian(base, system);
-    await install(base, system, namesOf(system.system));
-    await defineRepository(base, system, "base", true);
-    await defineRepository(base, system, "cluster", false);
+  const made = await stage(
+    name,
+    [tools, pacemaker, system, dropped, leftByServices, 1],
+    say,
+    async (folder) => {
+      const { base, cluster, packages } = cachePartsIn(folder);
+      await copyTree(tools, base);
+      const repacks = [...system.system, ...system.base, ...system.cluster];
+      for (const repack of repacks) await writeRpmSource(base, repack, system.tag, pacemaker);
+      await buildRepository(base, "base", [...system.system, ...system.base]);
+      await buildRepository(base, "cluster", system.cluster);
+      const replaced = repacks.flatMap((repack) => (repack.files === "none" ? [] : repack.debian));
+      await purgeIn(base, [...new Set([...replaced, ...services]), ...dropped, ...system.lacks]);
+      await removeIn(base, leftByServices);
+      await leaveDebian(base, system);
+      await install(base, system, namesOf(system.system));
+      await defineRepository(base, system, "base", true);
+      await defineRepository(base, system, "cluster", false);
 
-    await copyTree(base, cluster);
-    await install(cluster, system, system.onNodes);
-    await defineRepository(cluster, system, "cluster", true);
-    await removeIn(cluster, [PACKAGES]);
-    await rename(join(base, PACKAGES), packages);
-  });
+      await copyTree(base, cluster);
+      await install(cluster, system, system.onNodes);
+      await defineRepository(cluster, system, "cluster", true);
+      await removeIn(cluster, [PACKAGES]);
+      await rename(join(base, PACKAGES), packages);
+    },
+  );
   return cachePartsIn(made);
 }
 

@@ -1,21 +1,7 @@
-/** One RPM of a stand-in. */
-export interface Repack {
-  name: string;
-  /** Installed Debian packages. The first gives the version. */
-  debian: [string, ...string[]];
-  /** Where its files come from; default: the Debian packages. With "none" they stay in the root, and belong to no RPM. */
-  files?: "none" | "pacemaker-build";
-  /** Patterns for paths, which have no leading slash. */
-  only?: string;
-  without?: string;
-  epoch?: number;
-  requires?: string[];
-  provides?: string[];
-  /** `folder` belongs to the account in the vendors' packages, but not in Debian's. */
-  account?: { user: string; group: string; folder?: string };
-  /** An update restarts this unit if it runs. */
-  restarts?: string;
-}
+import type { Repack } from "@/lab/stand-ins/repack";
+import { applicationsOfEl } from "@/lab/stand-ins/rpm-applications";
+import { databasesOfEl } from "@/lab/stand-ins/rpm-databases";
+import { systemServices } from "@/lab/stand-ins/rpm-services";
 
 export interface RpmSystem {
   osRelease: Record<string, string>;
@@ -52,10 +38,14 @@ const system = [
   ),
 ];
 const base: Repack[] = [
-  { name: "nginx", debian: ["nginx", "nginx-common"] },
+  {
+    name: "nginx",
+    debian: ["nginx", "nginx-common"],
+    links: { "etc/nginx/sites-enabled/default": "../sites-available/default" },
+  },
   { ...same("haproxy"), account: { user: "haproxy", group: "haproxy" } },
   same("psmisc"),
-  same("rsync"),
+  ...systemServices,
 ];
 const node: Repack = { ...same("nodejs"), only: "^usr/bin/node$", provides: ["nodejs(engine) = %{version}"] };
 
@@ -136,7 +126,15 @@ const el: RpmSystem = {
     named("perl-interpreter", "perl-base", "/usr/bin/perl"),
     ...Object.entries(perlModules).map(([name, modules]) => named(name, "perl-base", ...asProvided(modules))),
   ],
-  base: [...base, { ...node, epoch: 1 }, named("perl", "perl-base")],
+  base: [
+    ...base,
+    ...applicationsOfEl,
+    ...databasesOfEl,
+    { ...node, epoch: 1 },
+    named("perl", "perl-base"),
+    { ...same("rsync"), without: "/rrsync$" },
+    { name: "rsync-rrsync", debian: ["rsync"], only: "^usr/bin/rrsync$" },
+  ],
   cluster: [
     ...cluster,
     {
@@ -169,6 +167,7 @@ const suse: RpmSystem = {
   ],
   base: [
     ...base,
+    same("rsync"),
     { ...node, name: "nodejs18", provides: ["nodejs = %{version}", "nodejs(engine) = %{version}"] },
     named("perl", "perl-base"),
   ],

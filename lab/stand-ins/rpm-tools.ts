@@ -5,8 +5,15 @@ import { buildStep, copyTree, installIn, writeIn } from "@/lab/stand-ins/root";
 import { type Say, stage } from "@/lab/stand-ins/stage";
 
 const tools = ["rpm", "dnf", "zypper", "createrepo-c", "firewalld"];
+/** A stand-in has these only if it repacks them. */
+export const services = [
+  ...["postgresql-15", "postgresql-client-15", "postgresql-common", "postgresql-client-common"],
+  ...["mariadb-server", "mariadb-server-core", "mariadb-client", "mariadb-client-core", "mariadb-backup"],
+  ...["mariadb-common", "mysql-common", "apache2", "apache2-bin", "apache2-data", "apache2-utils", "wget"],
+  ...["redis-server", "redis-tools", "chrony", "openssh-client", "openssh-server", "openssh-sftp-server"],
+];
 /** Repacked besides the cluster's packages. Installing them brings their libraries and users. */
-const repacked = ["corosync-qnetd", "sbd", "haproxy", "psmisc", "rsync"];
+const repacked = ["corosync-qnetd", "sbd", "haproxy", "psmisc", "rsync", ...services];
 const dnfPlugins = ["dnfpluginscore", "dnf-plugins/config_manager.py", "dnf-plugins/needs_restarting.py"];
 
 /** A Debian root with the cluster's packages and the tools of RPM systems. Both RPM stand-ins are made from it. */

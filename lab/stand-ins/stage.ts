@@ -9,6 +9,8 @@ export type Say = (line: string) => void;
 
 /** The limit for one step of a build. It holds on a busy machine too. */
 export const BUILD_SECONDS = 3600;
+/** The result of another recipe is kept this long. Another checkout may use it. */
+const OTHER_RECIPES_MS = 86_400_000;
 
 /**
  * A folder in the lab's cache that is made once per recipe, and appears only when it is whole.
@@ -38,7 +40,7 @@ export async function stage(
     for (const made of [folder, scratch]) await mkdir(made, { mode: 0o700 });
     await make(folder, scratch);
     await rename(folder, done);
-    await removeFromCache(new RegExp(`^${prefix}-[0-9a-f]{12}$`), entry);
+    await removeFromCache(new RegExp(`^${prefix}-[0-9a-f]{12}$`), entry, OTHER_RECIPES_MS);
     return done;
   } finally {
     await release();

@@ -1,0 +1,3 @@
+import type { Repack } from "@/lab/stand-ins/repack";
+
+export const databasesOfEl: Repack[] = [];
