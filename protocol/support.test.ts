@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { refusesJoin } from "@/protocol/engine-versions";
 import type { HostReport } from "@/protocol/host-report";
 import { englishOf } from "@/protocol/phrase";
-import { lacksFeatures, type Support, supportOf, supportTable } from "@/protocol/support";
+import { type Support, supportOf, supportTable } from "@/protocol/support";
 
 it.each([
   ["debian", "12", "3.1.7-1", "2.1.5-1+deb12u1", "tested"],
@@ -54,12 +54,10 @@ function noteOf(support: Support): string {
 }
 
 it("the reference has the table that the analysis uses", async () => {
-  const rows = supportTable.map(({ name, ids: [id], support }) => {
-    const features = support.level === "refused" ? "–" : lacksFeatures({ id }) ? "Basic" : "All";
-    return `| ${name} | ${levels[support.level]} | ${features} | ${noteOf(support)} |\n`;
+  const rows = supportTable.map(({ name, support }) => {
+    return `| ${name} | ${levels[support.level]} | ${noteOf(support)} |\n`;
   });
-  const basic = `*Basic* means ${englishOf("check.features.found")}.\n${englishOf("check.features.why")}`;
-  const table = `| System | Support | Features | Note |\n|---|---|---|---|\n${rows.join("")}\n${basic}\n`;
+  const table = `| System | Support | Note |\n|---|---|---|\n${rows.join("")}`;
   const page = readFileSync("docs/reference/systems.md", "utf8");
   const generated = /^\| System \|[\s\S]*?\n(?=\nEL means)/m;
   expect(page).toMatch(generated);

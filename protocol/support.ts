@@ -1,4 +1,3 @@
-import { type Family, familyOf } from "@/protocol/distribution";
 import { oldEngineOf, releaseOf } from "@/protocol/engine-versions";
 import type { HostReport } from "@/protocol/host-report";
 
@@ -48,12 +47,6 @@ export const supportTable: readonly SupportRow[] = [
   },
   { name: "openEuler 20.03", ids: ["openeuler"], version: "20.03", support: tooOld("Pacemaker 2.0") },
 ];
-
-const partlyPorted: readonly (Family | null)[] = ["el", "suse"];
-
-/** Whether the features that assume Debian are missing there. The phrase `check.features.why` lists them. */
-export const lacksFeatures = (os: Parameters<typeof familyOf>[0]): boolean =>
-  partlyPorted.includes(familyOf(os));
 
 /** The installed engine overrides the table in both directions, because it may come from another repository. */
 export function supportOf({ os, packages }: Pick<HostReport, "os" | "packages">): Support {

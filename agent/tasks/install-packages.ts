@@ -2,7 +2,6 @@ import { readFile, rm } from "node:fs/promises";
 import { findPackages } from "@/agent/distribution/find-packages";
 import { readPackageManager } from "@/agent/distribution/package-managers";
 import { enableRepository } from "@/agent/distribution/repositories";
-import { requirePorted } from "@/agent/distribution/require-ported";
 import { withoutStartingServices } from "@/agent/distribution/service-starts";
 import { emptyDirectory } from "@/agent/empty-directory";
 import { readExistingCluster } from "@/agent/host/existing-cluster";
@@ -32,7 +31,6 @@ export const installPackages: Executor<"packages.install"> = async (
   { packages, mayEnableRepository = false },
   context,
 ) => {
-  await requirePorted(packages);
   const interrupted: Installation | null = await readFile(paths.installation, "utf8").then(
     JSON.parse,
     ifMissing(null),

@@ -37,12 +37,6 @@ test("stand-ins with dnf and firewalld become a cluster, fail over, are updated 
   await steps.crashOwner();
   await steps.installSecurityUpdate();
 
-  await test.step("a feature that assumes Debian is refused", async () => {
-    await expect(change({ type: "set-time", time: { sources: [] } })).rejects.toThrow(
-      /needs Debian or Ubuntu/,
-    );
-  });
-
   await test.step("a witness requires TLS, although its options are in another folder", async () => {
     const witness = lab.host("charlie");
     const serverId = (await joinServers(client, [witness])).get("charlie") ?? "";

@@ -22,8 +22,6 @@ it("standard Debian servers, with AppArmor, get no warning", () => {
 });
 
 it.each<[string, Partial<HostReport>]>([
-  ["only clusters, groups", { os: { id: "rocky", like: ["rhel"], version: "9.4", name: "Rocky" } }],
-  ["only clusters, groups", { os: { id: "sles", version: "16.0", name: "SLES" } }],
   ["not in the support table", { os: { id: "debian", version: "14", name: "Debian" } }],
   ["FIPS mode is on", { policies: { ...policies, fips: true } }],
   ["are unknown", { policies: undefined }],

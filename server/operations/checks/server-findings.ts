@@ -2,7 +2,7 @@ import { refusesJoin, releaseOf } from "@/protocol/engine-versions";
 import type { HostReport } from "@/protocol/host-report";
 import { type Params, type PhraseCode, phrase, phraseOf } from "@/protocol/phrase";
 import type { Phrase } from "@/protocol/problem";
-import { lacksFeatures, supportOf } from "@/protocol/support";
+import { supportOf } from "@/protocol/support";
 import type { Finding, OperationRun } from "@/server/operations/engine/operation-run";
 
 export interface Server {
@@ -43,9 +43,6 @@ export function systemChecks(present: Server[], added: Server[]): Checked[] {
   const all = [...present, ...added];
   const ofServer = ({ name: node, report }: Server): Checked[] => [
     { node, title: phrase("check.support", { node }), ...checkSupport(report, added.length > 0) },
-    ...(lacksFeatures(report.os)
-      ? [{ node, title: phrase("check.features", { node }), ...explained("check.features.found") }]
-      : []),
     ...checkPolicies(report).map((finding) => ({
       node,
       title: phrase("check.policies", { node }),
