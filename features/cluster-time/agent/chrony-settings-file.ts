@@ -2,34 +2,36 @@ import { readFile, rm } from "node:fs/promises";
 import { keepUnitSettings, removeUnitSettings } from "@/agent/host/unit-settings";
 import { runCommand } from "@/agent/run-command";
 import { writeAtomically } from "@/agent/write-atomically";
+import { type ChronyLayout, readChronyLayout } from "@/features/cluster-time/agent/layouts";
 import { problemError } from "@/protocol/phrase";
 import { type Problem, toProblem } from "@/protocol/problem";
 
-const unit = "chrony.service";
-
-/** The cluster's settings for chronyd, and the unit's settings that make chronyd use them. */
-export const settingsFile = "/etc/chrony/understudy.conf";
-export const unitSettingsFile = "/etc/systemd/system/chrony.service.d/understudy.conf";
-
 /**
- * chronyd runs with our file instead of the server's chrony.conf, which is not changed. If both were read, Debian's pool
+ * chronyd runs with our file instead of the server's chrony.conf, which is not changed. If both were read, the vendor's pool
  * would be used as well, and its `makestep`, which only applies at the start, would override ours.
  */
-const unitSettings = `# Written by Understudy: the cluster's time. Without this file chronyd runs with the server's own chrony.conf.
+async function unitSettingsOf({ unit, program, settingsFile, options }: ChronyLayout): Promise<string> {
+  const { stdout } = await runCommand("systemctl", ["show", "--property=Type", "--value", unit]);
+  const foreground = stdout.trim() === "forking" ? "" : " -n";
+  return `# Written by Understudy: the cluster's time. Without this file chronyd runs with the server's own chrony.conf.
 [Service]
 ExecStart=
-ExecStart=!/usr/sbin/chronyd -f ${settingsFile} $DAEMON_OPTS
+ExecStart=${program}${foreground} -f ${settingsFile} ${options}
 `;
+}
 
 /** Makes chronyd run with these settings, also after a boot. Restarts it only if something has changed. */
 export async function keepTimeBy(settings: string, timeoutMs: number): Promise<void> {
-  const [was, wasUnit, active] = await Promise.all([
+  const layout = await readChronyLayout();
+  const { unit, settingsFile, unitSettingsFile } = layout;
+  const [unitSettings, was, wasUnit, active] = await Promise.all([
+    unitSettingsOf(layout),
     readFile(settingsFile, "utf8").catch(() => null),
     readFile(unitSettingsFile, "utf8").catch(() => null),
-    isActive(),
+    isActive(unit),
   ]);
   if (was === settings && wasUnit === unitSettings && active) return;
-  await requireUnderstood(settings);
+  await requireUnderstood(settings, settingsFile);
   await writeAtomically(settingsFile, settings, 0o644);
   await keepUnitSettings(unitSettingsFile, unitSettings);
   await runCommand("systemctl", ["reset-failed", unit], { accept: "any" });
@@ -39,16 +41,17 @@ export async function keepTimeBy(settings: string, timeoutMs: number): Promise<v
 
 /** Makes chronyd use the server's own chrony.conf again. Does nothing if it already does. */
 export async function keepOwnTime(timeoutMs: number): Promise<void> {
+  const { unit, settingsFile, unitSettingsFile } = await readChronyLayout();
   await rm(settingsFile, { force: true });
   if (await removeUnitSettings(unitSettingsFile))
     await runCommand("systemctl", ["try-restart", unit], { timeoutMs });
 }
 
-const isActive = async () =>
+const isActive = async (unit: string) =>
   (await runCommand("systemctl", ["is-active", unit], { accept: "any" })).stdout.trim() === "active";
 
 /** Lets chronyd check the settings before they replace others. @throws ProblemError `time.settings-refused` with its message */
-async function requireUnderstood(settings: string): Promise<void> {
+async function requireUnderstood(settings: string, settingsFile: string): Promise<void> {
   const tried = `${settingsFile}.tried`;
   await writeAtomically(tried, settings, 0o644);
   try {

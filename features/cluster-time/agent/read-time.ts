@@ -2,17 +2,20 @@ import { createHash } from "node:crypto";
 import { access, readFile } from "node:fs/promises";
 import { showUnits } from "@/agent/host/units";
 import { readChrony } from "@/features/cluster-time/agent/chrony";
-import { settingsFile, unitSettingsFile } from "@/features/cluster-time/agent/chrony-settings-file";
+import { readChronyLayout } from "@/features/cluster-time/agent/layouts";
 import { type HostTime, timeServices } from "@/features/cluster-time/protocol";
 
-export const timeUnits = timeServices.map((name) => `${name}.service`);
+/** The name of chrony's unit on RPM systems. */
+const CHRONYD = "chronyd";
+export const timeUnits = [...timeServices, CHRONYD].map((name) => `${name}.service`);
 
 /** The running time service in the output of {@link showUnits}. */
 export function parseTimeService(output: string): HostTime["service"] {
   const running = output
     .split(/\n\s*\n/)
     .filter((block) => /^ActiveState=(active|reloading)$/m.test(block))
-    .map((block) => /^Id=(.*)\.service$/m.exec(block)?.[1]);
+    .map((block) => /^Id=(.*)\.service$/m.exec(block)?.[1])
+    .map((name) => (name === CHRONYD ? "chrony" : name));
   return timeServices.find((name) => running.includes(name)) ?? null;
 }
 
@@ -41,6 +44,7 @@ async function isSynchronised(service: HostTime["service"]): Promise<boolean | n
 
 /** SHA-256 of our settings; null: chronyd does not use them. */
 async function readSettings(): Promise<string | null> {
+  const { settingsFile, unitSettingsFile } = await readChronyLayout();
   return Promise.all([readFile(settingsFile), access(unitSettingsFile)]).then(
     ([text]) => createHash("sha256").update(text).digest("hex"),
     () => null,
