@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import { runCommand } from "@/agent/run-command";
+import { showUnits } from "@/agent/host/units";
 import { problemError } from "@/protocol/phrase";
 
 const firstExisting = (...candidates: [string, ...string[]]) => candidates.find(existsSync) ?? candidates[0];
@@ -14,11 +14,13 @@ export const processListOf = (unit: string): string =>
     `/sys/fs/cgroup/systemd/system.slice/${unit}/cgroup.procs`,
   );
 
+/** Reads a unit's block of {@link showUnits}. The first file is the package's own; drop-ins add theirs after it. */
+export const optionsFileIn = (block: string): string | undefined =>
+  /^EnvironmentFiles=(\/.*) \(ignore_errors=/m.exec(block)?.[1];
+
 /** The file from which a unit takes its options, such as /etc/default/NAME. @throws ProblemError `unit.no-options-file` */
 export async function optionsFileOf(unit: string): Promise<string> {
-  const { stdout } = await runCommand("systemctl", ["show", "--property=EnvironmentFiles", "--value", unit]);
-  // The first is the package's own. Drop-ins add theirs after it.
-  const file = /^(\/.*) \(ignore_errors=/m.exec(stdout)?.[1];
+  const file = optionsFileIn(await showUnits([unit]));
   if (!file) throw problemError({ code: "unit.no-options-file", params: { unit } });
   return file;
 }

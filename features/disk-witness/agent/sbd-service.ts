@@ -1,5 +1,6 @@
 import { mkdir, readFile } from "node:fs/promises";
 import { dirname } from "node:path";
+import { optionsFileIn, optionsFileOf } from "@/agent/distribution/system-paths";
 import { blockOf, showUnits } from "@/agent/host/units";
 import { runCommand } from "@/agent/run-command";
 import { writeAtomically } from "@/agent/write-atomically";
@@ -9,8 +10,6 @@ import type { DiskWitness, SbdState } from "@/features/disk-witness/protocol";
 import type { Watchdog } from "@/protocol/watchdog";
 
 export const sbdUnit = "sbd.service";
-/** Debian's settings of SBD. Ours are a block at its end. */
-const settingsFile = "/etc/default/sbd";
 
 /** Debian enables it at installation. Corosync then requires it, but it does not start before it is configured. */
 export const sbdService = { installedWith: "sbd", unit: sbdUnit } as const;
@@ -19,8 +18,11 @@ export const sbdService = { installedWith: "sbd", unit: sbdUnit } as const;
  * SBD as it is set up here; null: it is not installed. It starts and stops only together with Corosync: systemd refuses
  * to start or stop it alone.
  */
-export const readSbd = async (shown = showUnits([sbdUnit])): Promise<SbdState | null> =>
-  parseSbd(blockOf(await shown, sbdUnit), await readSettings().catch(() => ""));
+export async function readSbd(shown = showUnits([sbdUnit])): Promise<SbdState | null> {
+  const block = blockOf(await shown, sbdUnit);
+  const file = optionsFileIn(block);
+  return parseSbd(block, file ? await readSettings(file).catch(() => "") : "");
+}
 
 export function parseSbd(shown: string, settings: string): SbdState | null {
   const is = (key: string) => shown.match(new RegExp(`^${key}=(.*)$`, "m"))?.[1] ?? "";
@@ -35,18 +37,21 @@ export function parseSbd(shown: string, settings: string): SbdState | null {
 
 /** Takes effect at the next start of Corosync, which then requires SBD. */
 export async function enableSbd(wanted: DiskWitness & { watchdog: Watchdog }): Promise<void> {
+  const settingsFile = await optionsFileOf(sbdUnit);
   await mkdir(dirname(settingsFile), { recursive: true });
-  await writeAtomically(settingsFile, withSbdSettings(await readSettings(), wanted), 0o644);
+  await writeAtomically(settingsFile, withSbdSettings(await readSettings(settingsFile), wanted), 0o644);
   await runCommand("systemctl", ["enable", sbdUnit], { timeoutMs: 60_000 });
 }
 
 /** Takes effect at the next start of Corosync. Leaves SBD alone if its settings are not ours. */
 export async function disableSbd(): Promise<void> {
-  const settings = await readSettings();
+  const settingsFile = optionsFileIn(await showUnits([sbdUnit]));
+  if (!settingsFile) return;
+  const settings = await readSettings(settingsFile);
   if (!hasSbdSettings(settings)) return;
   // Disabled first: Corosync would not start with an SBD that has no disk.
   await runCommand("systemctl", ["disable", sbdUnit], { timeoutMs: 60_000 });
   await writeAtomically(settingsFile, withSbdSettings(settings, null), 0o644);
 }
 
-const readSettings = (): Promise<string> => readFile(settingsFile, "utf8").catch(ifMissing(""));
+const readSettings = (file: string): Promise<string> => readFile(file, "utf8").catch(ifMissing(""));

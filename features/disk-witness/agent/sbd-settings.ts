@@ -7,7 +7,7 @@ const END = "# Understudy: end";
 const block = new RegExp(`\\n?^${BEGIN}\\n[\\s\\S]*?^${END}\\n`, "m");
 
 /**
- * /etc/default/sbd with our settings at its end, where they override those above. `wanted` null: exactly the original file.
+ * SBD's options file with our settings at its end, where they override those above. `wanted` null: exactly the original file.
  *
  * DELAY_START: a node that was reset waits for msgwait before it joins again. Otherwise it could be back before the others
  * count it as fenced. STARTMODE always: a fenced node joins again without an administrator.
