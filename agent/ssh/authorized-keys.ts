@@ -7,7 +7,7 @@ import { ifMissing } from "@/common/if-missing";
 
 const ROOT_KEYS = "/root/.ssh/authorized_keys";
 const OWN_LINE =
-  /^restrict,(?:from="([^"]*)",)?command="([^"]*)" (ssh-ed25519 \S+)(?: understudy-([0-9a-f-]{36}))?$/i;
+  /^restrict,(?:from="([^"]*)",)?command="([^"]*)" ((?:ssh-ed25519|ecdsa-sha2-nistp\d+) \S+)(?: understudy-([0-9a-f-]{36}))?$/i;
 /** Older agents wrote a folder's lines without a comment. */
 const FOLDER_COMMAND = /^\/usr\/lib\/ocf\/resource\.d\/understudy\/synced-folder serve ([0-9a-f-]{36})$/i;
 

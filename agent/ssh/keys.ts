@@ -3,6 +3,7 @@ import { mkdir, readdir, readFile, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { paths } from "@/agent/paths";
 import { runCommand } from "@/agent/run-command";
+import { readKeyType } from "@/agent/ssh/key-type";
 import { whileLocked } from "@/agent/while-locked";
 import { ifMissing } from "@/common/if-missing";
 
@@ -14,7 +15,7 @@ export const makeKey = (file: string): Promise<string> =>
   whileLocked("@ssh-keys", async () => {
     if (!existsSync(file)) {
       await mkdir(dirname(file), { recursive: true, mode: 0o700 });
-      await runCommand("ssh-keygen", ["-q", "-t", "ed25519", "-N", "", "-C", "", "-f", file]);
+      await runCommand("ssh-keygen", ["-q", "-t", await readKeyType(), "-N", "", "-C", "", "-f", file]);
       await runCommand("sync", [file, `${file}.pub`, dirname(file)]);
     }
     return (await readFile(`${file}.pub`, "utf8")).trim();
@@ -26,7 +27,8 @@ export async function deleteKeys(matches: (name: string) => boolean): Promise<vo
     if (matches(file.replace(/\..*/, ""))) await rm(join(KEY_FOLDER, file), { force: true });
 }
 
-/** null: this server has no SSH server with an Ed25519 key. */
-export const readHostKey = async (): Promise<string | null> =>
-  /^\S+ \S+/.exec(await readFile("/etc/ssh/ssh_host_ed25519_key.pub", "utf8").catch(ifMissing("")))?.[0] ??
-  null;
+/** null: this server has no SSH server with a key of the type that it uses. */
+export async function readHostKey(): Promise<string | null> {
+  const file = `/etc/ssh/ssh_host_${await readKeyType()}_key.pub`;
+  return /^\S+ \S+/.exec(await readFile(file, "utf8").catch(ifMissing("")))?.[0] ?? null;
+}

@@ -14,6 +14,7 @@ export const servers = {
   "check.old-python.why":
     "Its /usr/bin/python3 is 3.6 by default. The programs on the nodes need 3.9 or newer.",
   "check.old-python.remedy": "Upgrade the server to the next major release.",
+  // These four are only in stored operations of earlier releases.
   "check.features": "Features on {node}",
   "check.features.found": "only clusters, groups, the witness server and updates",
   "check.features.why":
@@ -36,8 +37,9 @@ export const servers = {
   "check.apparmor.remedy": "Allow such folders in /etc/apparmor.d/local on every node.",
   "check.fips.found": "FIPS mode is on",
   "check.fips.why":
-    "This is not tested. Synchronised folders, remote sites and exports of snapshots use Ed25519 keys, which SSH may refuse in this mode.",
-  "check.fips.remedy": "Keep FIPS mode on, and do not use these features on this server.",
+    "This server uses ECDSA keys for SSH. It refuses the Ed25519 keys of servers without FIPS mode.",
+  "check.fips.remedy":
+    "For synchronised folders and remote sites, turn FIPS mode on for all their servers first.",
   "check.network-manager.found": "NetworkManager is running",
   "check.network-manager.why":
     "Reapplying or restarting a connection removes a group's address from the adapter. The group is unreachable until its next check fails and Pacemaker recovers it.",

@@ -56,7 +56,9 @@ export type SnapshotSettings = z.infer<typeof settingsSchema>;
 export const noSettings: SnapshotSettings = { hourly: 0, daily: 0, weekly: 0, sizeMib: null, hook: null };
 export const snapshotJob = { name: "take-snapshots", schema: settingsSchema } as const;
 
-export const publicKeySchema = z.string().regex(/^ssh-ed25519 [A-Za-z0-9+/]{68}$/);
+export const publicKeySchema = z
+  .string()
+  .regex(/^(ssh-ed25519 [A-Za-z0-9+/]{68}|ecdsa-sha2-nistp(256|384|521) [A-Za-z0-9+/]{139,230}={1,2})$/);
 export const hostSchema = z.union([ipAddressSchema, nodeNameSchema], { error: "address.invalid" });
 const sshServer = {
   host: hostSchema,
