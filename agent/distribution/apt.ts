@@ -8,6 +8,7 @@ import {
   parseVersions,
   whatFailed,
 } from "@/agent/distribution/apt-output";
+import { readFamily } from "@/agent/distribution/family";
 import { INSTALLED_WITHIN_MS, type PackageManager } from "@/agent/distribution/package-manager";
 import { runWithProxy } from "@/agent/distribution/proxy";
 import { type CommandOptions, runCommand } from "@/agent/run-command";
@@ -15,6 +16,8 @@ import { toProblem } from "@/protocol/problem";
 
 export const dpkgDatabase = "/var/lib/dpkg/status";
 
+/** A minimal installation lacks it. */
+const ADD_REPOSITORY = "/usr/bin/add-apt-repository";
 const LOCK_AWAITED_S = 300;
 const LOCK_TRIED_EVERY_MS = 1000;
 
@@ -92,6 +95,23 @@ export const apt: PackageManager = {
   async update(names) {
     const what = names === "all" ? upgrade : ["install", "--only-upgrade", "--no-remove", "--", ...names];
     await aptGet([...installOptions, ...what]);
+  },
+
+  repositories: {
+    async readDisabled() {
+      if ((await readFamily()) !== "ubuntu" || !existsSync(ADD_REPOSITORY)) return [];
+      const { stdout } = await runCommand("apt-get", [
+        "indextargets",
+        "--no-release-info",
+        "--format=$(COMPONENT)",
+      ]);
+      return stdout.split("\n").includes("universe") ? [] : ["universe"];
+    },
+    async enable(component) {
+      await runCommand(ADD_REPOSITORY, ["--yes", "--no-update", "--component", component], {
+        timeoutMs: 60_000,
+      });
+    },
   },
 
   requestsRestart: async () => existsSync("/run/reboot-required"),

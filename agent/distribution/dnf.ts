@@ -87,17 +87,17 @@ export const dnf: PackageManager = {
     return output.includes("Reboot is required");
   },
 
+  repositories: { readDisabled, enable: enableRepository },
   whatFailed,
   repairCommand: "dnf remove --duplicates; dnf upgrade",
 };
 
-/** Ids of the repositories that are configured but switched off. */
-export async function readDisabledRepositories(): Promise<string[]> {
+async function readDisabled(): Promise<string[]> {
   const lines = (await query(["repolist", "--disabled"])).trim().split("\n");
   return lines.slice(1).map((line) => line.split(" ")[0] ?? "");
 }
 
-export async function enableDnfRepository(id: string): Promise<void> {
+async function enableRepository(id: string): Promise<void> {
   const enable = () => run(["config-manager", "--set-enabled", id]);
   await enable().catch(async () => {
     // A minimal installation lacks the plugin.

@@ -1,7 +1,7 @@
 import { readFamily } from "@/agent/distribution/family";
 import { readPackageManager } from "@/agent/distribution/package-managers";
 import { allChoices, choicesFor, chooseSet } from "@/agent/distribution/package-names";
-import { readClusterRepository } from "@/agent/distribution/repositories";
+import { readMissingRepository } from "@/agent/distribution/repositories";
 import type { PackageSearch } from "@/protocol/package-sources";
 
 /** Asks the server's sources for packages that are given by the protocol's names. */
@@ -16,6 +16,6 @@ export async function findPackages(wanted: readonly string[], withinMs: number):
     names,
     unavailable,
     refreshed,
-    repository: unavailable.length > 0 ? await readClusterRepository() : null,
+    repository: await readMissingRepository(wanted.filter((name) => !chooseSet(family, name, offered))),
   };
 }

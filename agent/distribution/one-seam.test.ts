@@ -14,12 +14,7 @@ const seam = /^agent\/(distribution\/|package\/|update\/|join\.sh|build\.ts)/;
 const debianOnly = [
   "agent/process-watch/process-source.ts",
   "features/application-templates/",
-  "features/cluster-time/",
-  "features/console-pair/",
   "features/database-replication/",
-  "features/disk-witness/",
-  "features/equivalent-commands/",
-  "features/storage/synced-folders/",
 ];
 
 const naming = ["agent", "features"]

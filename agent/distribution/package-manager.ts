@@ -30,6 +30,12 @@ export interface PackageManager {
   update(names: readonly string[] | "all"): Promise<void>;
   /** Whether an installed package asks for a restart of the server. */
   requestsRestart(): Promise<boolean>;
+  /** Missing: the cluster's repository always needs a subscription. */
+  repositories?: {
+    /** Ids of those that are switched off. */
+    readDisabled(): Promise<string[]>;
+    enable(id: string): Promise<void>;
+  };
   /** The line of a failed command's output that names the cause. */
   whatFailed(output: string): string;
   /** What an administrator runs after a failed installation. */

@@ -10,7 +10,20 @@ type Table = Partial<Record<InstallablePackage, Choices>>;
 const rpm: Table = {
   "pacemaker-cli-utils": [["pacemaker-cli"]],
   "fence-agents": [["fence-agents-all"], ["fence-agents"]],
+  "openssh-client": [["openssh-clients"]],
+  "sg3-utils": [["sg3_utils"]],
 };
+
+/** ELRepo's builds. DRBD 8.4 is first, because it is the one that the tests run. */
+const drbdOfEl: Choices = [
+  ["drbd84-utils", "kmod-drbd84"],
+  ["drbd9x-utils", "kmod-drbd9x"],
+  ["drbd90-utils", "kmod-drbd90"],
+  // With a module from elsewhere.
+  ["drbd9x-utils"],
+  ["drbd90-utils"],
+  ["drbd-utils", "drbd-pacemaker", "drbd-udev"],
+];
 
 /** The protocol's names are Debian's. These differ. */
 const tables: Record<Family, Table> = {
@@ -19,8 +32,16 @@ const tables: Record<Family, Table> = {
     "resource-agents": [["resource-agents-base", "resource-agents-extra"], ["resource-agents"]],
     "fence-agents": [["fence-agents-base", "fence-agents-extra"], ["fence-agents"]],
   },
-  el: { ...rpm, corosync: [["corosync", "libknet1-plugins-all"], ["corosync"]] },
-  suse: rpm,
+  el: {
+    ...rpm,
+    corosync: [["corosync", "libknet1-plugins-all"], ["corosync"]],
+    "drbd-utils": drbdOfEl,
+    "multipath-tools": [["device-mapper-multipath"], ["multipath-tools"]],
+    "open-iscsi": [["iscsi-initiator-utils"], ["open-iscsi"]],
+    rsync: [["rsync", "rsync-rrsync"], ["rsync"]],
+    "thin-provisioning-tools": [["device-mapper-persistent-data"], ["thin-provisioning-tools"]],
+  },
+  suse: { ...rpm, "btrfs-progs": [["btrfsprogs"]] },
 };
 
 export const choicesFor = (family: Family, name: string): Choices =>

@@ -1,12 +1,13 @@
 import { machine } from "node:os";
-import { enableDnfRepository, readDisabledRepositories } from "@/agent/distribution/dnf";
 import { readFamily } from "@/agent/distribution/family";
+import { readPackageManager } from "@/agent/distribution/package-managers";
 import { readOsRelease } from "@/agent/host/system";
-import type { HostReport } from "@/protocol/host-report";
+import type { Family } from "@/protocol/distribution";
+import { clusterPackageNames, type HostReport, witnessPackageNames } from "@/protocol/host-report";
 import type { MissingRepository } from "@/protocol/package-sources";
 
-/** Of CentOS Stream, AlmaLinux and Rocky Linux, and of Oracle Linux. The agent enables no other repository. */
-const freeRepository = /^(highavailability|ha|ol\d+_addons)$/i;
+/** Of CentOS Stream, AlmaLinux and Rocky Linux, of Oracle Linux and of Ubuntu. The agent enables no other repository. */
+const freeRepository = /^(highavailability|ha|ol\d+_addons|universe)$/i;
 
 /** Where a system has the cluster's packages, if its enabled sources lack them; null: unknown. */
 export function clusterRepository(
@@ -29,11 +30,28 @@ export function clusterRepository(
     : null;
 }
 
-export async function readClusterRepository(): Promise<MissingRepository | null> {
-  const disabled = (await readFamily()) === "el" ? await readDisabledRepositories() : [];
-  return clusterRepository(await readOsRelease(), machine(), disabled);
+const ofTheCluster: readonly string[] = [
+  ...clusterPackageNames,
+  ...Object.values(witnessPackageNames),
+  "sbd",
+];
+
+/** Whether {@link clusterRepository} has a package of the protocol. */
+export const isInClusterRepository = (family: Family, name: string): boolean =>
+  family === "ubuntu" || ofTheCluster.includes(name) || (family === "suse" && name === "drbd-utils");
+
+/** The repository that would offer one of these packages of the protocol; null: unknown. */
+export async function readMissingRepository(names: readonly string[]): Promise<MissingRepository | null> {
+  const family = await readFamily();
+  if (!names.some((name) => isInClusterRepository(family, name)))
+    return family === "el" && names.includes("drbd-utils")
+      ? { kind: "manual", name: "ELRepo", command: "dnf install elrepo-release" }
+      : null;
+  const disabled = await (await readPackageManager()).repositories?.readDisabled();
+  return clusterRepository(await readOsRelease(), machine(), disabled ?? []);
 }
 
-/** It stays enabled, so that the cluster's packages get updates. Only dnf has repositories of the kind `disabled`. */
-export const enableRepository = ({ name }: MissingRepository & { kind: "disabled" }): Promise<void> =>
-  enableDnfRepository(name);
+/** It stays enabled, so that the cluster's packages get updates. */
+export async function enableRepository({ name }: MissingRepository & { kind: "disabled" }): Promise<void> {
+  await (await readPackageManager()).repositories?.enable(name);
+}

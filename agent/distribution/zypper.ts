@@ -6,7 +6,14 @@ import type { CommandOptions } from "@/agent/run-command";
 import { MINUTE_MS } from "@/common/time-units";
 
 /** zypper(8), EXIT CODES. */
-const exit = { noSources: 6, rebootNeeded: 102, updatedItself: 103, notFound: 104, sourceSkipped: 106 };
+const exit = {
+  unsolved: 4,
+  noSources: 6,
+  rebootNeeded: 102,
+  updatedItself: 103,
+  notFound: 104,
+  sourceSkipped: 106,
+};
 const succeeded = [0, exit.rebootNeeded, exit.updatedItself, exit.sourceSkipped];
 
 const run = (args: readonly string[], options: CommandOptions = {}) =>
@@ -34,7 +41,10 @@ async function readSecurityFixes(timeoutMs: number): Promise<Set<string> | null>
   const patches = parseNeededPatches(await query(["list-patches", "--category=security"], { timeoutMs }));
   if (patches.length === 0) return (await hasPatches(timeoutMs)) ? new Set() : null;
   const simulate = ["install", "--dry-run", "--auto-agree-with-licenses", "--type=patch", ...patches];
-  return parsePackageNames(await query(simulate, { timeoutMs }));
+  const accept = [...succeeded, exit.unsolved];
+  const { stdout, exitCode } = await run(["--xmlout", "--no-refresh", ...simulate], { timeoutMs, accept });
+  // One patch that conflicts hides the packages of all.
+  return exitCode === exit.unsolved ? null : parsePackageNames(stdout);
 }
 
 export const zypper: PackageManager = {

@@ -68,7 +68,7 @@ async function removeExampleCib({ missing, hadCib }: Installation): Promise<void
   if (!(await readExistingCluster()).corosyncConf) await emptyDirectory(paths.cib);
 }
 
-/** The distribution's names for the packages. Where no repository is known to be missing, the installation decides. */
+/** The distribution's names for the packages. If a source is silent, the installation decides. */
 async function findInSources(
   packages: string[],
   mayEnable: boolean,
@@ -76,7 +76,9 @@ async function findInSources(
 ): Promise<string[]> {
   context.step("task.packages.install.update");
   const { names, unavailable, repository, refreshed } = await findPackages(packages, FOUND_WITHIN_MS);
-  if (!repository || (repository.kind !== "disabled" && !refreshed)) return names;
+  if (unavailable.length === 0 || (repository?.kind !== "disabled" && !refreshed)) return names;
+  if (!repository)
+    throw problemError({ code: "packages.not-offered", params: { packages: unavailable.join(", ") } });
   const params = { packages: unavailable.join(", "), repository: repository.name };
   if (repository.kind !== "disabled" || !mayEnable)
     throw problemError({ code: "packages.repository-missing", params });

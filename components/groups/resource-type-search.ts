@@ -25,7 +25,7 @@ const packagedProviders = ["heartbeat", "pacemaker", "openstack", "ovn", "linbit
 
 /** Units that the server or the cluster itself needs: a cluster must not stop them. */
 const ofSystem =
-  /^(apt-|autovt|chrony|console-getty|container-getty|corosync|cryptdisks|dbus|debug-shell|dpkg-|e2scrub|emergency|fstrim|getty|hwclock|initrd-|keyboard-setup|kmod|logd$|lvm2|modprobe|networking$|NetworkManager|pacemaker|pam_namespace|plymouth|polkit|procps|quotaon|rc$|rc-local|rcS|rescue|sbd|serial-getty|ssh$|sshd$|system-update|systemd-|udev|understudy|user@|user-runtime-dir|x11-common)/;
+  /^(apt-|autovt|chrony|console-getty|container-getty|corosync|cryptdisks|dbus|debug-shell|dnf-|dpkg-|e2scrub|emergency|firewalld$|fstrim|getty|hwclock|initrd-|keyboard-setup|kmod|logd$|lvm2|modprobe|networking$|NetworkManager|pacemaker|pam_namespace|plymouth|polkit|procps|quotaon|rc$|rc-local|rcS|rescue|sbd|serial-getty|ssh$|sshd$|system-update|systemd-|udev|understudy|user@|user-runtime-dir|x11-common)/;
 const noService = /\.(timer|mount|automount|socket|target|path|swap|slice|scope|device)$/;
 
 const unitOf = (type: string) => (type.startsWith("systemd:") ? type.slice("systemd:".length) : null);

@@ -5,7 +5,7 @@ import { operationEntry } from "@/protocol/operation-entry";
 
 /** The first agent protocol with the tasks of this feature. */
 export const CONSOLE_PAIR_SINCE = 6;
-/** The systemd unit of the console's Debian package. */
+/** The systemd unit of the console's package. */
 export const CONSOLE_UNIT = "understudy";
 /** The only directory that this unit can write to, so the cluster's disk is mounted there. */
 export const CONSOLE_MOUNT_POINT = "/var/lib/understudy/console";

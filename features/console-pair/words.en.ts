@@ -4,7 +4,7 @@ export const consolePair = {
   action: "Move Console",
   about: "On a cluster, the console fails over like any other service, with all its data.",
   first: {
-    install: "Install the console's Debian package on every node.",
+    install: "Install the console's package on every node.",
     disk: "Provide a shared disk, or create a replicated disk that is mounted at {directory}.",
     application: "Configure the application “Understudy console”, then open this dialog again.",
   },

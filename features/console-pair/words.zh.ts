@@ -6,7 +6,7 @@ const consolePair: typeof en.consolePair = {
   action: "迁移控制台",
   about: "迁移到群集后，控制台可以像其他服务一样连同全部数据进行故障转移。",
   first: {
-    install: "在每个节点上安装控制台的 Debian 软件包。",
+    install: "在每个节点上安装控制台的软件包。",
     disk: "准备一块共享磁盘，或新建一块挂载到 {directory} 的复制磁盘。",
     application: "新建应用程序“Understudy 控制台”，然后再次打开此对话框。",
   },

@@ -25,7 +25,7 @@ export const commandPhrases = {
     "This restores the console's stored configuration, of which pcs and crm have no copy.",
   "commands.none-replace":
     "pcs and crm cannot replace a node's server: with them, remove the node and add it again.",
-  "commands.none-packages": "pcs and crm install no packages: use `apt-get install` on each server.",
+  "commands.none-packages": "pcs and crm install no packages: use each server's package manager.",
 } as const;
 
 export const commandWords = {

@@ -21,7 +21,7 @@ const commandPhrases: Record<keyof typeof en.commandPhrases, string> = {
   "commands.none-resume": "pcs 和 crm 无法继续中断的创建过程：使用它们时需先销毁群集再重新创建。",
   "commands.none-restore": "此操作恢复控制台保存的配置，而 pcs 和 crm 没有这份配置。",
   "commands.none-replace": "pcs 和 crm 无法更换节点的服务器：使用它们时需先移除节点再重新添加。",
-  "commands.none-packages": "pcs 和 crm 不安装软件包：请在每台服务器上使用 `apt-get install`。",
+  "commands.none-packages": "pcs 和 crm 不安装软件包：请使用各服务器的软件包管理器。",
 };
 
 export const commandWords = {

@@ -1,5 +1,5 @@
 import { readFile } from "node:fs/promises";
-import { runCommand } from "@/agent/run-command";
+import { readVersions } from "@/agent/host/packages";
 import type { Executor } from "@/agent/tasks/task-context";
 import { writeAtomically } from "@/agent/write-atomically";
 import type { TaskResult } from "@/protocol/agent-task";
@@ -11,9 +11,9 @@ const SETTINGS = "/etc/understudy/console.env";
 const OTHER_PLACES = ["DATABASE_URL", "UNDERSTUDY_DATA"];
 
 export const prepareNode: Executor<"console.prepare"> = async ({ version, address }) => {
-  const query = ["--show", "understudy"];
-  const { stdout } = await runCommand("dpkg-query", query, { accept: [0, 1] });
-  if (stdout.split("\t")[1]?.trim() !== version)
+  const installed = (await readVersions(["understudy"])).understudy;
+  // An RPM's version ends with its release.
+  if (installed !== version && installed?.replace(/-\d+$/, "") !== version)
     throw problemError({ code: "console-pair.other-version", params: { version } });
   const before = await readFile(SETTINGS, "utf8");
   const { text, ...ports } = settingsAt(address, before);

@@ -44,7 +44,7 @@ export const targetPhrases = {
   "step.check-target": "Check that {node} can be an iSCSI target",
   "step.make-lun": "Allocate the LUN",
   "target.no-module":
-    "The kernel of this server ({kernel}) has no iSCSI target (LIO). Nothing was changed. Install Debian's standard kernel.",
+    "The kernel of this server ({kernel}) has no iSCSI target (LIO). Nothing was changed. Install the distribution's standard kernel.",
   "target.port-taken":
     "Another iSCSI target uses port 3260 on this server. Nothing was changed. Stop it, or bind it to its own address.",
   "target.lun-exists":

@@ -45,7 +45,7 @@ const targetPhrases: typeof en.targetPhrases = {
   "step.check-target": "检查 {node} 能否作为 iSCSI 目标",
   "step.make-lun": "分配 LUN",
   "target.no-module":
-    "此服务器的内核（{kernel}）不含 iSCSI 目标（LIO）。未做任何更改。请安装 Debian 标准内核。",
+    "此服务器的内核（{kernel}）不含 iSCSI 目标（LIO）。未做任何更改。请安装发行版的标准内核。",
   "target.port-taken":
     "此服务器上的 3260 端口已被其他 iSCSI 目标占用。未做任何更改。请将其停止，或绑定到它自己的地址。",
   "target.lun-exists":

@@ -106,8 +106,10 @@ export const remoteSitePhrases = {
   "site.half-applied":
     "A copy was only partly applied at this site, so it cannot become active with these files. Choose the other site, or take over from the last copy while the other site's disk is offline.",
   "site.copy-gone": "The other site replaced this copy with newer ones while it was being applied. Retry.",
+  "site.no-rrsync":
+    "This server cannot receive copies without {file}. Install `rsync-rrsync`, then retry. On older releases, copy `rrsync` there from rsync's documentation and make it executable.",
   "site.no-ssh":
-    "This server has no SSH server with an Ed25519 host key. Install `openssh-server`, then retry.",
+    "This server has no SSH server with an Ed25519 host key (ECDSA in FIPS mode). Install `openssh-server`, then retry.",
   "site.odd-mount-point":
     "The mount point {mountPoint} may contain only ASCII letters, digits, dots, hyphens and underscores.",
   "site.no-copy": "This site has no complete copy yet. Its files were not changed.",

@@ -100,7 +100,10 @@ const remoteSitePhrases: typeof en.remoteSitePhrases = {
   "site.half-applied":
     "此站点的副本只应用了一部分，不能以这些文件成为活动站点。请选择另一站点，或在另一站点的磁盘脱机时从最新副本接管。",
   "site.copy-gone": "应用此副本期间，另一站点已用更新的副本将其替换。请重试。",
-  "site.no-ssh": "此服务器没有带 Ed25519 主机密钥的 SSH 服务。请安装 `openssh-server` 后重试。",
+  "site.no-rrsync":
+    "此服务器缺少 {file}，无法接收副本。请安装 `rsync-rrsync` 后重试。在较旧的版本上，请将 rsync 文档目录中的 `rrsync` 复制到该位置并设为可执行。",
+  "site.no-ssh":
+    "此服务器没有带 Ed25519 主机密钥（FIPS 模式下为 ECDSA）的 SSH 服务。请安装 `openssh-server` 后重试。",
   "site.odd-mount-point": "挂载点 {mountPoint} 只能包含 ASCII 字母、数字、点、连字符和下划线。",
   "site.no-copy": "此站点尚无完整副本，其文件未被更改。",
   "site.not-linked": "{disk} 未配置异地容灾。未做任何更改。",

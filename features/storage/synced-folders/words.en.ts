@@ -173,7 +173,7 @@ export const folderPhrases = {
   "folder.no-room":
     "The copy needs {needed} MiB on {node}, but only {free} MiB are free. Nothing was changed.",
   "folder.no-ssh":
-    "This server has no SSH server with an Ed25519 host key. Nothing was changed. Install openssh-server.",
+    "This server has no SSH server with an Ed25519 host key (ECDSA in FIPS mode). Nothing was changed. Install openssh-server.",
   "folder.no-connection":
     "{node} cannot be reached over SSH. Its SSH server must run and accept keys for root (PermitRootLogin forced-commands-only is enough). Details: {reason}",
   "folder.no-group":

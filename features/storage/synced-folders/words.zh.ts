@@ -167,7 +167,8 @@ const folderPhrases: typeof en.folderPhrases = {
   "folder.too-many": "{path} 中的文件和文件夹超过 {max} 个。未做任何更改。请选择较小的文件夹。",
   "folder.too-large": "{path} 超过 {mib} MiB，无法监视。未做任何更改。",
   "folder.no-room": "副本在 {node} 上需要 {needed} MiB，但只有 {free} MiB 可用。未做任何更改。",
-  "folder.no-ssh": "此服务器没有带 Ed25519 主机密钥的 SSH 服务。未做任何更改。请安装 `openssh-server`。",
+  "folder.no-ssh":
+    "此服务器没有带 Ed25519 主机密钥（FIPS 模式下为 ECDSA）的 SSH 服务。未做任何更改。请安装 `openssh-server`。",
   "folder.no-connection":
     "无法通过 SSH 连接 {node}。其 SSH 服务必须正在运行并允许 root 使用密钥登录（`PermitRootLogin forced-commands-only` 即可）。详情：{reason}",
   "folder.no-group": "{group} 不是包含资源且同一时间只在一个节点上运行的组。未做任何更改。",

@@ -13,8 +13,10 @@ export const packages: Record<keyof typeof english, string> = {
   "check.packages.no-source": "请在服务器上添加发行版的高可用软件源或其镜像，然后重新分析。",
   "packages.repository-missing":
     "此服务器的软件源均未提供 {packages}，因此未安装任何软件包。请在服务器上启用软件源 {repository}，然后重试。",
+  "packages.not-offered":
+    "此服务器的软件源均未提供 {packages}，因此未安装任何软件包。请添加提供这些软件包的软件仓库后重试。",
   "packages.not-ported":
-    "此功能需要 Debian 或 Ubuntu，而此服务器运行的是 {os}。Understudy 尚不能在该系统上配置 {packages}，因此未安装任何软件包。",
+    "此服务器的代理无法在 {os} 上配置 {packages}，因此未安装任何软件包。请更新代理后重试。",
   "packages.database-unreadable":
     "无法读取此服务器的软件包数据库。详细信息中有具体错误。请修复数据库后重试。",
   "unit.no-options-file":

@@ -1,4 +1,5 @@
 import { lookup } from "node:dns/promises";
+import { existsSync } from "node:fs";
 import { authorize, readOwners } from "@/agent/ssh/authorized-keys";
 import { deleteKeys } from "@/agent/ssh/keys";
 import type { ClusterDisk } from "@/compiler/editing/cluster-disks";
@@ -8,6 +9,11 @@ import { problemError } from "@/protocol/phrase";
 
 const RRSYNC = "/usr/bin/rrsync";
 const ANY_ADDRESS = ["0.0.0.0/0", "::/0"];
+
+/** @throws ProblemError `site.no-rrsync` */
+export function requireRrsync(): void {
+  if (!existsSync(RRSYNC)) throw problemError({ code: "site.no-rrsync", params: { file: RRSYNC } });
+}
 
 /**
  * Lets exactly these nodes write to the link's folder of copies. A node is listed once for each of its addresses. Keys that

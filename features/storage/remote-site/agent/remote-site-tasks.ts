@@ -14,7 +14,7 @@ import {
 } from "@/features/storage/remote-site/agent/apply-copy";
 import { readFilesTerm, writeFilesTerm } from "@/features/storage/remote-site/agent/files-term";
 import { deleteKept, keepFiles } from "@/features/storage/remote-site/agent/kept-files";
-import { acceptFrom, forgetLinks } from "@/features/storage/remote-site/agent/link-keys";
+import { acceptFrom, forgetLinks, requireRrsync } from "@/features/storage/remote-site/agent/link-keys";
 import { copiesFolder } from "@/features/storage/remote-site/agent/received-copies";
 import type { remoteSiteTasks } from "@/features/storage/remote-site/protocol";
 import { SNAPSHOT_FOLDER } from "@/features/storage/snapshots/protocol";
@@ -44,6 +44,7 @@ export const remoteSiteExecutors: { [Type in keyof typeof remoteSiteTasks]: Exec
   async "remote-site.host-key"() {
     const hostKey = await readHostKey();
     if (!hostKey) throw problemError({ code: "site.no-ssh" });
+    requireRrsync();
     return { hostKey };
   },
   async "remote-site.authorize"({ id, resource, keys, hosts, narrows = false }) {

@@ -35,8 +35,8 @@ async function admitServer(
 ): Promise<Afterwards | undefined> {
   const { clusterId, after, node } = event;
   if (Site.allOf(run, parts, clusterId, after).length === 0) return undefined;
-  await run.task(node, "remote-site.host-key", {});
   await installOn(run, [node], [...snapshotPackages]);
+  await run.task(node, "remote-site.host-key", {});
   return () => tellOtherSites(run, parts, event);
 }
 

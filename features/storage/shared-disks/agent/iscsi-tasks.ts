@@ -4,6 +4,7 @@ import { readDisks } from "@/agent/host/disks";
 import { runCommand } from "@/agent/run-command";
 import type { Executor } from "@/agent/tasks/task-context";
 import { writeAtomically } from "@/agent/write-atomically";
+import { readIscsiLayout } from "@/features/storage/shared-disks/agent/layouts";
 import { joinPaths, removeMaps } from "@/features/storage/shared-disks/agent/multipath";
 import { recordsOf, updateRecord } from "@/features/storage/shared-disks/agent/node-record";
 import { readOwnLogins } from "@/features/storage/shared-disks/agent/own-logins";
@@ -17,9 +18,11 @@ const SLOW = { timeoutMs: 150_000 };
 /** Exit codes of iscsiadm. */
 const EXIT = { transport: 4, timeout: 8, refused: 19, noObjects: 21, authentication: 24 };
 export const ORDER_FILE = "/etc/systemd/system/pacemaker.service.d/understudy-iscsi.conf";
-const ORDER = `# Made by Understudy. Disks must be there before Pacemaker starts, and until it has stopped.
+const orderAfter = (
+  loginUnit: string,
+) => `# Made by Understudy. Disks must be there before Pacemaker starts, and until it has stopped.
 [Unit]
-After=open-iscsi.service iscsid.service multipathd.service
+After=${loginUnit} iscsid.service multipathd.service
 `;
 
 const start: Executor<"iscsi.start"> = async () => {
@@ -86,10 +89,11 @@ const logIn: Executor<"iscsi.log-in"> = async ({ target, chap, portals }) => {
 };
 
 async function startAtBoot(): Promise<void> {
+  const { loginUnit } = await readIscsiLayout();
   await mkdir(dirname(ORDER_FILE), { recursive: true });
-  await writeAtomically(ORDER_FILE, ORDER, 0o644);
+  await writeAtomically(ORDER_FILE, orderAfter(loginUnit), 0o644);
   // Also reloads the units.
-  await runCommand("systemctl", ["enable", "iscsid.service", "open-iscsi.service"], SLOW);
+  await runCommand("systemctl", ["enable", "iscsid.service", loginUnit], SLOW);
 }
 
 async function explained(thrown: unknown, portal: string, target: string): Promise<unknown> {

@@ -2,7 +2,7 @@ import { readdir, readFile, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { writeAtomically } from "@/agent/write-atomically";
 
-/** Of Debian 12 and 13. */
+/** It depends on how open-iscsi was built. */
 const FOLDERS = ["/etc/iscsi/nodes", "/var/lib/iscsi/nodes"];
 
 export const recordedTargets = async (): Promise<string[]> => [

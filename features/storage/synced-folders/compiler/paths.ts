@@ -1,42 +1,5 @@
+import { OF_DATABASES, OF_THE_NODE } from "@/features/storage/synced-folders/compiler/layouts";
 import { problemError } from "@/protocol/phrase";
-
-/** Each node needs its own version of these. */
-const OF_THE_NODE = [
-  "/bin",
-  "/boot",
-  "/dev",
-  "/lib",
-  "/lib64",
-  "/proc",
-  "/run",
-  "/sbin",
-  "/sys",
-  "/usr/bin",
-  "/usr/lib",
-  "/usr/sbin",
-  "/root/.ssh",
-  "/etc/corosync",
-  "/etc/lvm",
-  "/etc/iscsi",
-  "/etc/network",
-  "/etc/pacemaker",
-  "/etc/ssh",
-  "/etc/systemd",
-  "/etc/understudy",
-  "/var/lib/corosync",
-  "/var/lib/dpkg",
-  "/var/lib/pacemaker",
-  "/var/lib/systemd",
-  "/var/lib/understudy",
-  "/var/log/journal",
-];
-const OF_DATABASES = [
-  "/var/lib/postgresql",
-  "/var/lib/mysql",
-  "/var/lib/mongodb",
-  "/var/lib/redis",
-  "/var/lib/valkey",
-];
 
 export const overlap = (a: string, b: string): boolean =>
   `${a}/`.startsWith(`${b}/`) || `${b}/`.startsWith(`${a}/`);
