@@ -56,7 +56,7 @@ module.exports = {
     only("protocol", []),
     only("compiler", ["protocol"]),
     only("agent", ["protocol", "compiler"]),
-    only("server", ["protocol", "compiler"]),
+    only("server", ["protocol", "compiler", "agent/package/formats"]),
     only("components", ["protocol"]),
     ...sharedLayers,
     {

@@ -17,6 +17,9 @@ export const paths = {
   processEnds: "/usr/lib/understudy/process-ends",
   /** The agent itself, for systemd to run without it. */
   program: "/usr/lib/understudy/agent.cjs",
+  /** `node`, and in the RPM `python3`. An update installs this folder before the resource agents that need it. */
+  interpreters: "/usr/lib/ocf/lib/understudy/bin",
+  node: "/usr/lib/ocf/lib/understudy/bin/node",
   /** Package and way back of an update under way, and how the last one went; 0700. */
   update: "/var/lib/understudy/update",
   /** Installs it; comes with the agent. */

@@ -1,4 +1,5 @@
 import { type ChildProcessWithoutNullStreams, execFile, spawn } from "node:child_process";
+import { paths } from "@/agent/paths";
 import { withoutSecretsOf } from "@/agent/secrets-in-input";
 import { ProblemError } from "@/protocol/problem";
 
@@ -7,7 +8,7 @@ const STDERR_KEPT = 4000;
 
 /** The whole environment of every command: nothing of the agent's own leaks in, and answers are not localised. */
 export const commandEnvironment = {
-  PATH: "/usr/sbin:/usr/bin:/sbin:/bin",
+  PATH: `${paths.interpreters}:/usr/sbin:/usr/bin:/sbin:/bin`,
   LC_ALL: "C.UTF-8",
   HOME: "/root",
 } as const;

@@ -6,7 +6,7 @@ import { codenameIn, type DebianSuite } from "@/lab/suite";
  * Writes this machine's own package sources, asking for another release where need be, into a folder and answers
  * their paths. Mirrors, components and keys are the machine's; its archive keyring knows both releases' keys.
  */
-export async function writeSourcesOf(suite: DebianSuite, folder: string): Promise<string[]> {
+export async function writeSourcesOf(suite: DebianSuite | "bullseye", folder: string): Promise<string[]> {
   await mkdir(folder, { recursive: true });
   const { codename, files } = await machineSources();
   return Promise.all(

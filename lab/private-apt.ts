@@ -18,7 +18,7 @@ export interface PrivateApt {
  */
 export async function privateApt(
   folder: string,
-  suite: DebianSuite | "unstable",
+  suite: DebianSuite | "bullseye" | "unstable",
   of: "packages" | "sources",
 ): Promise<PrivateApt> {
   const [parts, lists, cache, download] = ["sources", "lists", "cache", "download"].map((name) =>

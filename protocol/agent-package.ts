@@ -7,12 +7,12 @@ export const digestSchema = z.string().regex(/^[0-9a-f]{64}$/);
 export const PACKAGE_BYTES_MAX = 32 * 1024 * 1024;
 
 /**
- * The agent that a console hands out, in one format. Which agent one is, is told by the digest of its
- * program: versions stay the same for long.
+ * The agent that a console hands out, in one format. The digest of its program identifies a build, because
+ * different builds may have the same version.
  */
 export const agentPackageSchema = z.strictObject({
   version: z.string().min(1).max(100),
-  /** Of the program, as an agent tells it of itself. */
+  /** Of the program; agents report the same digest. */
   digest: digestSchema,
   packageDigest: digestSchema,
   packageBytes: z.number().int().min(1).max(PACKAGE_BYTES_MAX),

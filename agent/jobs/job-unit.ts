@@ -19,7 +19,7 @@ export async function startUnit(id: string, type: string): Promise<void> {
       // Below the 30 minutes after which systemd forces a reboot.
       "--property=TimeoutStopSec=25min",
       "--",
-      "/usr/bin/node",
+      paths.node,
       paths.program,
       "job",
       id,

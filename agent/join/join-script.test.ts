@@ -44,17 +44,30 @@ it("fetches the system's own format, also where the other format's tools are ins
   expect(await runScript({})).toContain("no apt, dnf or zypper");
 });
 
+const oldNode = { node: "echo v16.20.2", getconf: "echo glibc 2.28", uname: "echo aarch64" };
+
 it.each([
   ["Ubuntu from 24.04", debian],
   ["dnf module install", { dnf: "" }],
   ["zypper install", { zypper: "" }],
-])("refuses an old Node before it fetches the package, and names the cure: %s", async (cure, tools) => {
-  const said = await runScript({ ...tools, node: "echo v16.20.2" });
-  expect(said).toMatch(
-    /^understudy: the agent needs Node 18 or newer, but .* is v16\.20\.2\. Nothing was changed/,
+])(
+  "names the cure for an old Node if the console has none for this architecture: %s",
+  async (cure, tools) => {
+    const curl = 'case "$*" in */aarch64/node.*) echo 422 ;; *) echo 200 ;; esac';
+    const said = await runScript({ ...tools, ...oldNode, curl });
+    expect(said).toContain("the console did not send Node (HTTP 422). Nothing was changed.");
+    expect(said).toContain(cure);
+    expect(await runScript({ ...tools, ...oldNode, curl, node: "echo v18.0.0" })).not.toContain("Node");
+  },
+);
+
+it.each([
+  ["glibc 2.17", "echo glibc 2.17"],
+  ["another C library", "exit 1"],
+])("refuses the console's Node for a server with %s", async (libc, getconf) => {
+  expect(await runScript({ ...debian, ...oldNode, curl: "echo 200", getconf })).toContain(
+    `needs glibc 2.28 or newer, but this server has ${libc}. Nothing was changed.`,
   );
-  expect(said).toContain(cure);
-  expect(await runScript({ ...tools, node: "echo v18.0.0" })).toContain("could not be fetched");
 });
 
 it("prints why the console has no package for this server", async () => {

@@ -2,6 +2,8 @@ import { chmod, mkdir, readdir, readFile, symlink, writeFile } from "node:fs/pro
 import { basename, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { paths } from "@/agent/paths";
+import { RPM_MARK } from "@/agent/update/package-format";
+import type { PackageFormat } from "@/protocol/agent-package";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 const MODULES = "/usr/lib/ocf/lib/understudy";
@@ -18,21 +20,16 @@ const HELPERS = [
 /** A file or link of a package, by its path on the server. */
 export type Entry = { path: string; content: Buffer; mode: number } | { path: string; target: string };
 
-export const SUMMARY = "agent of the Understudy console for high-availability clusters";
-export const DESCRIPTION = [
-  "Reports this server and its Corosync and Pacemaker to the console, and does what",
-  "the console asks over mutual TLS.",
-];
-
 /** A source file in this folder. */
 export const part = (name: string): string => join(root, "agent/package", name);
 
-export async function fileIn(folder: string, source: string, mode = 0o755): Promise<Entry> {
+async function fileIn(folder: string, source: string, mode = 0o755): Promise<Entry> {
   return { path: join(folder, basename(source)), content: await readFile(source), mode };
 }
 
 /** What the agent's package installs, in either format. */
-export async function listContents(bundle: string, unitFolder: string): Promise<Entry[]> {
+export async function listContents(bundle: string, format: PackageFormat): Promise<Entry[]> {
+  const unitFolder = format === "deb" ? "/lib/systemd/system" : "/usr/lib/systemd/system";
   const features = (await readdir(join(root, "features"), { recursive: true })).sort();
   // `units` run beside the agent. `ocf`: resource agents. `ocf-lib`: their modules and helpers. `sbin`: fence agents.
   const ofFeatures = (folder: "units" | "ocf" | "ocf-lib" | "sbin") =>
@@ -44,8 +41,9 @@ export async function listContents(bundle: string, unitFolder: string): Promise<
   const startedAtBoot = units
     .map((unit) => basename(unit))
     .filter((name) => name === UPDATE_UNIT || name.endsWith(".path"));
-  return Promise.all([
+  const entries = await Promise.all([
     { path: paths.program, content: await readFile(bundle), mode: 0o755 },
+    fileIn(paths.interpreters, part("node")),
     fileIn("/usr/bin", part("understudy-agent")),
     fileIn("/usr/sbin", part("fence_understudy_delay")),
     ...HELPERS.map((name) => fileIn("/usr/lib/understudy", part(name))),
@@ -59,6 +57,21 @@ export async function listContents(bundle: string, unitFolder: string): Promise<
       target: `../${name}`,
     })),
   ]);
+  if (format === "deb") return entries;
+  return [
+    ...entries.map(withChosenPython),
+    await fileIn(paths.interpreters, part("python3")),
+    { path: RPM_MARK, content: Buffer.alloc(0), mode: 0o644 },
+  ];
+}
+
+/** The bundle stays as it is, because its digest identifies the build. It finds Python through its PATH. */
+function withChosenPython(entry: Entry): Entry {
+  if ("target" in entry || entry.path === paths.program) return entry;
+  const text = entry.content
+    .toString()
+    .replace(/\/usr\/bin\/python3(?![\w.])/g, `${paths.interpreters}/python3`);
+  return { ...entry, content: Buffer.from(text) };
 }
 
 export async function writeTree(tree: string, entries: Entry[]): Promise<void> {

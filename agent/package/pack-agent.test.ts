@@ -38,7 +38,7 @@ describe.skipIf(!existsSync("/usr/bin/rpmbuild"))("the agent's RPM", { timeout: 
 
   it("requires every Perl module that its programs use, because EL packages them separately", async () => {
     await pack("");
-    const used = (await listContents(file("cjs"), "/units"))
+    const used = (await listContents(file("cjs"), "rpm"))
       .map((entry) => ("content" in entry ? entry.content.toString() : ""))
       .flatMap((text) => text.match(/(?<=^use )[A-Z][\w:]+/gm) ?? [])
       .map((name) => `perl(${name})`);

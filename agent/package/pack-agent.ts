@@ -1,9 +1,8 @@
 import { createHash } from "node:crypto";
-import { mkdtemp, readFile, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { packDeb } from "@/agent/package/pack-deb";
-import { packRpm } from "@/agent/package/pack-rpm";
+import { MissingPacker } from "@/agent/package/formats/run-packer";
+import { makePackage } from "@/agent/package/make-package";
 import { writeAtomically } from "@/agent/write-atomically";
 import type { AgentBuild } from "@/protocol/agent-package";
 
@@ -12,22 +11,20 @@ const measure = (content: Buffer) => ({ packageDigest: sha256(content), packageB
 
 /** Makes OUT/understudy-agent.deb, the .rpm if rpmbuild is installed, and last the .json that describes them. */
 export async function packAgent(bundle: string, version: string, outDir: string): Promise<{ deb: string }> {
-  const work = await mkdtemp(join(tmpdir(), "understudy-agent-package-"));
   const out = (extension: string) => join(outDir, `understudy-agent.${extension}`);
-  try {
-    const deb = await packDeb(bundle, version, work);
-    const rpm = await packRpm(bundle, version, work);
-    const build: AgentBuild = {
-      version,
-      digest: sha256(await readFile(bundle)),
-      ...measure(deb),
-      ...(rpm && { rpm: measure(rpm) }),
-    };
-    await writeAtomically(out("deb"), deb, 0o644);
-    await (rpm ? writeAtomically(out("rpm"), rpm, 0o644) : rm(out("rpm"), { force: true }));
-    await writeAtomically(out("json"), JSON.stringify(build), 0o644);
-    return { deb: out("deb") };
-  } finally {
-    await rm(work, { recursive: true, force: true });
-  }
+  const deb = await makePackage("deb", bundle, version);
+  const rpm = await makePackage("rpm", bundle, version).catch((thrown: unknown) => {
+    if (thrown instanceof MissingPacker) return null;
+    throw thrown;
+  });
+  const build: AgentBuild = {
+    version,
+    digest: sha256(await readFile(bundle)),
+    ...measure(deb),
+    ...(rpm && { rpm: measure(rpm) }),
+  };
+  await writeAtomically(out("deb"), deb, 0o644);
+  await (rpm ? writeAtomically(out("rpm"), rpm, 0o644) : rm(out("rpm"), { force: true }));
+  await writeAtomically(out("json"), JSON.stringify(build), 0o644);
+  return { deb: out("deb") };
 }

@@ -4,7 +4,7 @@ import { expect, test } from "@/e2e/stand";
 
 test.use({ standName: "ubuntu", labOptions: { suite: "ubuntu", servers: 2, clusterPackages: ["alpha"] } });
 
-test("stand-ins with Ubuntu's packages and ufw become a cluster and fail over", async ({
+test("stand-ins with Ubuntu's packages, ufw and Node 12 become a cluster and fail over", async ({
   signedIn: page,
   stand,
 }) => {
@@ -16,4 +16,5 @@ test("stand-ins with Ubuntu's packages and ufw become a cluster and fail over", 
   await steps.createCluster();
   await steps.createWebApplication();
   await steps.crashOwner();
+  for (const host of stand.lab.hosts) expect(await host.run(["node", "--version"])).toMatch(/^v12\./);
 });

@@ -69,8 +69,8 @@ describe.each(standIns)("the stand-in %s", (suite) => {
     }
   });
 
-  it("has Node 18 and working agents where the cluster's packages are installed", async () => {
-    expect(await run(node, "node --version")).toMatch(/^v18\./);
+  it("has Node and working agents where the cluster's packages are installed", async () => {
+    expect(await run(node, "node --version")).toMatch(suite === "ubuntu" ? /^v12\./ : /^v18\./);
     for (const agent of ["ocf:heartbeat:nginx", "stonith:fence_ipmilan", "stonith:fence_lab"])
       expect(await run(node, `crm_resource --show-metadata ${agent}`)).toContain("<parameter ");
     expect(await has(bare, "/usr/sbin/pacemakerd")).toBe(false);

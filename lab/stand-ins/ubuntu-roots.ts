@@ -2,6 +2,7 @@ import { link, mkdir, readdir, readFile, rename, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { cachePartsIn, type DebianCache } from "@/lab/debian-root";
 import { indexPackages, offeredPackages } from "@/lab/offered-packages";
+import { privateApt } from "@/lab/private-apt";
 import {
   buildStep,
   copyTree,
@@ -40,19 +41,30 @@ const splits = [
 ];
 /** These depend on resource-agents. */
 const dependents = ["pacemaker-cli-utils", "pacemaker-resource-agents"];
+/** Debian 11 has the same Node 12 as Ubuntu 22.04. */
+const oldNode = ["nodejs", "libnode72", "libicu67", "libssl1.1"];
+const isOfNode = /^(lib)?node/;
 
 /** The two roots and the repository of the stand-in for Ubuntu. */
 export async function ubuntuRoots(debian: DebianCache, say: Say): Promise<DebianCache> {
-  const recipe = [debian, offeredPackages(STAND_IN_BASIS), osRelease, splits, dependents, 1];
+  const recipe = [debian, offeredPackages(STAND_IN_BASIS), osRelease, splits, dependents, oldNode, 1];
   const made = await stage("ubuntu", recipe, say, async (folder, scratch) => {
     const cache = cachePartsIn(folder);
+    const debian11 = await privateApt(join(scratch, "debian-11"), "bullseye", "packages");
+    await debian11.run(["--option=Dir::State::status=/dev/null", "download", ...oldNode]);
     for (const root of ["base", "cluster"] as const) {
       await copyTree(debian[root], cache[root]);
       await installIn(cache[root], ["ufw"], scratch);
       await runIn(cache[root], ["sed", "--in-place", "s/^ENABLED=.*/ENABLED=yes/", "/etc/ufw/ufw.conf"]);
+      await replaceNode(cache[root], debian11.download);
       await writeOsRelease(cache[root], osRelease);
     }
     await linkPackages(debian.packages, cache.packages);
+    await removeIn(
+      cache.packages,
+      (await readdir(cache.packages)).filter((file) => isOfNode.test(file)),
+    );
+    await linkPackages(debian11.download, cache.packages);
     const changed = join(cache.cluster, "changed");
     await mkdir(changed);
     for (const tree of await changedTrees(cache.packages, scratch))
@@ -67,6 +79,17 @@ export async function ubuntuRoots(debian: DebianCache, say: Say): Promise<Debian
     await rm(changed, { recursive: true });
   });
   return cachePartsIn(made);
+}
+
+async function replaceNode(root: string, packages: string): Promise<void> {
+  const installed = await runIn(root, ["dpkg-query", "--show", `--showformat=\${Package}\n`]);
+  await purgeIn(
+    root,
+    installed.split("\n").filter((name) => isOfNode.test(name)),
+  );
+  await linkPackages(packages, join(root, "node"));
+  await runIn(root, ["dpkg", "--install", "--force-unsafe-io", "--recursive", "/node"]);
+  await removeIn(root, ["node"]);
 }
 
 async function linkPackages(from: string, to: string): Promise<void> {

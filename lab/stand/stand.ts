@@ -5,6 +5,7 @@ import type { Lab } from "@/lab/lab";
 import { type LabOptions, openLab } from "@/lab/open-lab";
 import type { ConsoleClient } from "@/lab/stand/console-client";
 import { ConsoleProcess } from "@/lab/stand/console-process";
+import { handOutNode } from "@/lab/stand/hand-out-node";
 import type { LabIdentityProvider } from "@/lab/stand/identity-provider";
 import { joinServers } from "@/lab/stand/join-servers";
 import {
@@ -15,6 +16,7 @@ import {
   webGroup,
   writeStartPages,
 } from "@/lab/stand/web-cluster";
+import { defaultHostSuite } from "@/lab/suite";
 
 /** What browser tests and benchmarks stand on: a lab of real hosts and the built console, signed in. */
 export interface Stand {
@@ -51,7 +53,8 @@ export async function openStand(options: StandOptions): Promise<Stand> {
   try {
     // Of its own, so that a test can have it hand out another one.
     const agentFolder = join(dataDir, "agent");
-    await cp("dist/agent", agentFolder, { recursive: true });
+    await cp("dist/agent", agentFolder, { recursive: true, filter: (path) => path !== "dist/agent/node" });
+    if ((options.suite ?? (await defaultHostSuite())) === "ubuntu") await handOutNode(agentFolder);
     const settings = {
       ...(provider && (await provider.settingsIn(dataDir))),
       UNDERSTUDY_AGENT_FOLDER: agentFolder,

@@ -156,6 +156,8 @@ export const problems = {
     "This console has no agent package. If `UNDERSTUDY_AGENT_FOLDER` is set, check that folder. Otherwise reinstall the console.",
   "agent.lost":
     "The connection to the server's agent was lost during this action, so its result is unknown. Check the state of the cluster before you try again.",
+  "agent.node-not-built":
+    "This console has no Node for {architecture} servers. For its own architecture, install the package understudy-node-downloads on the console, or run `npm run package:node` in its checkout and restart it.",
   "agent.format-not-built":
     "This console was built without the agent's {format} package. Install the packaging tool (`rpmbuild` for RPM) where the console is built, then build and start the console again.",
   "agent.no-rollback":

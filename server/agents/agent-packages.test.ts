@@ -1,5 +1,5 @@
 import { randomUUID } from "node:crypto";
-import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { request } from "node:https";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -54,6 +54,16 @@ describe("the agent that a console hands out", () => {
     expect(await fetched()).toEqual({ status: 200, body: "a package" });
     await eventually("told", async () => (await state()).agent?.digest === NEW, 10);
     expect((await state()).agent).toEqual({ version: "7", digest: NEW });
+  });
+
+  it("comes with Node only for the architectures and formats that were built", async () => {
+    expect((await fetched("/x86_64/node.deb")).body).toContain("no Node for x86_64");
+    await mkdir(join(folder, "node"));
+    await writeFile(join(folder, "node/x86_64.deb"), "a Node");
+    expect(await fetched("/x86_64/node.deb")).toEqual({ status: 200, body: "a Node" });
+    expect((await fetched("/x86_64/node.rpm")).body).toContain("agent.node-not-built");
+    expect((await fetched("/aarch64/node.deb")).body).toContain("no Node for aarch64");
+    expect((await fetched("/..%2Funderstudy-agent/node.deb")).status).toBe(404);
   });
 
   it("is the RPM for an agent that came from one, and a missing RPM is named", async () => {

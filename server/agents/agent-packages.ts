@@ -1,5 +1,6 @@
-import { readFile } from "node:fs/promises";
+import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
+import { ifMissing } from "@/common/if-missing";
 import { type AgentPackage, agentBuildSchema, type PackageFormat } from "@/protocol/agent-package";
 import { problemError } from "@/protocol/phrase";
 import type { LiveState } from "@/server/live/live-state";
@@ -27,6 +28,15 @@ export class AgentPackages {
       await this.describe(format); // throws the more exact problem
       throw notBuilt();
     });
+  }
+
+  /** Node for servers without a recent one. `architecture`: of `uname -m`. @throws ProblemError `agent.node-not-built` */
+  async nodeFile(architecture: string, format: PackageFormat): Promise<string> {
+    const folder = join(this.folder, "node");
+    const built = await readdir(folder).catch(ifMissing([]));
+    const file = built.find((name) => name === `${architecture}.${format}`);
+    if (!file) throw problemError({ code: "agent.node-not-built", params: { architecture } });
+    return join(folder, file);
   }
 
   /** Keeps `agent` of the live state. Answers how to end. */

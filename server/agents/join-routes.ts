@@ -1,5 +1,7 @@
+import { createReadStream } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
+import { Readable } from "node:stream";
 import { getConnInfo } from "@hono/node-server/conninfo";
 import { Hono } from "hono";
 import { packageFormats } from "@/protocol/agent-package";
@@ -19,7 +21,7 @@ export function createJoinRoutes(
     authority: CertificateAuthority;
     /** Directory that holds agent/join.sh. */
     root: string;
-    package: Pick<AgentPackages, "content">;
+    package: Pick<AgentPackages, "content" | "nodeFile">;
   },
   log: Log,
 ): Hono {
@@ -45,11 +47,19 @@ export function createJoinRoutes(
     const pinned = `sha256//${authority.serverKeyPin}`;
     return context.text(script.replaceAll("@CONSOLE@", console).replaceAll("@PINNED_KEY@", pinned));
   });
-  for (const format of packageFormats)
+  for (const format of packageFormats) {
     app.get(`/agent.${format}`, async (context) => {
       const content = await parts.package.content(format);
       return context.body(new Uint8Array(content), 200, { "content-type": mediaTypes[format] });
     });
+    app.get(`/:architecture{[a-z0-9_]+}/node.${format}`, async (context) => {
+      const file = await parts.package.nodeFile(context.req.param("architecture"), format);
+      // Nothing would read or close the stream of a HEAD request.
+      if (context.req.method === "HEAD") return context.body(null);
+      const stream = Readable.toWeb(createReadStream(file), { strategy: { highWaterMark: 1 } });
+      return context.body(stream as ReadableStream, 200, { "content-type": mediaTypes[format] });
+    });
+  }
   app.post("/join", async (context) => {
     const request = joinRequestSchema.parse(await context.req.json().catch(() => null));
     const address = getConnInfo(context).remote.address ?? "unknown";

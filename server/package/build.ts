@@ -18,12 +18,12 @@ import { promisify } from "node:util";
 import { build } from "esbuild";
 import { copyPackagedFiles } from "@/server/build/packaged-files";
 import { POSTGRES_MAJOR } from "@/server/database/postgres-programs";
+import { INSTALLED_AS, NODE_DOWNLOADS } from "@/server/package/places";
 import { installRuntime } from "@/server/package/runtime";
 import { copyTracedPackages } from "@/server/package/traced-packages";
 import { programFolder } from "@/server/program-folder";
 
 const run = promisify(execFile);
-const INSTALLED_AS = "/usr/lib/understudy/console";
 
 /**
  * `npm run package`: Debian's package of the console, for this machine's architecture, from the built files. It contains its own
@@ -40,6 +40,7 @@ async function buildPackage(): Promise<string> {
     const tree = join(work, "tree");
     const console = join(tree, INSTALLED_AS);
     await copyPackagedFiles(programFolder, console);
+    await rm(join(console, "dist", NODE_DOWNLOADS), { recursive: true, force: true });
     await copyTracedPackages(programFolder, console);
     await installRuntime(join(console, "runtime"), `${INSTALLED_AS}/runtime`, work);
     // Where the console looks for Postgres (server/database/postgres-programs.ts).

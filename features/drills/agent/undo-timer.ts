@@ -21,7 +21,7 @@ export async function armUndo(seconds: number): Promise<void> {
     "--property=RestartSec=1",
     "--property=StartLimitIntervalSec=0",
     "--",
-    "/usr/bin/node",
+    paths.node,
     paths.program,
     "undo-fault",
   ]);
