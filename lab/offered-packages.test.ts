@@ -2,11 +2,11 @@ import { expect, it } from "vitest";
 import { templateIds, templateOf } from "@/features/application-templates/templates/all";
 import { AGENT_PACKAGE } from "@/features/application-templates/templates/template";
 import { offeredPackages } from "@/lab/offered-packages";
-import { type DebianSuite, suites } from "@/lab/suite";
+import { suites } from "@/lab/suite";
 import { featurePackages } from "@/protocol/host-report";
 
 const notInDebian = [AGENT_PACKAGE, "understudy", "mysql-server"];
-const notIn: Record<DebianSuite, string[]> = {
+const notIn = {
   bookworm: [...notInDebian, "valkey-server"],
   trixie: notInDebian,
 };

@@ -50,7 +50,7 @@ const askedForByWizards = [
   "wget",
 ];
 const otherClusterTools = ["crmsh", "pcs"];
-const onlyIn: Record<DebianSuite, string[]> = { bookworm: [], trixie: ["valkey-server"] };
+const onlyIn: Record<DebianSuite, string[]> = { bullseye: [], bookworm: [], trixie: ["valkey-server"] };
 
 /** What hosts can install besides the cluster's own packages. Not part of the roots' recipe, so adding one keeps the roots. */
 export const offeredPackages = (suite: DebianSuite): string[] => [

@@ -16,7 +16,7 @@ import { isAlive, processIdentity } from "@/lab/process-identity";
 import { makeSharedDisks } from "@/lab/shared-disks";
 import { standInCache } from "@/lab/stand-ins/stand-in-cache";
 import { startSwitchProcess } from "@/lab/start-power-switch";
-import { defaultHostSuite, isStandIn, releaseOf, type Suite } from "@/lab/suite";
+import { defaultHostSuite, isStandIn, type Suite } from "@/lab/suite";
 import { takeDown } from "@/lab/take-down";
 import { makeChannelKeys } from "@/lab/uml/channel";
 import { umlCache } from "@/lab/uml/uml-cache";
@@ -58,12 +58,12 @@ export async function openLab(options: LabOptions = {}): Promise<Lab> {
     throw new Error("hosts with a kernel of their own all have the cluster's packages");
   await clearRemains(name, say);
   const suite = options.suite ?? (await defaultHostSuite());
-  if (options.kernel === "uml" && isStandIn(suite))
-    throw new Error(`hosts with a kernel of their own run Debian, not the stand-in ${suite}`);
+  if (options.kernel === "uml" && isStandIn(suite) && suite !== "el")
+    throw new Error(`hosts with a kernel of their own run Debian or the stand-in el, not ${suite}`);
   const cache = isStandIn(suite)
-    ? await standInCache(suite, say)
+    ? await standInCache(suite, say, options.kernel === "uml")
     : await debianCache(suite, say, options.cachePart);
-  const uml = options.kernel === "uml" ? await umlCache(releaseOf(suite), cache, say) : undefined;
+  const uml = options.kernel === "uml" ? await umlCache(suite, cache, say) : undefined;
   const index = await claimIndex(name);
   options.onGateway?.(gatewayOf(index));
   try {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { sourcesOfSuite, sourcesOfUnstable } from "@/lab/package-sources";
+import { sourcesOfSuite, sourcesWithoutUpdates } from "@/lab/package-sources";
 
 describe("the machine's package sources for another release", () => {
   it("asks for the other release's suites, in the newer format, from the same mirror with the same key", () => {
@@ -49,14 +49,14 @@ Types: deb
 URIs: http://mirror.example/debian-security
 Suites: bookworm-security
 `;
-    expect(sourcesOfUnstable(newer, "bookworm")).toBe(
+    expect(sourcesWithoutUpdates(newer, "bookworm", "sid")).toBe(
       "Types: deb\nURIs: http://mirror.example/bookworm\nSuites: sid\nComponents: main\n",
     );
     const older = `deb [signed-by=/keys/bookworm.gpg] http://bookworm.example/bookworm bookworm main
 deb http://mirror.example bookworm-updates main
 deb-src http://mirror.example bookworm main
 `;
-    expect(sourcesOfUnstable(older, "bookworm")).toBe(
+    expect(sourcesWithoutUpdates(older, "bookworm", "sid")).toBe(
       "deb [signed-by=/keys/bookworm.gpg] http://bookworm.example/bookworm sid main\n",
     );
   });

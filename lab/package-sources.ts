@@ -6,41 +6,31 @@ import { codenameIn, type DebianSuite } from "@/lab/suite";
  * Writes this machine's own package sources, asking for another release where need be, into a folder and answers
  * their paths. Mirrors, components and keys are the machine's; its archive keyring knows both releases' keys.
  */
-export async function writeSourcesOf(suite: DebianSuite | "bullseye", folder: string): Promise<string[]> {
+export async function writeSourcesOf(suite: DebianSuite | "unstable", folder: string): Promise<string[]> {
   await mkdir(folder, { recursive: true });
   const { codename, files } = await machineSources();
+  // Unstable has no updates. Those of Debian 11 are leaving the mirrors.
+  const rewrite = suite === "unstable" || suite === "bullseye" ? sourcesWithoutUpdates : sourcesOfSuite;
+  const to = suite === "unstable" ? "sid" : suite;
   return Promise.all(
     files.map(async (file) => {
       const written = join(folder, basename(file));
-      await writeFile(written, sourcesOfSuite(await readFile(file, "utf8"), codename, suite));
+      await writeFile(written, rewrite(await readFile(file, "utf8"), codename, to));
       return written;
     }),
   );
 }
 
-/** The same for Debian's unstable branch, which has no update or security suites: only the release's own entry is kept. */
-export async function writeUnstableSources(folder: string): Promise<string[]> {
-  await mkdir(folder, { recursive: true });
-  const { codename, files } = await machineSources();
-  return Promise.all(
-    files.map(async (file) => {
-      const written = join(folder, basename(file));
-      await writeFile(written, sourcesOfUnstable(await readFile(file, "utf8"), codename));
-      return written;
-    }),
-  );
-}
-
-/** The entries of a text of apt's sources (either format) that name a release itself, asking for unstable instead. */
-export function sourcesOfUnstable(text: string, from: string): string {
+/** The entries of a text of apt's sources (either format) that name a release itself, asking for another instead. */
+export function sourcesWithoutUpdates(text: string, from: string, to: string): string {
   const stanzas = text
     .split(/\n\s*\n/)
     .filter((stanza) => new RegExp(`^Suites:(.*\\s)?${from}(\\s|$)`, "im").test(stanza))
-    .map((stanza) => `${stanza.replace(/^Suites:.*$/im, "Suites: sid").trim()}\n`);
+    .map((stanza) => `${stanza.replace(/^Suites:.*$/im, `Suites: ${to}`).trim()}\n`);
   const lines = text
     .split("\n")
     .filter((line) => new RegExp(`^deb\\s+(\\[[^\\]]*\\]\\s+)?\\S+\\s+${from}\\s`).test(line))
-    .map((line) => `${sourcesOfSuite(line, from, "sid")}\n`);
+    .map((line) => `${sourcesOfSuite(line, from, to)}\n`);
   return [...stanzas, ...lines].join("\n");
 }
 

@@ -2,7 +2,8 @@ import { readFile } from "node:fs/promises";
 
 /** The Debian releases that the lab's hosts can run: 12 with Pacemaker 2.1, 13 with Pacemaker 3. */
 export const suites = ["bookworm", "trixie"] as const;
-export type DebianSuite = (typeof suites)[number];
+/** Debian 11, with Pacemaker 2.0, is only for tests of older engines. */
+export type DebianSuite = (typeof suites)[number] | "bullseye";
 
 /** Hosts that behave like another distribution's, made from Debian's packages (lab/stand-ins/). */
 export const standIns = ["el", "suse", "ubuntu"] as const;

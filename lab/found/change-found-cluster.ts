@@ -50,7 +50,7 @@ export async function adoptAndChange(stand: Stand, kind: ClusterKind): Promise<v
 
 const confirmed = (node: string) => ({ node, confirmName: node, reason: "the server is retired" });
 
-async function movePauseAndDrain({ cluster, names }: Scene): Promise<void> {
+export async function movePauseAndDrain({ cluster, names }: Pick<Scene, "cluster" | "names">): Promise<void> {
   const { groups } = await cluster.state();
   const otherThan = (name: string | null | undefined) => names[names[0] === name ? 1 : 0];
   const to = otherThan(groups["web.shop"]?.owner);

@@ -69,8 +69,8 @@ export async function engineFacts(host: LabHost): Promise<ClusterFacts> {
       ),
     ),
     web: running("web.app", /^Started$/),
-    database: running("db", /promoted$/i),
-    promoted: running("db", /^Promoted$/),
+    database: running("db", /(promoted|master|slave)$/i),
+    promoted: running("db", /^(Promoted|Master)$/),
     tokenMs: Number(token.split("=")[1]),
     links: links.match(/ring\d_addr/g)?.length ?? 0,
   };

@@ -22,3 +22,12 @@ export interface Repack {
   /** An update restarts this unit if it runs. */
   restarts?: string;
 }
+
+/** Gives a name to something that the root has. */
+export const named = (name: string, debian = name, ...provides: string[]): Repack => ({
+  name,
+  debian: [debian],
+  files: "none",
+  provides,
+});
+export const same = (name: string): Repack => ({ name, debian: [name] });

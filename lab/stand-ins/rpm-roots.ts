@@ -5,23 +5,14 @@ import { pacemakerOfEl } from "@/lab/stand-ins/pacemaker-build";
 import type { Repack } from "@/lab/stand-ins/repack";
 import { rpmbuild, writeRpmSource } from "@/lab/stand-ins/repack-rpm";
 import { copyTree, purgeIn, removeIn, runIn, writeIn, writeOsRelease } from "@/lab/stand-ins/root";
+import { storageToolsRoot, withStorage } from "@/lab/stand-ins/rpm-storage";
 import { type RpmSystem, repositoryFile, rpmSystems } from "@/lab/stand-ins/rpm-systems";
 import { rpmToolsRoot, services } from "@/lab/stand-ins/rpm-tools";
 import { type Say, stage } from "@/lab/stand-ins/stage";
 
 const PACKAGES = "/opt/packages";
-/** Debian packages that leave the root although no RPM is made from them. */
-const dropped = [
-  ...[
-    "cluster-glue",
-    "nginx-light",
-    "libnginx-mod-http-echo",
-    "pacemaker-common",
-    "pacemaker-resource-agents",
-  ],
-  ...["libcib27", "libcrmcluster29", "libcrmcommon34", "libcrmservice28", "liblrmd28", "libpacemaker1"],
-  ...["libpe-rules26", "libpe-status28", "libstonithd26"],
-];
+/** Both systems lack these. */
+const dropped = ["nginx-light", "libnginx-mod-http-echo"];
 const leftByServices = [
   ...["/etc/apache2", "/etc/chrony", "/etc/mysql", "/etc/postgresql", "/etc/postgresql-common"],
   ...["/var/lib/mysql", "/var/lib/postgresql", "/var/log/postgresql", "/run/mysqld", "/run/postgresql"],
@@ -34,36 +25,35 @@ export async function rpmRoots(
   name: keyof typeof rpmSystems,
   debian: DebianCache,
   say: Say,
+  hasOwnKernel: boolean,
 ): Promise<DebianCache> {
-  const system = rpmSystems[name];
-  const tools = await rpmToolsRoot(debian, say);
-  const pacemaker = await pacemakerOfEl(debian, say);
-  const made = await stage(
-    name,
-    [tools, pacemaker, system, dropped, leftByServices, 1],
-    say,
-    async (folder) => {
-      const { base, cluster, packages } = cachePartsIn(folder);
-      await copyTree(tools, base);
-      const repacks = [...system.system, ...system.base, ...system.cluster];
-      for (const repack of repacks) await writeRpmSource(base, repack, system.tag, pacemaker);
-      await buildRepository(base, "base", [...system.system, ...system.base]);
-      await buildRepository(base, "cluster", system.cluster);
-      const replaced = repacks.flatMap((repack) => (repack.files === "none" ? [] : repack.debian));
-      await purgeIn(base, [...new Set([...replaced, ...services]), ...dropped, ...system.lacks]);
-      await removeIn(base, leftByServices);
-      await leaveDebian(base, system);
-      await install(base, system, namesOf(system.system));
-      await defineRepository(base, system, "base", true);
-      await defineRepository(base, system, "cluster", false);
+  const system = hasOwnKernel ? withStorage(rpmSystems[name]) : rpmSystems[name];
+  const rpmTools = await rpmToolsRoot(debian, say);
+  const tools = hasOwnKernel ? await storageToolsRoot(rpmTools, say) : rpmTools;
+  // Compiling takes minutes, and `npm test` uses the other stand-in.
+  const pacemaker = name === "el" ? await pacemakerOfEl(debian, say) : "";
+  const recipe = [tools, pacemaker, system, dropped, leftByServices, 1];
+  const made = await stage(hasOwnKernel ? `${name}-uml` : name, recipe, say, async (folder) => {
+    const { base, cluster, packages } = cachePartsIn(folder);
+    await copyTree(tools, base);
+    const repacks = [...system.system, ...system.base, ...system.cluster];
+    for (const repack of repacks) await writeRpmSource(base, repack, system.tag, pacemaker);
+    await buildRepository(base, "base", [...system.system, ...system.base]);
+    await buildRepository(base, "cluster", system.cluster);
+    const replaced = repacks.flatMap((repack) => (repack.files === "none" ? [] : repack.debian));
+    await purgeIn(base, [...new Set([...replaced, ...services]), ...dropped, ...system.lacks]);
+    await removeIn(base, leftByServices);
+    await leaveDebian(base, system);
+    await install(base, system, namesOf(system.system));
+    await defineRepository(base, system, "base", true);
+    await defineRepository(base, system, "cluster", false);
 
-      await copyTree(base, cluster);
-      await install(cluster, system, system.onNodes);
-      await defineRepository(cluster, system, "cluster", true);
-      await removeIn(cluster, [PACKAGES]);
-      await rename(join(base, PACKAGES), packages);
-    },
-  );
+    await copyTree(base, cluster);
+    await install(cluster, system, system.onNodes);
+    await defineRepository(cluster, system, "cluster", true);
+    await removeIn(cluster, [PACKAGES]);
+    await rename(join(base, PACKAGES), packages);
+  });
   return cachePartsIn(made);
 }
 

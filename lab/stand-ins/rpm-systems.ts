@@ -1,4 +1,4 @@
-import type { Repack } from "@/lab/stand-ins/repack";
+import { named, type Repack, same } from "@/lab/stand-ins/repack";
 import { applicationsOfEl } from "@/lab/stand-ins/rpm-applications";
 import { databasesOfEl } from "@/lab/stand-ins/rpm-databases";
 import { systemServices } from "@/lab/stand-ins/rpm-services";
@@ -9,7 +9,7 @@ export interface RpmSystem {
   tag: string;
   repositoryFolder: string;
   repositoryIds: { base: string; cluster: string };
-  /** Debian's packages of the other system's package manager. */
+  /** Debian packages that leave the root although no RPM is made from them. */
   lacks: string[];
   /** Installed on every host. */
   system: Repack[];
@@ -18,15 +18,6 @@ export interface RpmSystem {
   /** Installed on hosts with the cluster's packages. */
   onNodes: string[];
 }
-
-/** Gives a name to something that the root has. */
-const named = (name: string, debian = name, ...provides: string[]): Repack => ({
-  name,
-  debian: [debian],
-  files: "none",
-  provides,
-});
-const same = (name: string): Repack => ({ name, debian: [name] });
 
 const system = [
   named("bash", "bash", "/bin/sh", "/usr/bin/sh", "/bin/bash", "/usr/bin/bash"),
@@ -50,26 +41,22 @@ const base: Repack[] = [
 const node: Repack = { ...same("nodejs"), only: "^usr/bin/node$", provides: ["nodejs(engine) = %{version}"] };
 
 const DAEMONS = "^usr/libexec/|^usr/sbin/(pacemaker|fence_)|/pacemaker\\.service$|^etc/sysconfig/pacemaker$";
+const pacemaker: Repack = {
+  ...same("pacemaker"),
+  requires: ["corosync", "pacemaker-cli", "resource-agents"],
+  restarts: "pacemaker.service",
+};
+const pacemakerTools: Repack = {
+  name: "pacemaker-cli",
+  debian: ["pacemaker-cli-utils"],
+  account: { user: "hacluster", group: "haclient" },
+};
 const cluster: Repack[] = [
   { ...same("corosync"), without: "^etc/corosync/corosync\\.conf$" },
   { ...same("corosync-qdevice"), requires: ["corosync"] },
   {
     ...same("corosync-qnetd"),
     account: { user: "coroqnetd", group: "coroqnetd", folder: "/etc/corosync/qnetd" },
-  },
-  {
-    ...same("pacemaker"),
-    files: "pacemaker-build",
-    only: DAEMONS,
-    requires: ["corosync", "pacemaker-cli", "resource-agents"],
-    restarts: "pacemaker.service",
-  },
-  {
-    name: "pacemaker-cli",
-    debian: ["pacemaker-cli-utils"],
-    files: "pacemaker-build",
-    without: DAEMONS,
-    account: { user: "hacluster", group: "haclient" },
   },
   { name: "fence-agents-common", debian: ["fence-agents"], without: "^usr/sbin/" },
   named("libknet1-plugins-all", "libknet1"),
@@ -115,7 +102,11 @@ const el: RpmSystem = {
   tag: "el9",
   repositoryFolder: "/etc/yum.repos.d",
   repositoryIds: { base: "baseos", cluster: "highavailability" },
-  lacks: ["zypper"],
+  lacks: [
+    ...["zypper", "cluster-glue", "pacemaker-common", "pacemaker-resource-agents"],
+    ...["libcib27", "libcrmcluster29", "libcrmcommon34", "libcrmservice28", "liblrmd28", "libpacemaker1"],
+    ...["libpe-rules26", "libpe-status28", "libstonithd26"],
+  ],
   system: [
     ...system,
     named("stand-in-release", "base-files", "system-release", "system-release(releasever) = 9"),
@@ -137,6 +128,8 @@ const el: RpmSystem = {
   ],
   cluster: [
     ...cluster,
+    { ...pacemaker, files: "pacemaker-build", only: DAEMONS },
+    { ...pacemakerTools, files: "pacemaker-build", without: DAEMONS },
     {
       ...same("resource-agents"),
       without: "/heartbeat/(anything|mariadb|LVM|Raid1|iscsi|dovecot|docker-compose|Stateful)$",
@@ -173,6 +166,8 @@ const suse: RpmSystem = {
   ],
   cluster: [
     ...cluster,
+    pacemaker,
+    pacemakerTools,
     same("resource-agents"),
     allFenceAgentsBut("aliyun|pve|raritan|raritan_px3|virsh|vmware_soap|xenapi"),
   ],

@@ -123,16 +123,19 @@ describe.each(standIns)("the stand-in %s", (suite) => {
     }
   });
 
-  it("runs a Pacemaker with EL's paths and options", async () => {
-    await bare.writeFile("/etc/corosync/corosync.conf", COROSYNC_CONF);
-    await run(bare, "systemctl start pacemaker");
-    await until("bravo is online", 90, async () =>
-      (await run(bare, "crm_mon -1")).includes("Online: [ bravo ]"),
-    );
-    expect(await run(bare, "ps -o args -u hacluster")).toContain("/usr/libexec/pacemaker/pacemaker-controld");
-    expect(await run(bare, "pacemakerd --features")).toContain("compat-2.0");
-    expect(await run(bare, "cibadmin --empty")).toContain('name="resource-stickiness" value="1"');
-  });
+  if (suite === "el")
+    it("runs a Pacemaker with EL's paths and options", async () => {
+      await bare.writeFile("/etc/corosync/corosync.conf", COROSYNC_CONF);
+      await run(bare, "systemctl start pacemaker");
+      await until("bravo is online", 90, async () =>
+        (await run(bare, "crm_mon -1")).includes("Online: [ bravo ]"),
+      );
+      expect(await run(bare, "ps -o args -u hacluster")).toContain(
+        "/usr/libexec/pacemaker/pacemaker-controld",
+      );
+      expect(await run(bare, "pacemakerd --features")).toContain("compat-2.0");
+      expect(await run(bare, "cibadmin --empty")).toContain('name="resource-stickiness" value="1"');
+    });
 
   it("tells an update with a security advisory from another", async () => {
     await offerRpmUpdates(node, { security: ["nginx"], other: ["corosync"] });

@@ -3,10 +3,10 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { privateApt } from "@/lab/private-apt";
 import { command } from "@/lab/run-command";
-import type { DebianSuite } from "@/lab/suite";
+import { type DebianSuite, isStandIn, type Suite } from "@/lab/suite";
 
 /** Additional packages of hosts with their own kernel: modules, devices, ssh, and services that need such a kernel. */
-const packages = [
+export const kernelHostPackages = [
   "kmod",
   "udev",
   "e2fsprogs",
@@ -26,7 +26,7 @@ const packages = [
   "rsync",
 ];
 /** Debian starts these on installation; a lab's way in has a unit of its own. */
-const sleepingServices = ["ssh", "sbd", "chrony", "drbd", "tgt", "open-iscsi", "iscsid", "multipathd"];
+export const sleepingServices = ["ssh", "sbd", "chrony", "drbd", "tgt", "open-iscsi", "iscsid", "multipathd"];
 const DISK_GIB = 8; // sparse
 
 const fileHere = (name: string) => fileURLToPath(new URL(name, import.meta.url));
@@ -35,7 +35,7 @@ const channelUnit = fileHere("lab-channel.service");
 
 /** All that a root disk depends on besides the Debian root it is made from. */
 export const rootDiskRecipe = async () => [
-  packages,
+  kernelHostPackages,
   sleepingServices,
   DISK_GIB,
   await readFile(guestInit, "utf8"),
@@ -46,12 +46,13 @@ export const rootDiskRecipe = async () => [
 export async function makeRootDisk(
   folder: string,
   modules: string,
-  suite: DebianSuite,
+  suite: Suite,
   debian: string,
 ): Promise<void> {
   const root = join(folder, "root");
   await command(["cp", "--archive", debian, root], { timeoutMs: 120_000 });
-  await install(root, join(folder, "fetch"), suite);
+  // A stand-in's root comes with them.
+  if (!isStandIn(suite)) await install(root, join(folder, "fetch"), suite);
   await command(["mv", modules, join(root, "usr/lib/modules")]);
   await writeFile(join(root, "etc/modules-load.d/lab.conf"), "softdog\n");
   await copyFile(guestInit, join(root, "usr/sbin/lab-init"));
@@ -71,7 +72,14 @@ export async function makeRootDisk(
 async function install(root: string, work: string, suite: DebianSuite): Promise<void> {
   const apt = await privateApt(work, suite, "packages");
   const has = `--option=Dir::State::status=${join(root, "var/lib/dpkg/status")}`;
-  await apt.run([has, "install", "--yes", "--download-only", "--no-install-recommends", ...packages]);
+  await apt.run([
+    has,
+    "install",
+    "--yes",
+    "--download-only",
+    "--no-install-recommends",
+    ...kernelHostPackages,
+  ]);
   const files = (await readdir(apt.archives)).filter((file) => file.endsWith(".deb"));
   // Debian's word for "start nothing now", as its own installers have it.
   const policy = join(root, "usr/sbin/policy-rc.d");

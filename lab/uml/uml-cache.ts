@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { mkdir, mkdtemp, rename } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { cacheFolder, type DebianCache, lockCache, removeOlder } from "@/lab/debian-root";
-import type { DebianSuite } from "@/lab/suite";
+import type { Suite } from "@/lab/suite";
 import { fetchUmlKernel } from "@/lab/uml/kernel-package";
 import { makeRootDisk, rootDiskRecipe } from "@/lab/uml/root-disk";
 
@@ -19,7 +19,7 @@ export interface UmlCache {
  * name that changes with that and the recipe.
  */
 export async function umlCache(
-  suite: DebianSuite,
+  suite: Suite,
   debian: DebianCache,
   say: (line: string) => void,
 ): Promise<UmlCache> {
