@@ -108,6 +108,9 @@ it("the nodes reach an iSCSI array over two paths, and will log in at boot", asy
   for (const host of nodes()) {
     expect((await host.run(["multipath", "-ll"])).match(/active ready/g)).toHaveLength(2);
     expect(await host.run(["systemctl", "is-enabled", "iscsi"])).toBe("enabled\n");
+    expect(await host.run(["systemctl", "show", "--property=After", "pacemaker"])).toContain(
+      "iscsi-shutdown",
+    );
   }
 }, 600_000);
 

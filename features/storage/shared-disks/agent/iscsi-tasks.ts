@@ -17,12 +17,14 @@ import { toProblem } from "@/protocol/problem";
 const SLOW = { timeoutMs: 150_000 };
 /** Exit codes of iscsiadm. */
 const EXIT = { transport: 4, timeout: 8, refused: 19, noObjects: 21, authentication: 24 };
-export const ORDER_FILE = "/etc/systemd/system/pacemaker.service.d/understudy-iscsi.conf";
+export const ORDER_FILES = ["pacemaker", "sbd"].map(
+  (name) => `/etc/systemd/system/${name}.service.d/understudy-iscsi.conf`,
+);
 const orderAfter = (
-  loginUnit: string,
-) => `# Made by Understudy. Disks must be there before Pacemaker starts, and until it has stopped.
+  units: string[],
+) => `# Made by Understudy. Disks must be there before this unit starts, and until it has stopped.
 [Unit]
-After=${loginUnit} iscsid.service multipathd.service
+After=${units.join(" ")} iscsid.service multipathd.service
 `;
 
 const start: Executor<"iscsi.start"> = async () => {
@@ -83,15 +85,17 @@ const logIn: Executor<"iscsi.log-in"> = async ({ target, chap, portals }) => {
     throw await explained(thrown, wanted.join(", "), target);
   }
   // iscsiadm does not flush its records, and a crash now must not lose them.
-  await runCommand("sync", ["--file-system", ORDER_FILE, ...(await recordsOf(target))], SLOW);
+  await runCommand("sync", ["--file-system", ...ORDER_FILES, ...(await recordsOf(target))], SLOW);
   await runCommand("udevadm", ["settle"], SLOW);
   return { isNew: true };
 };
 
 async function startAtBoot(): Promise<void> {
-  const { loginUnit } = await readIscsiLayout();
-  await mkdir(dirname(ORDER_FILE), { recursive: true });
-  await writeAtomically(ORDER_FILE, orderAfter(loginUnit), 0o644);
+  const { loginUnit, logoutUnit } = await readIscsiLayout();
+  for (const file of ORDER_FILES) {
+    await mkdir(dirname(file), { recursive: true });
+    await writeAtomically(file, orderAfter(logoutUnit ? [loginUnit, logoutUnit] : [loginUnit]), 0o644);
+  }
   // Also reloads the units.
   await runCommand("systemctl", ["enable", "iscsid.service", loginUnit], SLOW);
 }
