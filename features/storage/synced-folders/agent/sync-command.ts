@@ -52,7 +52,7 @@ export const syncFolderCommand = {
   async run(): Promise<string> {
     const folder = parseFolder((name) => process.env[`OCF_RESKEY_${name}`]);
     if (!folder) throw new Error("The parameters of the synchronised folder are invalid.");
-    requireOrdinaryFolder(folder.settings.directory);
+    requireOrdinaryFolder(folder.settings.directory, { isSetUp: true });
     await mkdir(dirname(folder.settings.directory), { recursive: true });
     const stopping = new AbortController();
     process.once("SIGTERM", () => stopping.abort());

@@ -43,3 +43,13 @@ export const OF_DATABASES = [
   "/var/lib/redis",
   "/var/lib/valkey",
 ];
+
+/** Earlier releases accepted these, so a folder there keeps running. */
+export const ONCE_ACCEPTED = [
+  "/usr/lib64",
+  "/etc/netplan",
+  "/etc/NetworkManager/system-connections",
+  "/etc/sysconfig",
+  "/var/lib/rpm",
+  "/var/lib/pgsql",
+];

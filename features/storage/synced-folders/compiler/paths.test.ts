@@ -27,3 +27,9 @@ it("refuses a node's own folders, but not an application's configuration", () =>
     expect(() => requireOrdinaryFolder(path)).toThrow("needs its own");
   expect(() => requireOrdinaryFolder("/etc/nginx")).not.toThrow();
 });
+
+it("a folder of an RPM system is refused, unless an earlier release has set it up", () => {
+  expect(() => requireOrdinaryFolder("/etc/sysconfig/shop")).toThrow("needs its own");
+  expect(() => requireOrdinaryFolder("/etc/sysconfig/shop", { isSetUp: true })).not.toThrow();
+  expect(() => requireOrdinaryFolder("/etc", { isSetUp: true })).toThrow("needs its own");
+});

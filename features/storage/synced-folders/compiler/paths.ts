@@ -1,14 +1,14 @@
-import { OF_DATABASES, OF_THE_NODE } from "@/features/storage/synced-folders/compiler/layouts";
+import { OF_DATABASES, OF_THE_NODE, ONCE_ACCEPTED } from "@/features/storage/synced-folders/compiler/layouts";
 import { problemError } from "@/protocol/phrase";
 
 export const overlap = (a: string, b: string): boolean =>
   `${a}/`.startsWith(`${b}/`) || `${b}/`.startsWith(`${a}/`);
 
-export function requireOrdinaryFolder(path: string): void {
-  const own = OF_THE_NODE.find((each) => overlap(each, path));
+export function requireOrdinaryFolder(path: string, { isSetUp = false } = {}): void {
+  const isRefused = (each: string) => overlap(each, path) && !(isSetUp && ONCE_ACCEPTED.includes(each));
+  const own = OF_THE_NODE.find(isRefused);
   if (own) throw problemError({ code: "folder.of-the-node", params: { path, own } });
-  if (OF_DATABASES.some((each) => overlap(each, path)))
-    throw problemError({ code: "folder.database", params: { path } });
+  if (OF_DATABASES.some(isRefused)) throw problemError({ code: "folder.database", params: { path } });
 }
 
 /** Unison's names for the version that lost a conflict, and for a file in transfer. */
