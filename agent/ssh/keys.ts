@@ -10,12 +10,15 @@ import { ifMissing } from "@/common/if-missing";
 /** Keys of exports and remote sites. A key's other files are named `KEY.…`. */
 export const KEY_FOLDER = join(paths.configuration, "ssh");
 
-/** Creates the key pair if it is missing, and returns the public key. The private key never leaves this server. */
+/** Creates the key pair if it is missing or SSH now refuses it, and returns the public key. The private key never leaves this server. */
 export const makeKey = (file: string): Promise<string> =>
   whileLocked("@ssh-keys", async () => {
+    const type = await readKeyType();
+    const present = await readFile(`${file}.pub`, "utf8").catch(ifMissing(""));
+    if (type !== "ed25519" && present.startsWith("ssh-ed25519")) await rm(file, { force: true });
     if (!existsSync(file)) {
       await mkdir(dirname(file), { recursive: true, mode: 0o700 });
-      await runCommand("ssh-keygen", ["-q", "-t", await readKeyType(), "-N", "", "-C", "", "-f", file]);
+      await runCommand("ssh-keygen", ["-q", "-t", type, "-N", "", "-C", "", "-f", file]);
       await runCommand("sync", [file, `${file}.pub`, dirname(file)]);
     }
     return (await readFile(`${file}.pub`, "utf8")).trim();

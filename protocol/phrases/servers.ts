@@ -39,7 +39,7 @@ export const servers = {
   "check.fips.why":
     "This server uses ECDSA keys for SSH. It refuses the Ed25519 keys of servers without FIPS mode.",
   "check.fips.remedy":
-    "For synchronised folders and remote sites, turn FIPS mode on for all their servers first.",
+    "For synchronised folders and remote sites, turn FIPS mode on for all their servers. Set up those from before again, and exports too.",
   "check.network-manager.found": "NetworkManager is running",
   "check.network-manager.why":
     "Reapplying or restarting a connection removes a group's address from the adapter. The group is unreachable until its next check fails and Pacemaker recovers it.",

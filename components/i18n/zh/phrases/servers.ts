@@ -32,7 +32,8 @@ export const servers = {
   "check.apparmor.remedy": "请在每个节点的 `/etc/apparmor.d/local` 中放行这些目录。",
   "check.fips.found": "FIPS 模式已启用",
   "check.fips.why": "此服务器的 SSH 使用 ECDSA 密钥，并会拒绝未启用 FIPS 模式的服务器所用的 Ed25519 密钥。",
-  "check.fips.remedy": "如需使用同步文件夹或异地容灾，请先在所有相关服务器上启用 FIPS 模式。",
+  "check.fips.remedy":
+    "如需使用同步文件夹或异地容灾，请在所有相关服务器上启用 FIPS 模式。此前设置的同步文件夹、异地容灾和快照导出需重新设置。",
   "check.network-manager.found": "NetworkManager 正在运行",
   "check.network-manager.why":
     "重新应用或重启网络连接会从网卡上删除组的虚拟 IP。在下一次检查发现故障并由 Pacemaker 恢复之前，该组无法访问。",

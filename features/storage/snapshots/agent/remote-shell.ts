@@ -1,6 +1,7 @@
 import { createSocket } from "node:dgram";
 import { lookup } from "node:dns/promises";
 import { once } from "node:events";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { lineOf } from "@/agent/ssh/authorized-keys";
 import { sshOptions } from "@/agent/ssh/client";
@@ -18,7 +19,7 @@ export const deleteExportKey = (): Promise<void> =>
 
 /** The value of rsync's `--rsh`, which rsync splits at spaces without a shell. */
 export async function sshCommand(id: string, { host, port, hostKey }: Server): Promise<string> {
-  await publicKeyFor(id);
+  if (!existsSync(join(KEY_FOLDER, id))) await publicKeyFor(id);
   const knownHosts = join(KEY_FOLDER, hostKey ? `${id}.${host}` : "known_hosts");
   if (hostKey) await writeAtomically(knownHosts, `* ${hostKey}\n`, 0o600);
   const options = sshOptions(
