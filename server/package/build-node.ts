@@ -40,6 +40,7 @@ async function packForServers(work: string): Promise<string> {
     tree,
     isNative: true,
     requires: { deb: [`libc6 (>= ${GLIBC})`], rpm: [`glibc >= ${GLIBC}`] },
+    scripts: { prerm: join(programFolder, "server/package/files/node-prerm") },
     compression: ["gzip", 6],
   };
   await mkdir(downloads, { recursive: true });
