@@ -47,7 +47,7 @@ it("a failover is simulated without XML output", async () => {
   expect(promoted).toEqual({ Role: ["bravo"] });
 });
 
-it("moves, fencing and blocked actions are told apart", () => {
+it("moves, fencing and blocked actions are distinguished", () => {
   const attributesIn = (name: string) => actionsInText(recorded(name))?.map(({ attributes }) => attributes);
   const move = { action: "move", resource: "One", source: "alpha", dest: "bravo", blocked: "false" };
   expect(attributesIn("simulate-fence.txt")).toEqual(expect.arrayContaining([{ node: "alpha" }, move]));

@@ -37,7 +37,7 @@ it("a cluster with Pacemaker 2.0 is adopted, and shown as its engine reports it"
 it("it moves, pauses and drains", () => movePauseAndDrain({ cluster, names: ["alpha", "bravo"] }));
 
 it("it takes a group offline and brings it online", async () => {
-  await cluster.operate({ type: "group.take-offline", group: "web.shop", reason: "test" }, { web: [] });
+  await cluster.operate({ type: "group.take-offline", group: "web.shop" }, { web: [] });
   await cluster.operate({ type: "group.bring-online", group: "web.shop" }, {});
   await cluster.isHealthy();
 });
