@@ -7,6 +7,9 @@ import { isManaged, type Opened } from "@/features/firewalls/protocol";
 import { problemError } from "@/protocol/phrase";
 import { toProblem } from "@/protocol/problem";
 
+/** ufw takes one call for each rule of a batch. */
+const BATCH_SIZE = 20;
+
 const managers = { firewalld, ufw };
 const keyOf = ({ manager, zone, opening }: Entry) => `${manager} ${zone} ${openingText(opening)}`;
 
@@ -31,16 +34,23 @@ export async function addRules(openings: readonly Opened[]): Promise<void> {
   await writeRecord(after);
 }
 
-export async function removeRules(isChosen: (entry: Entry) => boolean): Promise<void> {
-  const record = await readRecord();
-  const chosen = record.filter(isChosen);
-  if (chosen.length === 0) return;
-  for (const [name, { remove }] of Object.entries(managers))
-    await remove(chosen.filter(({ manager }) => manager === name)).catch((error) => {
-      // The firewall may have been uninstalled.
-      if (toProblem(error).code !== "command.missing") throw error;
-    });
-  await writeRecord(record.filter((entry) => !isChosen(entry)));
+/** Begins no further batch after `withinMs`. The remaining rules stay recorded. */
+export async function removeRules(
+  isChosen: (entry: Entry) => boolean,
+  withinMs = Number.POSITIVE_INFINITY,
+): Promise<void> {
+  const deadline = performance.now() + withinMs;
+  let record = await readRecord();
+  while (record.some(isChosen) && performance.now() < deadline) {
+    const batch = record.filter(isChosen).slice(0, BATCH_SIZE);
+    for (const [name, { remove }] of Object.entries(managers))
+      await remove(batch.filter(({ manager }) => manager === name)).catch((error) => {
+        // The firewall may have been uninstalled.
+        if (toProblem(error).code !== "command.missing") throw error;
+      });
+    record = record.filter((entry) => !batch.includes(entry));
+    await writeRecord(record);
+  }
 }
 
 export async function updateRecords(openings: readonly Opened[]): Promise<void> {

@@ -37,8 +37,8 @@ export const firewallExecutors = {
   "firewall.probe": probe,
 };
 
-/** The server may still be another cluster's witness. A failure must not keep it in its cluster: the console retries. */
-export const closeClusterPorts = (): Promise<void> =>
-  removeRules(({ opening }) => opening.witnessOf === null).catch((error) =>
+/** The server may still be another cluster's witness. Neither a failure nor many rules may keep it in its cluster: the console closes the rest. */
+export const closeClusterPorts = (remainingMs: number): Promise<void> =>
+  removeRules(({ opening }) => opening.witnessOf === null, remainingMs / 2).catch((error) =>
     log.warn({ error }, "the cluster's ports could not be closed"),
   );

@@ -5,6 +5,7 @@ import type { Entry, Manager } from "@/features/firewalls/agent/opened-record";
 import { contains, rangeOf, shortForm } from "@/features/firewalls/compiler/address-range";
 import { adapterFor, portRange } from "@/features/firewalls/compiler/openings";
 import type { Opening } from "@/features/firewalls/protocol";
+import { groupBy } from "@/protocol/group-by";
 import { isIPv6Form, prefixOf } from "@/protocol/subnet";
 
 /** Exit codes, from firewall-cmd(1). */
@@ -16,6 +17,8 @@ const CONFIGURATIONS = [[], ["--permanent"]];
 
 const command = (args: string[], accept = [0], program = "firewall-cmd") =>
   runCommand(program, args, { timeoutMs: MINUTE_MS, accept });
+
+export const askFirewalld = async (...args: string[]): Promise<string> => (await command(args)).stdout;
 
 /** In the form that firewalld prints. */
 const richRule = (opening: Opening): string =>
@@ -45,6 +48,17 @@ export function zoneFor(active: string, from: string, adapter: string | null): s
 const changes = (verb: "add" | "remove", entries: readonly Entry[]): string[][] =>
   entries.map(({ zone, opening }) => [`--zone=${zone}`, `--${verb}-rich-rule=${richRule(opening)}`]);
 
+/** Removes a zone's rules with one call for each configuration, and returns those that may be left. */
+async function removeTogether(zone: string, entries: readonly Entry[]): Promise<readonly Entry[]> {
+  const removals = entries.map(({ opening }) => `--remove-rich-rule=${richRule(opening)}`);
+  let listed = "";
+  for (const which of CONFIGURATIONS) {
+    await command([...which, `--zone=${zone}`, ...removals]);
+    listed += await askFirewalld(...which, `--zone=${zone}`, "--list-rich-rules");
+  }
+  return entries.filter(({ opening }) => listed.includes(richRule(opening)));
+}
+
 export const firewalld: Manager = {
   async plan(openings, isRecorded) {
     const [active, usual, interfaces] = await Promise.all([
@@ -73,7 +87,11 @@ export const firewalld: Manager = {
   },
 
   async remove(entries) {
-    for (const args of changes("remove", entries)) {
+    const left: Entry[] = [];
+    for (const [zone, own] of groupBy(entries, (each) => each.zone))
+      left.push(...(await removeTogether(zone, own).catch(() => own)));
+    // A single call gives the reason, and also works while firewalld is stopped.
+    for (const args of changes("remove", left)) {
       const { exitCode } = await command(args, [...GONE, NOT_RUNNING]);
       if (exitCode === NOT_RUNNING) await command(args, GONE, "firewall-offline-cmd");
       else await command(["--permanent", ...args], GONE);
