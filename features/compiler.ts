@@ -3,6 +3,7 @@ import { cloudCompiler } from "@/features/cloud/compiler";
 import { timeCompiler } from "@/features/cluster-time/compiler";
 import { databaseCompiler } from "@/features/database-replication/compiler";
 import { diskWitnessCompiler } from "@/features/disk-witness/compiler";
+import { firewallCompiler } from "@/features/firewalls/compiler";
 import { farmCompiler } from "@/features/load-balancing/compiler";
 import { planningCompiler } from "@/features/planning/compiler";
 import { targetCompiler } from "@/features/storage/iscsi-target/compiler";
@@ -26,5 +27,6 @@ export const compilerFeatures = [
   snapshotCompiler,
   folderCompiler,
   farmCompiler,
+  firewallCompiler,
   planningCompiler,
 ] as const;

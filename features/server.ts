@@ -70,7 +70,7 @@ export const serverFeatures = [
   planningServer,
   databaseServer,
   farmServer,
-  firewallServer,
+  firewallServer({ ...applicationServer.provides, ...farmServer.provides }),
   cloudServer,
   applicationServer,
 ] as const;

@@ -3,8 +3,8 @@
 /** Below the form of an operation, and below the steps of one that has succeeded. */
 export { CommandsNote as OperationNote } from "@/features/equivalent-commands/ui/commands-note";
 
-/** The ports that a planned change needs: below its form, and in the analysis of servers. */
-export { PortsNote } from "@/features/firewalls/ui/ports-note";
+/** What the servers need before a planned change: below its form, at the end of its wizard, and in the analysis of servers. */
+export { PortsNote as Prerequisites } from "@/features/firewalls/ui/ports-note";
 
 /** Beside *Apply* in forms that edit the definition. */
 export { SavePendingButton as EditAction } from "@/features/planning/ui/save-pending-button";

@@ -5,6 +5,7 @@ import type { ClusterState } from "@/protocol/console-state";
 const ports: Record<string, number> = {
   nginx: 80,
   apache: 80,
+  httpd: 80,
   haproxy: 80,
   tomcat: 8080,
   jboss: 8080,
@@ -27,6 +28,7 @@ const ports: Record<string, number> = {
   sshd: 22,
   nfsserver: 2049,
   exportfs: 2049,
+  smb: 445,
   smbd: 445,
   squid: 3128,
   "rabbitmq-server": 5672,

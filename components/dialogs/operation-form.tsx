@@ -18,7 +18,7 @@ import { Button } from "@/components/ui/button";
 import { Dialog } from "@/components/ui/dialog";
 import { closeDialog } from "@/components/verbs/dialog-request";
 import { useRoleReason } from "@/components/verbs/use-role-reason";
-import { OperationNote, PortsNote } from "@/features/ui-forms";
+import { OperationNote, Prerequisites } from "@/features/ui-forms";
 import type { Operation } from "@/protocol/operation";
 
 interface Props {
@@ -74,6 +74,7 @@ export function OperationForm(props: Props) {
   };
   const refused = { ...ownFields(problem?.detail.fields ?? {}), ...props.refused, ...faults };
   const shownProblem = refusal ?? (reason && problem?.code === "reason.needed" ? null : problem);
+  const planned = draft ?? props.judged;
   const failed = operation?.state === "failed";
   const footer = operation ? (
     <>
@@ -114,7 +115,9 @@ export function OperationForm(props: Props) {
           }}
         >
           <RefusedFields value={refused}>{children}</RefusedFields>
-          {draft && clusterId && !notAllowed ? <PortsNote clusterId={clusterId} draft={draft} /> : null}
+          {planned && "clusterId" in planned && planned.clusterId && !notAllowed ? (
+            <Prerequisites clusterId={planned.clusterId} draft={planned} />
+          ) : null}
           {reason === null ? null : (
             <TextField
               label={t("operationReason")}

@@ -8,7 +8,7 @@ import { StepList } from "@/components/operation/step-list";
 import { Button } from "@/components/ui/button";
 import { Spinner } from "@/components/ui/spinner";
 import { type AnalysisOutcome, analysisOutcome } from "@/components/wizard/analysis-outcome";
-import { PortsNote } from "@/features/ui-forms";
+import { Prerequisites } from "@/features/ui-forms";
 
 interface Props {
   clusterName: string;
@@ -78,11 +78,11 @@ export function AnalysisPage({ clusterName, serverIds, clusterId, routed, onOutc
       {install.operation && install.operation.state !== "succeeded" ? (
         <OperationProgress operation={install.operation} />
       ) : null}
-      <PortsNote
+      <Prerequisites
         clusterId={clusterId}
         serverIds={serverIds}
         disabled={outcome === "running"}
-        onOpened={analyse}
+        onMet={analyse}
       />
       {analysis.problem ? <ProblemView problem={analysis.problem} /> : null}
       {analysis.operation ? <StepList steps={analysis.operation.steps} /> : null}

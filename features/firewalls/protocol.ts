@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { filterSchema } from "@/features/firewalls/protocol-rules";
 import type { FeatureProtocol } from "@/protocol/feature-protocol";
-import { idSchema, instantSchema, ipAddressSchema, subnetSchema } from "@/protocol/names";
+import { cibIdSchema, idSchema, instantSchema, ipAddressSchema, subnetSchema } from "@/protocol/names";
 import { operationEntry } from "@/protocol/operation-entry";
 import { phraseSchema } from "@/protocol/problem";
 
@@ -25,6 +25,17 @@ const openingSchema = z.strictObject({
 });
 export type Opening = z.infer<typeof openingSchema>;
 
+export const clientPortsSchema = z
+  .array(
+    openingSchema
+      .pick({ protocol: true, port: true, lastPort: true })
+      .refine(({ port, lastPort }) => port <= lastPort, {
+        path: ["lastPort"],
+        error: "firewall.range-reversed",
+      }),
+  )
+  .max(32);
+
 /** A rule that the agent has added. */
 export const openedSchema = openingSchema.extend({
   plannedAt: instantSchema
@@ -38,6 +49,12 @@ const hostFirewallSchema = z.strictObject({
   kind: kindSchema.nullable().describe("null: none, or unknown"),
   filters: z.array(filterSchema).nullable().describe("null: unreadable. The API never shows them"),
   opened: z.array(openedSchema),
+  unsaved: z
+    .strictObject({ running: filterSchema, saved: filterSchema })
+    .optional()
+    .describe(
+      "what firewalld's zones accept now and after a restart, if that differs. The API never shows it",
+    ),
   /** Only DRBD's files have the addresses and ports of replicated disks. */
   disks: z.array(
     z.strictObject({
@@ -53,6 +70,10 @@ const cellSchema = z.strictObject({
   state: z.enum(["open", "limited", "closed", "unknown"]).describe("limited: open for some sources only"),
   sources: z.array(z.string()).describe("for which a limited port is open"),
   isOurs: z.boolean().describe("the agent has added a rule for it"),
+  isUnsaved: z
+    .boolean()
+    .optional()
+    .describe("open only by a runtime rule of firewalld, which a restart loses"),
   missing: z.array(openingSchema).describe("the rules that would open it"),
 });
 export type PortCell = z.infer<typeof cellSchema>;
@@ -62,6 +83,7 @@ const rowSchema = z.strictObject({
   purpose: phraseSchema,
   ports: z.string().nullable().describe("protocol and port, or range of ports; null: unknown"),
   from: z.array(z.string()).describe("empty: clients"),
+  group: z.string().optional().describe("the group whose ports the edit `set-client-ports` can list"),
   cells: z.array(cellSchema).describe("one for each server that needs it"),
 });
 export type PortRow = z.infer<typeof rowSchema>;
@@ -146,6 +168,16 @@ const operations = [
   }),
 ] as const;
 
+const edits = [
+  z
+    .strictObject({
+      type: z.literal("set-client-ports"),
+      group: cibIdSchema,
+      ports: clientPortsSchema.describe("empty: the console derives them again, and closes no rule"),
+    })
+    .describe("the ports that clients use at a group's addresses"),
+] as const;
+
 const openedList = z.array(openedSchema).max(MOST_OPENINGS);
 
 const tasks = {
@@ -163,9 +195,10 @@ const tasks = {
 
 export const firewallProtocol = {
   operations,
+  edits,
   tasks,
   /** null: the server has no firewall, and no rule of ours. Older agents do not send it. */
   report: { firewall: hostFirewallSchema.nullable().optional() },
-  attention: { "port-closed": "group-no-standby" },
+  attention: { "port-closed": "group-no-standby", "port-unsaved": "group-no-standby" },
   remedies: [z.strictObject({ do: z.literal("open-ports") })],
 } as const satisfies FeatureProtocol;

@@ -3,6 +3,7 @@ export const firewall = {
   verbs: {
     firewall: "Firewall",
     "open-ports": "Open Ports…",
+    "application-ports": "Application Ports…",
     "test-ports": "Test Ports…",
   },
   title: "Firewall of {name}",
@@ -31,9 +32,22 @@ export const firewall = {
   manual:
     "{name} uses plain {kind}, which the console does not change. Run these commands there as root, and add the same rules to its saved configuration.",
   limits:
-    "The states come from each server's running rules, and can be a minute old. Firewalls in the network are not included. If an application has further ports, such as 443 of a web server, open them yourself on every node.",
+    "The states come from each server's running rules, and can be a minute old. Firewalls in the network are not included. If an application has further ports, such as 443 of a web server, add them under Application Ports.",
   plannedHint:
     "Opens them now, only for {sources}. They are closed again if they are not needed within a day.",
+  unsaved: "until a restart",
+  unsavedHint:
+    "A runtime rule of firewalld is lost at a reload or restart. Add it to the permanent configuration on that server.",
+  list: {
+    title: "Application Ports",
+    intro:
+      "List all ports that clients use at this group's addresses. The console checks them on every node, and closes its rules for ports that you remove.",
+    group: "Group",
+    ports: "Ports for clients",
+    hint: "For example: 80, 443, 8000-8010, UDP 53. The port of the application's check always counts.",
+    invalid: "Enter 1 to 32 ports or ranges from 1 to 65535, separated by commas.",
+    none: "No application has an address yet. The ports of a web farm follow from its port rules.",
+  },
   open: {
     title: "Open Ports",
     action: "Open ports",
@@ -64,6 +78,10 @@ export const phrases = {
     "The firewall of {nodes} blocks {ports}. After a failover, clients would not reach {group} there.",
   "attention.port-closed-nodes":
     "The firewall of {nodes} blocks {ports} between the servers. Existing connections may work, but new ones can fail.",
+  "attention.port-unsaved":
+    "Only runtime rules of firewalld open {ports} on {nodes}. A reload or restart loses them. Add them there again with `firewall-cmd --permanent`.",
+  "revision-subject.set-client-ports": "an application's ports",
+  "field.firewall.takes-no-ports": "is a web farm, whose ports follow from its port rules",
   "step.open-ports": "Open {ports} on {node}",
   "check.firewall": "Firewall of {node}",
   "check.firewall.unknown": "The state of some ports is unknown. Check the firewall on this server.",
@@ -104,6 +122,8 @@ export const purposes = {
   firewall: "The ports that the cluster needs, and their state on each server.",
 };
 
+const edits = { "set-client-ports": "application ports" };
+
 export const firewallWords = {
   screens: { firewall },
   phrases,
@@ -111,5 +131,6 @@ export const firewallWords = {
   confirmations,
   purposes,
   remedies: { "open-ports": firewall.verbs["open-ports"] },
+  edits,
   pages: { firewall: firewall.verbs.firewall },
 } as const;

@@ -5,6 +5,7 @@ const firewall: typeof en.firewall = {
   verbs: {
     firewall: "防火墙",
     "open-ports": "开放端口…",
+    "application-ports": "应用端口…",
     "test-ports": "测试端口…",
   },
   title: "{name} 的防火墙",
@@ -32,8 +33,20 @@ const firewall: typeof en.firewall = {
   manual:
     "{name} 直接使用 {kind}，控制台不会更改其规则。请在该服务器上以 root 身份运行以下命令，并将相同的规则加入其持久配置。",
   limits:
-    "状态取自各服务器当前生效的规则，最多约有一分钟延迟，不包括网络中的防火墙。如果应用还使用其他端口（例如 Web 服务器的 443），请自行在每个节点上开放。",
+    "状态取自各服务器当前生效的规则，最多约有一分钟延迟，不包括网络中的防火墙。如果应用还使用其他端口（例如 Web 服务器的 443），请在“应用端口”中添加。",
   plannedHint: "立即开放，仅限 {sources}。若一天内未用到，将自动关闭。",
+  unsaved: "重启后失效",
+  unsavedHint: "firewalld 的运行时规则在重新加载或重启后会丢失。请在该服务器上将它添加到永久配置中。",
+  list: {
+    title: "应用端口",
+    intro:
+      "请列出客户端通过此组的地址访问的所有端口。控制台会在每个节点上检查这些端口；删除某个端口后，控制台会移除自己为它添加的规则。",
+    group: "组",
+    ports: "客户端访问的端口",
+    hint: "例如：80, 443, 8000-8010, UDP 53。应用检查所用的端口始终包含在内。",
+    invalid: "请输入 1 到 32 个端口或端口范围（1 到 65535），用逗号分隔。",
+    none: "还没有带地址的应用。Web 服务器场的端口由其端口规则决定。",
+  },
   open: {
     title: "开放端口",
     action: "开放端口",
@@ -62,6 +75,10 @@ const phrases: typeof en.phrases = {
     "{nodes} 的防火墙阻止了 {ports}。故障转移后，客户端将无法通过该端口访问 {group}。",
   "attention.port-closed-nodes":
     "{nodes} 的防火墙阻止了服务器之间的 {ports}。现有连接可能仍然可用，但新连接可能失败。",
+  "attention.port-unsaved":
+    "{nodes} 上的 {ports} 仅由 firewalld 的运行时规则开放，重新加载或重启后会失效。请在相应节点上用 `firewall-cmd --permanent` 重新添加。",
+  "revision-subject.set-client-ports": "应用的端口",
+  "field.firewall.takes-no-ports": "是 Web 服务器场，其端口由端口规则决定",
   "step.open-ports": "在 {node} 上开放 {ports}",
   "check.firewall": "{node} 的防火墙",
   "check.firewall.unknown": "部分端口的状态未知。请在此服务器上检查防火墙。",
@@ -107,5 +124,6 @@ export const firewallWords = {
   confirmations,
   purposes,
   remedies: { "open-ports": firewall.verbs["open-ports"] },
+  edits: { "set-client-ports": "应用端口" },
   pages: { firewall: firewall.verbs.firewall },
 };

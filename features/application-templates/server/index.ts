@@ -3,6 +3,7 @@ import { applicationHandlers } from "@/features/application-templates/server/app
 import { creatingOperations } from "@/features/application-templates/server/create-application";
 import { templateLifecycle } from "@/features/application-templates/server/lifecycle";
 import { startsAtBoot } from "@/features/application-templates/server/starts-at-boot";
+import { withGroups } from "@/features/application-templates/server/with-groups";
 import type { FeatureServer } from "@/server/feature-server";
 
 export const applicationServer = {
@@ -10,4 +11,5 @@ export const applicationServer = {
   operations: () => ({ ...addingOperations, ...creatingOperations }),
   troubles: [startsAtBoot],
   lifecycles: { template: templateLifecycle },
+  provides: { withGroups },
 } as const satisfies FeatureServer;

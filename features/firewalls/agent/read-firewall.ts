@@ -3,6 +3,7 @@ import { logReadFailure } from "@/agent/log-read-failure";
 import { DRBD_FOLDER, readDiskPorts } from "@/features/firewalls/agent/disk-ports";
 import { RECORD_FILE, readRecord } from "@/features/firewalls/agent/opened-record";
 import { kindOf, readFilters } from "@/features/firewalls/agent/read-filters";
+import { readUnsaved, ZONES_FOLDER } from "@/features/firewalls/agent/read-unsaved";
 import { UFW_FILES } from "@/features/firewalls/agent/ufw";
 import type { HostFirewall } from "@/features/firewalls/protocol";
 import { isTooLarge } from "@/features/firewalls/protocol-rules";
@@ -15,12 +16,12 @@ const watched = [
   DRBD_FOLDER,
   ...UFW_FILES,
   "/etc/ufw/ufw.conf",
-  "/etc/firewalld/zones",
+  ZONES_FOLDER,
   ...["firewalld", "ufw", "nftables"].map(linkOf),
 ];
 
 /** A change of the running rules alone touches no file, and is found within a minute. */
-export const readFirewall = keptWhileSame(watched, async (): Promise<HostFirewall | null> => {
+const readRunning = keptWhileSame(watched, async (): Promise<HostFirewall | null> => {
   const opened = (await readRecord()).map(({ opening }) => opening);
   const filters = await readFilters().catch((error) => {
     logReadFailure("the firewall")(error);
@@ -33,3 +34,9 @@ export const readFirewall = keptWhileSame(watched, async (): Promise<HostFirewal
   const isKnown = filters && kind === found && !isTooLarge(filters);
   return { kind, filters: isKnown ? filters : null, opened, disks: await readDiskPorts() };
 });
+
+export async function readFirewall(): Promise<HostFirewall | null> {
+  const firewall = await readRunning();
+  const unsaved = firewall?.kind === "firewalld" && firewall.filters && (await readUnsaved(firewall.filters));
+  return unsaved ? { ...firewall, unsaved } : firewall;
+}

@@ -2,6 +2,7 @@ import { applicationsOf } from "@/compiler/applications/applications";
 import { groupsOf, type ResourceObject } from "@/compiler/editing/cluster-objects";
 import { CONSOLE_UNIT } from "@/features/console-pair/protocol";
 import { farmPorts } from "@/features/firewalls/compiler/farm-ports";
+import { listedPorts } from "@/features/firewalls/compiler/listed-ports";
 import { forClients, type HostOf, type Need, portOf } from "@/features/firewalls/compiler/need";
 import type { Ports } from "@/features/firewalls/compiler/openings";
 import { databasePort } from "@/features/firewalls/compiler/replication-ports";
@@ -32,16 +33,19 @@ export function applicationPorts(definition: Definition, hostOf: HostOf): Need[]
       known.length > 0
         ? agentPorts(resources)
         : resources.flatMap((each) => portOf("tcp", proposedPort([each])) ?? []);
-    const ports = [...known, ...usual].flatMap(withBothProtocolsOfDns);
-    const code = usual.length > 0 ? "firewall.for.clients-assumed" : "firewall.for.clients";
     return endpoints
       .filter(({ address }) => ipAddressSchema.safeParse(address).success)
-      .flatMap((endpoint) =>
-        (ports.length > 0 ? ports : [null]).map((each) => ({
+      .flatMap((endpoint) => {
+        const listed = listedPorts(definition, endpoint.group);
+        const assumed = listed.length > 0 ? [] : usual;
+        const ports = [...[...known, ...assumed].flatMap(withBothProtocolsOfDns), ...listed];
+        const code = assumed.length > 0 ? "firewall.for.clients-assumed" : "firewall.for.clients";
+        return (ports.length > 0 ? ports : [null]).map((each) => ({
           ...forClients(definition, phrase(code, { name, address: endpoint.address }), each, endpoint),
-          mayHaveMore: true as const,
-        })),
-      );
+          mayHaveMore: listed.length === 0,
+          listedAt: endpoint.group,
+        }));
+      });
   });
 }
 

@@ -22,7 +22,9 @@ export interface Need {
   ports: Ports | null;
   flows: Flow[];
   /** The application may use further ports: deleting its check, for example, does not end that service. */
-  mayHaveMore?: true;
+  mayHaveMore?: boolean;
+  /** The group at which the administrator can list all ports. */
+  listedAt?: string;
   /** For clients: the group with the address, and the address's subnet if it has one. */
   service?: { group: string; subnet: string | null };
 }

@@ -1,6 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { DAY_MS } from "@/common/time-units";
+import { applyEdit } from "@/compiler/editing/apply-edit";
 import { withGroup } from "@/compiler/editing/edit-groups";
+import { withGroups } from "@/features/application-templates/server/with-groups";
 import { withDatabase } from "@/features/database-replication/compiler/with-database";
 import { parseDiskPorts } from "@/features/firewalls/agent/disk-ports";
 import { parseIptables } from "@/features/firewalls/agent/parse-iptables";
@@ -10,7 +12,9 @@ import { plannedPorts } from "@/features/firewalls/compiler/planned-ports";
 import { portRows } from "@/features/firewalls/compiler/port-rows";
 import { type Knowledge, reviewRules } from "@/features/firewalls/compiler/review-rules";
 import type { HostFirewall, Opened } from "@/features/firewalls/protocol";
+import { parsePorts } from "@/features/firewalls/protocol-ports";
 import { opening } from "@/features/firewalls/testing/recorded";
+import { withPlannedFarm } from "@/features/load-balancing/compiler/planned-farm";
 import { layoutOf, withFarm } from "@/features/load-balancing/compiler/with-farm";
 import { settingsSchema } from "@/features/load-balancing/protocol-settings";
 import { drbdFile } from "@/features/storage/replicated-disks/compiler/drbd-file";
@@ -52,6 +56,11 @@ const copies = [11, 12].map((i) => ({
   address: `198.51.100.${i}`,
 }));
 const withDisk = behind({ disks: parseDiskPorts(drbdFile("Data", 0, 7789, copies)) });
+
+const otherSite: Definition = JSON.parse(
+  JSON.stringify({ ...sampleDefinition, name: "far" }).replaceAll("192.0.2.", "203.0.113."),
+);
+const context = { withGroups, withPlannedFarm, hostOf: withDisk, definitionOf: () => otherSite };
 
 describe("the needed ports", () => {
   it("are one for each link, and unknown for a bare address", () => {
@@ -129,7 +138,7 @@ describe("the needed ports", () => {
       plannedPorts(
         sampleDefinition,
         operationRequestSchema.parse({ id: ALPHA, clusterId: ALPHA, network: "Private", ...request }),
-        withDisk,
+        context,
       ).map(({ id }) => id);
     expect(planned({ type: "database.create", source: "alpha", ...wanted })).toEqual([
       "database Db TCP 5432",
@@ -242,5 +251,76 @@ describe("an opened rule", () => {
       close: [planned],
       update: [heartbeat],
     });
+  });
+});
+
+describe("the preview", () => {
+  const planned = (request: object) =>
+    plannedPorts(
+      sampleDefinition,
+      operationRequestSchema.parse({ id: ALPHA, clusterId: ALPHA, ...request }),
+      context,
+    );
+
+  it("of a remote site has SSH in both directions, without the heartbeat's network", () => {
+    const needs = planned({
+      type: "remote-site.link",
+      resource: "Disk",
+      standby: { clusterId: ALPHA, resource: "Disk" },
+      everyMinutes: 15,
+      port: 2222,
+      confirmName: "far",
+      reason: "test",
+    });
+    expect(
+      needs.map(({ ports, flows }) => [ports?.port, flows.length, flows[0]?.peer?.address, flows[0]?.to]),
+    ).toEqual([
+      [2222, 4, "203.0.113.11", "192.0.2.11"],
+      [2222, 4, "192.0.2.11", "203.0.113.11"],
+    ]);
+  });
+
+  it("of an iSCSI target has its port on every node", () => {
+    const name = "iqn.2003-01.org.example:one";
+    expect(
+      planned({
+        type: "iscsi-target.create",
+        resource: "Disk",
+        target: name,
+        initiators: [name],
+        address: "192.0.2.70",
+        sizeMib: 64,
+      }),
+    ).toMatchObject([{ ports: { port: 3260 }, flows: [{ to: "192.0.2.70" }, { to: "192.0.2.70" }] }]);
+  });
+
+  it("of an application that joins a group has the port of its check", () => {
+    const resources = [{ name: "Ask", type: "ocf:understudy:answer", parameters: { port: "8081" } }];
+    expect(planned({ type: "application.add", group: "Web", resources })).toMatchObject([
+      { ports: { port: 8081 } },
+    ]);
+  });
+});
+
+describe("a group's listed ports", () => {
+  const listed = (definition: Definition, text: string) =>
+    applyEdit(definition, { type: "set-client-ports", group: "App", ports: parsePorts(text) ?? [] });
+
+  it("replace an assumed port, until the list is emptied", () => {
+    const before = withApplication("systemd:httpd");
+    const after = listed(before, "443，udp 5000-5010");
+    expect(added(after)).toEqual(["clients App 192.0.2.40 TCP 443", "clients App 192.0.2.40 UDP 5000-5010"]);
+    expect(added(listed(after, ""))).toEqual(["clients-assumed App 192.0.2.40 TCP 80"]);
+  });
+
+  it("never replace the port of its check", () => {
+    expect(added(listed(withApplication("ocf:understudy:answer", { port: "80" }), "443"))).toEqual([
+      "clients App 192.0.2.40 TCP 80",
+      "clients App 192.0.2.40 TCP 443",
+    ]);
+  });
+
+  it.each(["0", "65536", "90-80", "https", "80 443", "sctp 9"])("cannot be %j", (text) => {
+    expect(parsePorts(text)).toBeNull();
   });
 });

@@ -11,8 +11,10 @@ import {
   portOf,
 } from "@/features/firewalls/compiler/need";
 import { HEARTBEAT_PORT, neededPorts, TIME_PORT } from "@/features/firewalls/compiler/needed-ports";
+import { siteFlows, siteInterfaces } from "@/features/firewalls/compiler/replication-ports";
+import { TARGET_PORT } from "@/features/storage/iscsi-target/protocol";
 import type { Definition } from "@/protocol/definition";
-import type { OperationRequest } from "@/protocol/operation";
+import type { OperationRequest, RequestOf } from "@/protocol/operation";
 import { phrase } from "@/protocol/phrase";
 import { proposedPort } from "@/protocol/service-port";
 import { isInSubnet } from "@/protocol/subnet";
@@ -21,12 +23,27 @@ const FIRST_DISK_PORT = 7789;
 
 type Server = { name: string; serverId: string };
 
-/** The ports that an operation would add to those of a cluster. */
-export const plannedPorts = (definition: Definition, request: OperationRequest, hostOf: HostOf): Need[] =>
-  without(portsAfter(definition, request, hostOf), neededPorts(definition, hostOf));
+/** What other features' operations make of a definition. */
+export interface Planners {
+  withGroups(
+    definition: Definition,
+    request: Pick<RequestOf<"application.create">, "groups" | "joins" | "servers">,
+  ): Definition;
+  withPlannedFarm(definition: Definition, request: RequestOf<"farm.create" | "farm.change">): Definition;
+}
 
-function portsAfter(definition: Definition, request: OperationRequest, hostOf: HostOf): Need[] {
+interface Context extends Planners {
+  hostOf: HostOf;
+  definitionOf(clusterId: string): Definition;
+}
+
+/** The ports that an operation would add to those of a cluster. */
+export const plannedPorts = (definition: Definition, request: OperationRequest, context: Context): Need[] =>
+  without(portsAfter(definition, request, context), neededPorts(definition, context.hostOf));
+
+function portsAfter(definition: Definition, request: OperationRequest, context: Context): Need[] {
   const { nodes, networks } = definition;
+  const { hostOf, definitionOf, withGroups, withPlannedFarm } = context;
   switch (request.type) {
     case "configuration.change":
       return neededPorts(settleLinks(definition, applyEdits(definition, request.edits)), hostOf);
@@ -34,6 +51,27 @@ function portsAfter(definition: Definition, request: OperationRequest, hostOf: H
       return neededPorts(withGroup(definition, request.group), hostOf);
     case "resource.create":
       return neededPorts(withMember(definition, request.group, request.resource), hostOf);
+    case "application.add":
+      return neededPorts(withGroups(definition, { groups: [], joins: request }), hostOf);
+    case "application.create":
+      return neededPorts(withGroups(definition, request), hostOf);
+    case "farm.create":
+    case "farm.change":
+      return neededPorts(withPlannedFarm(definition, request), hostOf);
+    case "node.replace-server": {
+      const { node, serverId } = request;
+      const replaced = nodes.map((each) => (each.name === node ? { ...each, serverId } : each));
+      return neededPorts({ ...definition, nodes: replaced }, hostOf);
+    }
+    case "iscsi-target.create": {
+      const { address, resource } = request;
+      const purpose = phrase("firewall.for.clients", { name: "iSCSI", address });
+      return [forClients(definition, purpose, portOf("tcp", TARGET_PORT), { group: resource, address })];
+    }
+    case "remote-site.link": {
+      const standby = definitionOf(request.standby.clusterId);
+      return [portOfSite(definition, standby, request.port), portOfSite(standby, definition, request.port)];
+    }
     case "folder.synchronise": {
       const purpose = phrase("firewall.for.folder", { name: request.group });
       return [need(purpose, portOf("tcp", request.settings.port), between(nodes, networks))];
@@ -77,6 +115,11 @@ function portsAfter(definition: Definition, request: OperationRequest, hostOf: H
     default:
       return [];
   }
+}
+
+function portOfSite(site: Definition, other: Definition, port: number): Need {
+  const peers = siteInterfaces(other).map(({ address }) => address);
+  return need(phrase("firewall.for.site", { name: site.name }), portOf("tcp", port), siteFlows(site, peers));
 }
 
 /** The ports that new nodes add, on themselves and on the other servers. */

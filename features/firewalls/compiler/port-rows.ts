@@ -8,6 +8,7 @@ import {
   portsText,
 } from "@/features/firewalls/compiler/openings";
 import type { PortCell, PortRow } from "@/features/firewalls/protocol";
+import type { Filter } from "@/features/firewalls/protocol-rules";
 import type { Definition } from "@/protocol/definition";
 import { groupBy } from "@/protocol/group-by";
 
@@ -26,10 +27,27 @@ export const portRows = (needs: readonly Need[], around: Surroundings): PortRow[
     purpose: need.purpose,
     ports: need.ports && portsText(need.ports),
     from: [...new Set(need.flows.flatMap(({ peer }) => peer?.address ?? []))].sort(),
+    group: need.listedAt,
     cells: [...groupBy(need.flows, ({ serverId }) => serverId)].map(([serverId, flows]) =>
-      cellOf(need, serverId, flows, around),
+      withUnsaved(cellOf(need, serverId, flows, around), need, flows, around),
     ),
   }));
+
+const isOpen = ({ state }: PortCell) => state === "open" || state === "limited";
+
+/** A port that neither configuration of the zones accepts is open for another reason, such as a policy. */
+function withUnsaved(cell: PortCell, need: Need, flows: Flow[], around: Surroundings): PortCell {
+  const host = around.hostOf(cell.serverId);
+  const firewall = host?.firewall;
+  if (!firewall?.unsaved || !host || !isOpen(cell)) return cell;
+  const behind = (filter: Filter) => {
+    const changed = { ...host, firewall: { ...firewall, filters: [filter] } };
+    const hostOf: HostOf = (id) => (id === cell.serverId ? changed : around.hostOf(id));
+    return cellOf(need, cell.serverId, flows, { ...around, hostOf });
+  };
+  const { running, saved } = firewall.unsaved;
+  return { ...cell, isUnsaved: isOpen(behind(running)) && behind(saved).state === "closed" };
+}
 
 function cellOf(
   need: Need,

@@ -2,7 +2,7 @@ import { applicationsOf } from "@/compiler/applications/applications";
 import { clusterDisksOf } from "@/compiler/editing/cluster-disks";
 import { groupsOf } from "@/compiler/editing/cluster-objects";
 import { settingsOf } from "@/compiler/editing/disk-settings";
-import { between, type HostOf, type Need, need, portOf } from "@/features/firewalls/compiler/need";
+import { between, type Flow, type HostOf, type Need, need, portOf } from "@/features/firewalls/compiler/need";
 import { isSameFamily, type Ports } from "@/features/firewalls/compiler/openings";
 import { remoteSiteJob } from "@/features/storage/remote-site/protocol";
 import { FOLDER_AGENT } from "@/features/storage/synced-folders/protocol";
@@ -67,21 +67,28 @@ function diskPorts({ nodes, networks }: Definition, hostOf: HostOf, name: string
   );
 }
 
+/** A network for heartbeats alone does not reach another site. */
+export const siteInterfaces = ({ networks }: Definition) =>
+  networks.filter(({ role }) => role !== "private").flatMap((each) => each.interfaces);
+
+/** From these addresses of another site to every node. */
+export const siteFlows = (definition: Definition, peers: readonly string[]): Flow[] =>
+  definition.nodes.flatMap(({ name, serverId }) =>
+    peers.flatMap((peer) =>
+      siteInterfaces(definition)
+        .filter(({ node, address }) => node === name && isSameFamily(address, peer))
+        .map(({ address }) => ({ serverId, to: address, peer: { name: peer, address: peer } })),
+    ),
+  );
+
 function sitePorts(definition: Definition): Need[] {
-  const interfaces = definition.networks
-    .filter(({ role }) => role !== "private")
-    .flatMap((each) => each.interfaces);
   return clusterDisksOf(definition).map((disk) => {
-    const peers = (settingsOf(disk, remoteSiteJob)?.peers ?? []).filter(
-      ({ host }) => ipAddressSchema.safeParse(host).success,
+    const peers = settingsOf(disk, remoteSiteJob)?.peers ?? [];
+    const addresses = peers.map(({ host }) => host).filter((host) => ipAddressSchema.safeParse(host).success);
+    return need(
+      phrase("firewall.for.site", { name: disk.group }),
+      portOf("tcp", peers[0]?.port),
+      siteFlows(definition, addresses),
     );
-    const flows = definition.nodes.flatMap(({ name, serverId }) =>
-      peers.flatMap(({ host }) =>
-        interfaces
-          .filter(({ node, address }) => node === name && isSameFamily(address, host))
-          .map(({ address }) => ({ serverId, to: address, peer: { name: host, address: host } })),
-      ),
-    );
-    return need(phrase("firewall.for.site", { name: disk.group }), portOf("tcp", peers[0]?.port), flows);
   });
 }

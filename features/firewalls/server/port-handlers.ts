@@ -3,6 +3,7 @@ import { manualCommands } from "@/features/firewalls/compiler/manual-commands";
 import type { HostOf, Need } from "@/features/firewalls/compiler/need";
 import { neededPorts } from "@/features/firewalls/compiler/needed-ports";
 import {
+  type Planners,
   plannedPorts,
   portsOfNewCluster,
   portsOfNewNodes,
@@ -22,6 +23,7 @@ import { sharedNetworks } from "@/server/operations/steps/shared-networks";
 
 export function portHandlers(
   parts: FeatureParts,
+  planners: Planners,
 ): Pick<Handlers, "listPorts" | "previewPorts" | "previewNodePorts"> {
   const { access, clusters, servers } = parts;
   const hostOf = currentHosts(parts);
@@ -64,7 +66,8 @@ export function portHandlers(
         params.id,
       );
       const { definition } = clusters.require(params.id);
-      return tableOf(plannedPorts(definition, body, hostOf), definition);
+      const definitionOf = (id: string) => clusters.require(id).definition;
+      return tableOf(plannedPorts(definition, body, { ...planners, hostOf, definitionOf }), definition);
     },
     async previewNodePorts({ body: { serverIds, clusterId } }) {
       const added = [...new Set(serverIds)].map((serverId, i) => ({

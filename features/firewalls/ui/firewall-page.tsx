@@ -20,6 +20,7 @@ export function FirewallPage({ clusterId }: { clusterId: string }) {
           {t("title", { name: cluster.name })}
         </h1>
         <VerbButton id="open-ports" on={{ kind: "cluster", clusterId }} />
+        <VerbButton id="application-ports" on={{ kind: "cluster", clusterId }} />
         <VerbButton id="test-ports" on={{ kind: "cluster", clusterId }} />
       </header>
       <Queries>

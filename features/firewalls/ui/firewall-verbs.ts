@@ -26,6 +26,18 @@ export const firewallVerbs: readonly Verb[] = [
     ),
   },
   {
+    id: "application-ports",
+    label: "firewall.verbs.application-ports",
+    asks: "configuration.change",
+    on: ["cluster", "firewall"],
+    section: "state",
+    menus: { cluster: { before: "clean-all" } },
+    unavailable: always,
+    run: clusterDialog("application-ports", () =>
+      import("@/features/firewalls/ui/application-ports").then((m) => m.ApplicationPorts),
+    ),
+  },
+  {
     id: "test-ports",
     label: "firewall.verbs.test-ports",
     asks: "firewall.probe",

@@ -17,7 +17,7 @@ import type { OperationRequestInput } from "@/protocol/operation";
 
 /** An operation on a cluster, or servers that will form or join one. */
 type Subject = { clusterId: string; draft: RequestDraft } | { clusterId: string | null; serverIds: string[] };
-export type PlannedChange = Subject & { disabled?: boolean; onOpened?: () => void };
+export type PlannedChange = Subject & { disabled?: boolean; onMet?: () => void };
 
 export const PlannedPorts = (change: PlannedChange) => (
   <Queries>
@@ -31,7 +31,7 @@ function fetchPorts(subject: Subject, signal: AbortSignal): Promise<PortTable> {
   return callApi("previewPorts", { params: { id: subject.clusterId }, body, signal });
 }
 
-function Preview({ disabled, onOpened, ...subject }: PlannedChange) {
+function Preview({ disabled, onMet, ...subject }: PlannedChange) {
   const t = useTranslations("firewall");
   const { request, sending, problem, operation } = useRequestOperation();
   const { data, error, isPlaceholderData } = useQuery({
@@ -43,7 +43,7 @@ function Preview({ disabled, onOpened, ...subject }: PlannedChange) {
   const opened = operation?.state === "succeeded" ? operation.id : null;
   // biome-ignore lint/correctness/useExhaustiveDependencies: once for each operation that succeeded
   useEffect(() => {
-    if (opened) onOpened?.();
+    if (opened) onMet?.();
   }, [opened]);
   // The form itself says why a draft is refused.
   if (error || !data || data.servers.every(({ firewall }) => firewall === "none")) return null;

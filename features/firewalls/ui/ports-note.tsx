@@ -19,6 +19,13 @@ const NEED_PORTS = [
   "folder.synchronise",
   "database.create",
   "replicated-disk.create",
+  "application.add",
+  "application.create",
+  "farm.create",
+  "farm.change",
+  "iscsi-target.create",
+  "remote-site.link",
+  "node.replace-server",
 ];
 
 /** Loads and asks nothing unless a server has a firewall. */

@@ -54,6 +54,9 @@ export function PortsTable({ table: { servers, rows }, portOf = ({ ports }) => p
       {rows.some(({ cells }) => cells.some(({ state }) => state === "unknown")) ? (
         <p className="text-ink-soft text-xs">{t("unknownHint")}</p>
       ) : null}
+      {rows.some(({ cells }) => cells.some(({ isUnsaved }) => isUnsaved)) ? (
+        <p className="select-text text-warn text-xs">{t("unsavedHint")}</p>
+      ) : null}
       {servers
         .filter(({ commands }) => commands.length > 0)
         .map(({ serverId, name, firewall, commands }) => (
@@ -66,7 +69,7 @@ export function PortsTable({ table: { servers, rows }, portOf = ({ ports }) => p
   );
 }
 
-function State({ state, sources, isOurs }: PortCell) {
+function State({ state, sources, isOurs, isUnsaved }: PortCell) {
   const t = useTranslations("firewall");
   const { Icon, tone } = looks[state];
   return (
@@ -76,6 +79,7 @@ function State({ state, sources, isOurs }: PortCell) {
         {t(`state.${state === "limited" ? "open" : state}`)}
       </Badge>
       {state === "limited" ? <p className="text-xs">{t("only", { sources: sources.join(", ") })}</p> : null}
+      {isUnsaved ? <p className="text-warn text-xs">{t("unsaved")}</p> : null}
       {isOurs ? <p className="text-ink-soft text-xs">{t("ours")}</p> : null}
     </>
   );

@@ -1,3 +1,4 @@
+import { withPlannedFarm } from "@/features/load-balancing/compiler/planned-farm";
 import { farmHandlers } from "@/features/load-balancing/server/farm-handlers";
 import { farmOperations } from "@/features/load-balancing/server/farm-operations";
 import { farmsPart, farmTroubles } from "@/features/load-balancing/server/farm-state";
@@ -12,4 +13,5 @@ export const farmServer = {
   troubles: [farmTroubles],
   lifecycles: { farm: farmLifecycle },
   publishReport: publishFarms,
+  provides: { withPlannedFarm },
 } as const satisfies FeatureServer;

@@ -5,6 +5,7 @@ import { cibIdSchema, idSchema, ipAddressSchema } from "@/protocol/names";
 import { operationEntry } from "@/protocol/operation-entry";
 
 export const TARGET_AGENT = "ocf:understudy:iscsi-target";
+export const TARGET_PORT = 3260;
 export const LUN_MIB = { min: 8, max: 16 * 1024 ** 2 };
 export const INITIATORS_MAX = 16;
 

@@ -1,6 +1,6 @@
 import type { Claim, FindClaims } from "@/compiler/applications/claim";
 import { groupsOf } from "@/compiler/editing/cluster-objects";
-import { TARGET_AGENT } from "@/features/storage/iscsi-target/protocol";
+import { TARGET_AGENT, TARGET_PORT } from "@/features/storage/iscsi-target/protocol";
 
 /** Its LUN is a file on the group's disk, which is the data set. */
 export const targetClaims: FindClaims = (definition) =>
@@ -13,7 +13,7 @@ export const targetClaims: FindClaims = (definition) =>
           id: parameters.serial ?? name,
           groups: [group],
           product: "iSCSI",
-          port: 3260,
+          port: TARGET_PORT,
           essentials: {},
         }),
       ),
