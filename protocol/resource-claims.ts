@@ -1,6 +1,7 @@
 import { protocolFeatures } from "@/features/protocol";
 import { mergedParts } from "@/protocol/feature-list";
 import type { Typed } from "@/protocol/hosting";
+import { apacheLayouts, usualUnits } from "@/protocol/layouts";
 import type { AddressKind, ResourceType } from "@/protocol/resource-type";
 import { addressForm } from "@/protocol/subnet";
 
@@ -30,7 +31,7 @@ const claimed: Record<string, readonly Known[]> = {
   IPaddr2: [{ what: "address", parameter: "ip" }],
   IPv6addr: [{ what: "address", parameter: "ipv6addr" }],
   nginx: [{ what: "configuration", parameter: "configfile", default: "/etc/nginx/nginx.conf" }],
-  apache: [{ what: "configuration", parameter: "configfile", default: "/etc/apache2/apache2.conf" }],
+  apache: [{ what: "configuration", parameter: "configfile", default: apacheLayouts.debian.configuration }],
   redis: [{ what: "configuration", parameter: "config", default: "/etc/redis/redis.conf" }],
   rsyncd: [{ what: "configuration", parameter: "conffile", default: "/etc/rsyncd.conf" }],
   VirtualDomain: [{ what: "configuration", parameter: "config" }],
@@ -38,13 +39,6 @@ const claimed: Record<string, readonly Known[]> = {
   mysql: mysqlFiles,
   mariadb: mysqlFiles,
   LVM: [{ what: "device", parameter: "volgrpname" }],
-};
-
-/** systemd units that use the same default configuration file as these agents. */
-const usualUnits: Record<string, string> = {
-  "/etc/nginx/nginx.conf": "nginx",
-  "/etc/apache2/apache2.conf": "apache2",
-  "/etc/redis/redis.conf": "redis-server",
 };
 
 /** File systems that can be mounted on several nodes or directories at the same time. */
@@ -76,9 +70,11 @@ export function claimsOf(type: string, parameters: Readonly<Record<string, strin
     const said = (parameters[parameter] || usual || "").trim();
     if (said === "") return [];
     const value = what === "address" ? withoutPrefix(said) : said;
-    const unit = what === "configuration" ? usualUnits[value] : undefined;
-    return [{ what, value, parameter, sharedInGroup: false }, ...(unit ? [service(unit)] : [])];
+    const units = (what === "configuration" && usualUnits.get(value)) || [];
+    return [{ what, value, parameter, sharedInGroup: false }, ...units.map(service)];
   });
+  // Without the parameter, the resource agent takes the file of whichever family it runs on.
+  if (agent === "apache" && !parameters.configfile) found.push(service(apacheLayouts.el.unit));
   return [...found, ...port];
 }
 

@@ -12,7 +12,6 @@ const seam = /^agent\/(distribution\/|package\/|update\/|join\.sh|build\.ts)/;
 
 /** Take a line off when its code works on every family. Add none. */
 const debianOnly = [
-  "agent/process-watch/process-source.ts",
   "features/application-templates/",
   "features/database-replication/",
 ];

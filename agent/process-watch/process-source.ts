@@ -1,4 +1,5 @@
 import { readFile } from "node:fs/promises";
+import { apachePidFile } from "@/agent/distribution/apache";
 import { HOLDS_MS, stampOf } from "@/agent/host/kept";
 import { readResourceMetadata } from "@/agent/pacemaker/agent-metadata";
 import { readPidFile } from "@/agent/process-watch/pid-file";
@@ -16,14 +17,10 @@ const nginxFile = (parameters: Parameters) =>
     (path) => path ?? "/run/nginx.pid",
   );
 
-/** Agents without a parameter for the PID file: the service's configuration names it, or it is where Debian has it. */
-const ownFiles: Record<string, (parameters: Parameters) => Promise<string> | string> = {
+/** Agents without a parameter for the PID file: the service's configuration names it, or it is in its usual place. */
+const ownFiles: Record<string, (parameters: Parameters, resource: string) => Promise<string> | string> = {
   "ocf:heartbeat:nginx": nginxFile,
-  "ocf:heartbeat:apache": (parameters) =>
-    directive(
-      parameters.get("configfile") ?? "/etc/apache2/apache2.conf",
-      /^\s*PidFile\s+"?([^"\s]+)"?\s*$/im,
-    ).then((path) => path ?? "/run/apache2/apache2.pid"),
+  "ocf:heartbeat:apache": (parameters, name) => apachePidFile(name, parameters.get("configfile")),
   "ocf:heartbeat:pgsql": (parameters) =>
     `${parameters.get("pgdata") ?? "/var/lib/pgsql/data"}/postmaster.pid`,
 };
@@ -33,6 +30,7 @@ const namesPidFile = /^([a-z0-9]+_)?pid(_?file(_name)?)?$/;
 
 /** Null: nothing says where. Asks the resource's agent what its parameters are. */
 export async function processSource({
+  name: resource,
   type,
   parameters,
   pidFile,
@@ -41,7 +39,7 @@ export async function processSource({
   if (type === null) return null;
   if (type.startsWith("systemd:")) return { unit: `${type.slice("systemd:".length)}.service` };
   const own = ownFiles[usualTypeOf(type)];
-  if (own) return { pidFile: await own(parameters) };
+  if (own) return { pidFile: await own(parameters, resource) };
   const metadata = await readResourceMetadata(type).catch(() => null);
   const named = metadata?.parameters.find(({ name }) => namesPidFile.test(name));
   const path = named && (parameters.get(named.name) ?? named.default);

@@ -1,4 +1,5 @@
 import type { forms } from "@/components/i18n/en/forms";
+import { PLAIN_PG_CTL, versionedPgCtl } from "@/protocol/layouts";
 import { featureResourceTypes, usualTypeOf } from "@/protocol/resource-claims";
 
 export interface Question {
@@ -29,12 +30,12 @@ const ofStandardTypes: Readonly<Record<string, readonly Question[]>> = {
     {
       parameter: "pgctl",
       label: "postgresVersion",
-      placeholder: "15",
-      within: ["/usr/lib/postgresql/", "/bin/pg_ctl"],
+      placeholder: `15 (Debian, Ubuntu); ${PLAIN_PG_CTL} (RHEL, SUSE)`,
+      within: versionedPgCtl,
     },
     { parameter: "pgdata", label: "dataDirectory" },
     // Debian keeps it outside the data directory.
-    { ...configuration("config"), placeholder: "/etc/postgresql/15/main/postgresql.conf" },
+    { ...configuration("config"), placeholder: "/…/postgresql.conf" },
     { parameter: "pgport", label: "port" },
   ],
   "ocf:heartbeat:mysql": [{ parameter: "datadir", label: "dataDirectory" }, configuration("config")],

@@ -1,3 +1,4 @@
+import { apacheChecker } from "@/agent/distribution/apache";
 import type { LoggedResource } from "@/features/logs/protocol";
 
 /** Where a service writes what it has to say, and how it checks its own configuration. */
@@ -18,7 +19,7 @@ interface Service {
 const absolute = (path: string | undefined, otherwise: string) =>
   path?.startsWith("/") === true ? path : otherwise;
 
-/** The files are those of Debian and of Red Hat. */
+/** The files are those of all families. A server has only some of them. */
 const services: readonly Service[] = [
   {
     names: ["nginx"],
@@ -30,9 +31,9 @@ const services: readonly Service[] = [
   },
   {
     names: ["apache", "apache2", "httpd"],
-    files: ["/var/log/apache2/error.log", "/var/log/httpd/error_log"],
+    files: ["/var/log/apache2/error.log", "/var/log/httpd/error_log", "/var/log/apache2/error_log"],
     check: ({ configfile }) => [
-      "apachectl",
+      apacheChecker(),
       "-t",
       ...(configfile?.startsWith("/") ? ["-f", configfile] : []),
     ],
@@ -42,7 +43,15 @@ const services: readonly Service[] = [
     files: ["/var/log/haproxy.log"],
     check: ({ conffile }) => ["haproxy", "-c", "-f", absolute(conffile, "/etc/haproxy/haproxy.cfg")],
   },
-  { names: ["mysql", "mariadb", "mysqld"], files: ["/var/log/mysql/error.log", "/var/log/mysqld.log"] },
+  {
+    names: ["mysql", "mariadb", "mysqld"],
+    files: [
+      "/var/log/mysql/error.log",
+      "/var/log/mysqld.log",
+      "/var/log/mysql/mysqld.log",
+      "/var/log/mariadb/mariadb.log",
+    ],
+  },
   { names: ["named", "bind9"], files: [], check: () => ["named-checkconf"] },
   { names: ["smb", "smbd", "samba"], files: ["/var/log/samba/log.smbd"], check: () => ["testparm", "-s"] },
 ];
