@@ -12,7 +12,7 @@ const notIn = {
 };
 
 const ofTemplates = templateIds
-  .map(templateOf)
+  .map((id) => templateOf(id))
   .flatMap(({ started, running, programs }) => [started, running, programs])
   .flatMap((packages) => Object.values(packages ?? {}));
 

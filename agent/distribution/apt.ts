@@ -68,8 +68,9 @@ export const apt: PackageManager = {
 
   readOffered: async (names, timeoutMs) => parseCandidates(await readPolicy(names, timeoutMs)),
 
-  async install(names) {
-    await aptGet(["install", "--no-install-recommends", ...installOptions, "--", ...names]);
+  async install(names, options) {
+    const removal = options?.keepsOthers ? ["--no-remove"] : [];
+    await aptGet(["install", "--no-install-recommends", ...removal, ...installOptions, "--", ...names]);
   },
 
   /** The installation that follows shows whether it worked. */

@@ -11,10 +11,7 @@ const isTest = /\.(test|e2e)\.tsx?$|\/(testing|recorded[^/]*|generated|__pycache
 const seam = /^agent\/(distribution\/|package\/|update\/|join\.sh|build\.ts)/;
 
 /** Take a line off when its code works on every family. Add none. */
-const debianOnly = [
-  "features/application-templates/",
-  "features/database-replication/",
-];
+const debianOnly = ["features/database-replication/"];
 
 const naming = ["agent", "features"]
   .flatMap((folder) =>

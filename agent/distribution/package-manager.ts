@@ -19,8 +19,8 @@ export interface PackageManager {
   refresh(withinMs: number): Promise<boolean>;
   /** Those packages that the fetched lists contain under exactly this name. */
   readOffered(names: readonly string[], timeoutMs: number): Promise<Set<string>>;
-  /** Leaves out recommended packages. */
-  install(names: readonly string[]): Promise<void>;
+  /** Leaves out recommended packages. apt removes conflicting ones, unless `keepsOthers` is set; dnf and zypper fail. */
+  install(names: readonly string[], options?: { keepsOthers: boolean }): Promise<void>;
   /** Completes an installation that a power cut interrupted. Missing: repeating the installation completes it. */
   finishInterrupted?(): Promise<void>;
   /** Describes packages whose update stopped halfway, and which `readUpdates` therefore misses; "": none. */

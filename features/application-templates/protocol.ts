@@ -16,6 +16,7 @@ import { resourceDefinitionSchema } from "@/protocol/resource-definition";
 /** The first agent protocol whose package has the resource agents of this feature. */
 export const TEMPLATES_SINCE_PROTOCOL = 9;
 export const READS_CONFIGURATION_SINCE_PROTOCOL = 13;
+export const INSTALLS_SINCE_PROTOCOL = 20;
 
 /** A systemd unit. It is an argument of systemctl, so it must not look like an option. */
 const unitNameSchema = z.string().regex(/^[A-Za-z0-9_][A-Za-z0-9_.@:-]{0,200}$/, { error: "unit.invalid" });
@@ -25,13 +26,14 @@ const absolutePathSchema = z
   .max(1024)
   .regex(/^\/[^\n\r\t]+$/);
 const packageNameSchema = z.string().regex(/^[a-z0-9][a-z0-9.+-]{0,100}$/);
+const packagesSchema = z.array(packageNameSchema).min(1).max(20);
 const portSchema = z.strictObject({
   port: z.number().int().min(1).max(65_535),
   protocol: z.enum(["tcp", "udp"]),
 });
 const unitSchema = z.strictObject({
   unit: unitNameSchema,
-  package: packageNameSchema.nullable().describe("the Debian package that has it; null: not known"),
+  package: packageNameSchema.nullable().describe("the package that has it; null: not known"),
 });
 
 const webServerSchema = z.enum(["apache", "tomcat"]);
@@ -102,6 +104,13 @@ const bindingSchema = listenerSchema.pick({ address: true, port: true }).extend(
 export type Binding = z.infer<typeof bindingSchema>;
 
 const applicationTasks = {
+  /** Installs packages of the built-in templates, by this server's names. Their new services stay stopped and disabled. */
+  "application.install": {
+    isJob: true,
+    delaysShutdown: true,
+    input: z.strictObject({ packages: packagesSchema }),
+    result: z.strictObject({}),
+  },
   /** What is on this server of what an application needs. Changes nothing. */
   "application.check-node": {
     isParallel: true,
@@ -162,6 +171,7 @@ const applicationApi = {
           faults: z.array(phraseSchema),
           /** The application can be made, but may not run on this node. */
           warnings: z.array(phraseSchema),
+          installable: z.array(z.string()).describe("missing packages that `application.install` accepts"),
         }),
       ),
     }),
@@ -218,6 +228,20 @@ export const applicationOperations = [
     }),
     cancellation: "possible",
     commands: "change",
+  }),
+  /** Installs packages of the built-in templates from the nodes' own sources. */
+  operationEntry({
+    request: z.strictObject({
+      id: idSchema,
+      clusterId: idSchema,
+      type: z.literal("application.install"),
+      nodes: z
+        .array(z.strictObject({ node: nodeNameSchema, packages: packagesSchema }))
+        .min(1)
+        .max(32),
+    }),
+    cancellation: "package-manager",
+    commands: "commands.none-packages",
   }),
 ] as const;
 

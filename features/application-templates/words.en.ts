@@ -34,11 +34,12 @@ export const application = {
     },
     parts: {
       title: "Settings",
-      intro: "The defaults fit Debian's packages. Each node is checked while you type.",
+      intro: "The defaults fit the packages of the nodes' system. Each node is checked while you type.",
     },
     review: {
       title: "Review",
-      intro: "Nothing has been changed yet. The resources start in this order, and stop in the opposite one.",
+      intro:
+        "Nothing has been changed yet in the cluster's configuration. The resources start in this order, and stop in the opposite one.",
     },
   },
   ownFile:
@@ -84,7 +85,18 @@ export const application = {
   addressOptional: "Leave it empty if clients reach the application at an address of its own.",
   ofParameter: "{name}: {fault}",
   parametersUnknown: "No node has described the parameters yet.",
+  system: {
+    refused: "{node} cannot run this application. {reason}",
+    mixed:
+      "{node} and {other} need different packages, services or paths for this application, but a group has the same settings on every node. Use nodes with the same system, or choose “Your own script”.",
+    blocked: "Choose another application.",
+  },
+  install: {
+    action: "Install packages on {nodes}",
+    hint: "They come from each node's own package sources. The application is not started.",
+  },
   fault: {
+    installing: "The packages are being installed.",
     name: "Enter a name: a letter first, then letters, digits, - and _.",
     taken: "This name, or one derived from it, is already used by a group or resource.",
     address: "Enter an IP address.",
@@ -133,8 +145,17 @@ export const applicationPhrases = {
   "revised.application-added": "added {names} to {group}",
   "revised.application-created": "created {names}",
   "field.unit.invalid": "must be the name of a systemd unit, such as nginx.service",
-  "application.package-missing":
-    "The package {package} is not installed on {node}. Install it there: apt-get install {package}",
+  "application.package-missing": "The package {package} is not installed on {node}. Install it there.",
+  "field.package.not-of-template": "must be a package that a template needs on this node's system",
+  "step.install-application": "Install {packages} on {node}",
+  "application.package-refused":
+    "This agent knows no template that needs {packages}, so it installed nothing. Update the agent, or install the packages yourself.",
+  "application.package-not-offered":
+    "This node's package sources do not offer {packages}. Nothing was installed there. Add a source that does, or choose another application.",
+  "application.sources-silent":
+    "A package source of this node did not answer, and no other offers {packages}. Nothing was installed there. Check its sources and its proxy, then try again.",
+  "application.agent-cannot-install":
+    "The agent on {node} is too old to install applications. Nothing was installed. Update the agent, or install {packages} there yourself.",
   "application.unit-missing": "There is no service {unit} on {node}. Install it there.",
   "application.path-missing": "{path} does not exist on {node}.",
   "application.starts-at-boot":
@@ -164,13 +185,14 @@ export const applicationPhrases = {
   "application.ssh-refused":
     "Live migration needs SSH from {node} to {other} as root, without a password or a question. The connection failed ({reason}). Set up the keys, then test on {node}: ssh {other} true",
   "application.apache-binding":
-    "Apache on {node} must use port 80 only at its own address. In /etc/apache2/ports.conf, replace the line for port 80 with: Listen {binding}",
+    "Apache on {node} must use port 80 only at its own address. In {file}, replace the line for port 80 with: Listen {binding}",
   "application.tomcat-binding":
-    "Tomcat on {node} must use port 80 only at its own address. In /etc/tomcat10/server.xml, give the HTTP Connector these attributes: {attributes}",
+    "Tomcat on {node} must use port 80 only at its own address. In {file}, give the HTTP Connector these attributes: {attributes}",
 } as const;
 
 export const applicationOperationTypes = {
   "application/add": "Add application",
+  "application/install": "Install application packages",
   "application/create": "Create application",
 };
 

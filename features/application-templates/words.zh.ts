@@ -33,8 +33,8 @@ const application: typeof en = {
   pages: {
     kind: { title: "应用程序", intro: "选择由群集保持运行的应用程序，并为它命名。" },
     address: { title: "地址", intro: "客户端使用此地址；它随应用程序移动到运行它的节点。" },
-    parts: { title: "设置", intro: "默认值适用于 Debian 的软件包。输入时会同时检查每个节点。" },
-    review: { title: "确认", intro: "尚未作任何更改。资源按此顺序启动，按相反顺序停止。" },
+    parts: { title: "设置", intro: "默认值适用于节点所用系统的软件包。输入时会同时检查每个节点。" },
+    review: { title: "确认", intro: "群集配置尚未更改。资源按此顺序启动，按相反顺序停止。" },
   },
   ownFile:
     "其他组可能在使用 {usual}，因此该 Web 服务器需要单独的配置文件和 PID 文件。每个 Web 服务器只能监听自己的地址，否则两者无法在同一节点上运行。",
@@ -77,7 +77,18 @@ const application: typeof en = {
   addressOptional: "如果客户端通过应用程序自己的地址访问它，请留空。",
   ofParameter: "{name}：{fault}",
   parametersUnknown: "尚无节点提供参数说明。",
+  system: {
+    refused: "{node} 无法运行此应用程序。{reason}",
+    mixed:
+      "此应用程序在 {node} 和 {other} 上需要不同的软件包、服务或路径，而组在所有节点上使用相同的设置。请使用系统相同的节点，或选择“自定义脚本”。",
+    blocked: "请选择其他应用程序。",
+  },
+  install: {
+    action: "在 {nodes} 上安装软件包",
+    hint: "软件包来自各节点自己的软件源。应用程序不会被启动。",
+  },
   fault: {
+    installing: "正在安装软件包。",
     name: "请输入名称：以字母开头，其后为字母、数字、- 和 _。",
     taken: "此名称或由它派生的名称已被某个组或资源使用。",
     address: "请输入 IP 地址。",
@@ -125,8 +136,17 @@ const applicationPhrases: Record<keyof typeof enPhrases, string> = {
   "revised.application-added": "向 {group} 添加了 {names}",
   "revised.application-created": "创建了 {names}",
   "field.unit.invalid": "必须是 systemd 单元的名称，例如 `nginx.service`",
-  "application.package-missing":
-    "{node} 上未安装软件包 {package}。请在该节点上安装：`apt-get install {package}`",
+  "application.package-missing": "{node} 上未安装软件包 {package}。请在该节点上安装。",
+  "field.package.not-of-template": "必须是模板在该节点的系统上需要的软件包",
+  "step.install-application": "在 {node} 上安装 {packages}",
+  "application.package-refused":
+    "此代理已知的模板都不需要 {packages}，因此未安装任何内容。请更新代理，或自行安装这些软件包。",
+  "application.package-not-offered":
+    "此节点的软件源不提供 {packages}，未在该节点上安装任何内容。请添加相应的软件源，或选择其他应用程序。",
+  "application.sources-silent":
+    "此节点有软件源无响应，其他软件源也不提供 {packages}，未在该节点上安装任何内容。请检查软件源和网络代理后重试。",
+  "application.agent-cannot-install":
+    "{node} 上的代理版本过旧，无法安装应用程序，未安装任何内容。请更新代理，或自行在该节点上安装 {packages}。",
   "application.unit-missing": "{node} 上没有服务 {unit}。请先安装。",
   "application.path-missing": "{node} 上不存在 {path}。",
   "application.starts-at-boot":
@@ -155,13 +175,14 @@ const applicationPhrases: Record<keyof typeof enPhrases, string> = {
   "application.ssh-refused":
     "实时迁移要求 {node} 能以 `root` 身份通过 SSH 免密登录 {other}，但连接失败（{reason}）。请配置密钥，然后在 {node} 上测试：`ssh {other} true`",
   "application.apache-binding":
-    "{node} 上的 Apache 只能在自己的地址上使用 80 端口。请将 `/etc/apache2/ports.conf` 中 80 端口所在的行改为：`Listen {binding}`",
+    "{node} 上的 Apache 只能在自己的地址上使用 80 端口。请将 {file} 中 80 端口所在的行改为：`Listen {binding}`",
   "application.tomcat-binding":
-    "{node} 上的 Tomcat 只能在自己的地址上使用 80 端口。请在 `/etc/tomcat10/server.xml` 中为 HTTP 连接器设置以下属性：{attributes}",
+    "{node} 上的 Tomcat 只能在自己的地址上使用 80 端口。请在 {file} 中为 HTTP 连接器设置以下属性：{attributes}",
 };
 
 const applicationOperationTypes: typeof enOperationTypes = {
   "application/add": "添加应用程序",
+  "application/install": "安装应用程序软件包",
   "application/create": "创建应用程序",
 };
 

@@ -262,6 +262,7 @@ export const operationRules: { readonly [T in OperationType]: OperationRule<T> }
   "group.create": definer,
   "application.add": definer,
   "application.create": definer,
+  "application.install": definer,
   "application.delete": {
     ...definer,
     beyond: ({ application }, definition) => endsLink(definition, application),

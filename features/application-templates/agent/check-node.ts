@@ -11,7 +11,7 @@ export const checkNode: Executor<"application.check-node"> = async ({ units, por
   digests: Object.fromEntries(await Promise.all(files.map(async (file) => [file, await digestOf(file)]))),
 });
 
-async function readUnit(unit: string): Promise<Found["units"][number]> {
+export async function readUnit(unit: string): Promise<Found["units"][number]> {
   const ask = (...args: string[]) => runCommand("systemctl", [...args, "--", unit], { accept: "any" });
   const { stdout } = await ask("show", "--property=LoadState,ActiveState");
   const is = (property: string) => new RegExp(`^${property}=(.*)$`, "m").exec(stdout)?.[1];

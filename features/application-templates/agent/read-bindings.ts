@@ -1,16 +1,18 @@
 import { readFile } from "node:fs/promises";
+import { readOsRelease } from "@/agent/host/system";
 import type { Executor } from "@/agent/tasks/task-context";
 import type { Binding } from "@/features/application-templates/protocol";
+import { bindingFiles } from "@/features/application-templates/templates/apache-and-tomcat";
+import { systemOf } from "@/features/application-templates/templates/system";
 
 /** A server that is not installed has no bindings. */
 const read = (file: string): Promise<string> => readFile(file, "utf8").catch(() => "");
 
-export const readBindings: Executor<"application.read-bindings"> = async () => ({
-  bindings: [
-    ...apacheBindings(await read("/etc/apache2/ports.conf")),
-    ...tomcatBindings(await read("/etc/tomcat10/server.xml")),
-  ].filter(({ port }) => port >= 1 && port <= 65_535),
-});
+export const readBindings: Executor<"application.read-bindings"> = async () => {
+  const { apache, tomcat } = bindingFiles(systemOf(await readOsRelease()));
+  const found = [...apacheBindings(await read(apache)), ...tomcatBindings(await read(tomcat))];
+  return { bindings: found.filter(({ port }) => port >= 1 && port <= 65_535) };
+};
 
 export const apacheBindings = (configuration: string): Binding[] =>
   [...configuration.matchAll(/^\s*Listen[ \t]+"?(?:\[?([^\s\]]+)\]?:)?(\d+)"?(?=\s|$)/gim)].map(

@@ -1,10 +1,6 @@
 import { type TemplateId, templateOf } from "@/features/application-templates/templates/all";
-import type {
-  NetworkCheck,
-  Parameters,
-  Release,
-  Template,
-} from "@/features/application-templates/templates/template";
+import { type System, systemOf } from "@/features/application-templates/templates/system";
+import type { NetworkCheck, Parameters, Template } from "@/features/application-templates/templates/template";
 import { claimKey, claimsOf } from "@/protocol/resource-claims";
 
 /** `copied`: by the application itself. `group`: on the disk of a group that exists, which the application joins. */
@@ -13,6 +9,8 @@ export type DataPlace = (typeof dataPlaces)[number];
 
 export interface ApplicationDraft {
   template: TemplateId;
+  /** Of the nodes. */
+  system: System;
   /** Of the group; its resources are named after it. */
   name: string;
   /** A network of the cluster where clients are, and a free address on it. */
@@ -46,7 +44,9 @@ export interface ApplicationDraft {
 type WithDefault = "parameters" | "port" | "data" | "directory";
 /** What was entered; null: the default holds. */
 export type Entered = {
-  [Field in keyof ApplicationDraft]: ApplicationDraft[Field] | (Field extends WithDefault ? null : never);
+  [Field in Exclude<keyof ApplicationDraft, "system">]:
+    | ApplicationDraft[Field]
+    | (Field extends WithDefault ? null : never);
 };
 
 const noAnswers = {
@@ -103,16 +103,17 @@ export interface ApplicationSite {
 export function draftOf(
   entered: Entered,
   site: Pick<ApplicationSite, "inUse"> & Partial<Pick<ApplicationSite, "disks">>,
-  release: Release | undefined,
+  system: System = systemOf(),
 ): ApplicationDraft {
-  const template = templateOf(entered.template);
+  const template = templateOf(entered.template, system);
   const check = askedCheck(template);
   // The name of a group that has a disk means that the application joins it.
   const joins =
     template.data && entered.data === null && site.disks?.some(({ group }) => group === entered.name);
   return {
     ...entered,
-    parameters: entered.parameters ?? usualParameters(template, entered.name, site, release),
+    system,
+    parameters: entered.parameters ?? usualParameters(template, entered.name, site),
     port: entered.port ?? String(check?.port ?? ""),
     data: entered.data ?? (template.data && !template.data.isOptional ? "" : "nowhere"),
     directory: entered.directory ?? (template.data ?? template.farm)?.mountPoint ?? "",
@@ -124,25 +125,23 @@ function usualParameters(
   { parts: [part], beside }: Template,
   name: string,
   { inUse }: Pick<ApplicationSite, "inUse">,
-  release: Release | undefined,
 ): Parameters {
-  const given = part?.parameters ?? {};
-  const usual = typeof given === "function" ? given(release) : given;
+  const usual = part?.parameters ?? {};
   const isTaken = claimsOf(part?.type ?? "", usual).some((claim) => inUse.has(claimKey(claim)));
   return isTaken && beside && name !== "" ? { ...usual, ...beside(name.toLowerCase()) } : usual;
 }
 
 /** A second instance beside the usual one listens at its group's address, which only one node has. */
-export function canRunEverywhere({ template, data, parameters }: ApplicationDraft): boolean {
-  const { canRunEverywhere: isAble, parts } = templateOf(template);
-  const usual = parts[0]?.parameters;
-  const isUsual = typeof usual === "object" && usual.configfile === parameters.configfile;
+export function canRunEverywhere({ template, system, data, parameters }: ApplicationDraft): boolean {
+  const { canRunEverywhere: isAble, parts } = templateOf(template, system);
+  const isUsual = parts[0]?.parameters?.configfile === parameters.configfile;
   return isAble === true && data === "nowhere" && isUsual;
 }
 
 /** Whether its parts run on every node, and only its address moves. */
 export const runsEverywhere = (draft: ApplicationDraft): boolean =>
-  templateOf(draft.template).farm !== undefined || (draft.isEverywhere && canRunEverywhere(draft));
+  templateOf(draft.template, draft.system).farm !== undefined ||
+  (draft.isEverywhere && canRunEverywhere(draft));
 
 /** The check whose port the wizard asks for; null: the port is known otherwise, or there are several. */
 export function askedCheck({ checks, pair }: Template): NetworkCheck | null {
@@ -153,8 +152,8 @@ export function askedCheck({ checks, pair }: Template): NetworkCheck | null {
 
 /** The port of a check; null: nothing is asked. */
 export function portOf(draft: ApplicationDraft, check: NetworkCheck): number | null {
-  const template = templateOf(draft.template);
-  if (check === askedCheck(template)) return draft.port === "" ? null : Number(draft.port);
+  const template = templateOf(draft.template, draft.system);
+  if (askedCheck(template)) return draft.port === "" ? null : Number(draft.port);
   const entered = check.portParameter && draft.parameters[check.portParameter];
   return entered ? Number(entered) : check.port;
 }
@@ -169,7 +168,7 @@ export const mountPointOf = (draft: ApplicationDraft, site: ApplicationSite): st
 
 /** One draft for each group: two for a pair, of which the second has its template's defaults. */
 export function groupDrafts(draft: ApplicationDraft): [ApplicationDraft, ApplicationDraft?] {
-  const { pair } = templateOf(draft.template);
+  const { pair } = templateOf(draft.template, draft.system);
   if (!pair) return [draft];
   const named = (id: TemplateId) => `${draft.name}-${templateOf(id).name.en}`;
   const { network, secondAddress: address, preferredOwners } = draft;
@@ -182,8 +181,11 @@ export function groupDrafts(draft: ApplicationDraft): [ApplicationDraft, Applica
     preferredOwners,
     isEverywhere: false,
   };
-  const usual = draftOf(second, { inUse: new Map() }, undefined);
-  const parameters = { ...usual.parameters, ...templateOf(pair.second).atOwnAddress?.(address) };
+  const usual = draftOf(second, { inUse: new Map() }, draft.system);
+  const parameters = {
+    ...usual.parameters,
+    ...templateOf(pair.second, draft.system).atOwnAddress?.(address),
+  };
   return [
     { ...draft, name: named(pair.first) },
     { ...usual, parameters },

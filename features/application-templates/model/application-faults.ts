@@ -42,7 +42,7 @@ const isPort = (port: string) => /^[1-9]\d{0,4}$/.test(port) && Number(port) <= 
 
 /** What is wrong, field by field; empty when it can be made. */
 export function applicationFaults(draft: ApplicationDraft, site: ApplicationSite): ApplicationFaults {
-  const template = templateOf(draft.template);
+  const template = templateOf(draft.template, draft.system);
   const [part] = template.parts;
   const faults: ApplicationFaults = {};
   const plan = applicationPlan(draft, site);
@@ -76,7 +76,7 @@ export function applicationFaults(draft: ApplicationDraft, site: ApplicationSite
 }
 
 function addressFaults(draft: ApplicationDraft, { subnet, inUse }: ApplicationSite): ApplicationFaults {
-  const { ownAddress, guestAddress, pair, isIpv4Only } = templateOf(draft.template);
+  const { ownAddress, guestAddress, pair, isIpv4Only } = templateOf(draft.template, draft.system);
   const faultOf = (address: string): ApplicationFault | undefined => {
     if (address === "" && ownAddress) return undefined;
     if (draft.network === "" || !ipAddressSchema.safeParse(address).success) return { what: "address" };
@@ -106,7 +106,7 @@ export function parameterFaults(
   draft: ApplicationDraft,
   site: ApplicationSite,
 ): Record<string, ApplicationFault> {
-  const { data, parts } = templateOf(draft.template);
+  const { data, parts } = templateOf(draft.template, draft.system);
   const faults: Record<string, ApplicationFault> = {};
   const mountPoint = mountPointOf(draft, site);
   const place = (draft.parameters[data?.parameter ?? ""] ?? "").trim();

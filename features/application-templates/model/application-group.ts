@@ -42,11 +42,10 @@ export function timeoutOf({ template }: ApplicationDraft): Pick<Member, "pending
 
 /** The application's own resources, in start order. */
 export function partsOf(draft: ApplicationDraft, site: ApplicationSite): Member[] {
-  const { parts, partsBefore } = templateOf(draft.template);
+  const { parts, partsBefore } = templateOf(draft.template, draft.system);
   return [...(partsBefore?.(mountPointOf(draft, site)) ?? []), ...parts].map((part: Part) => {
     const { suffix, type, parameters, liveMigration, recoversAtStart, finish } = part;
-    const given = typeof parameters === "function" ? parameters(undefined) : parameters;
-    const entered = (part === parts[0] ? draft.parameters : given) ?? {};
+    const entered = (part === parts[0] ? draft.parameters : parameters) ?? {};
     return {
       name: `${draft.name}-${suffix}`,
       type: type ?? draft.service,
@@ -67,7 +66,7 @@ function addressOf(draft: ApplicationDraft, site: ApplicationSite): Member {
 /** Its resources in the order they start; each needs the one before it. */
 export function membersOf(draft: ApplicationDraft, site: ApplicationSite): Member[] {
   const { name } = draft;
-  const template = templateOf(draft.template);
+  const template = templateOf(draft.template, draft.system);
   const address = addressOf(draft, site);
   const disk: Member = {
     name: `${name}-Disk`,
@@ -99,7 +98,7 @@ export function membersOf(draft: ApplicationDraft, site: ApplicationSite): Membe
 
 /** null: the administrator wants no check. */
 function checkParameters(draft: ApplicationDraft, check: Check): Record<string, string> | null {
-  const { guestAddress, startSeconds } = templateOf(draft.template);
+  const { guestAddress, startSeconds } = templateOf(draft.template, draft.system);
   if (guestAddress && draft.address === "") return null;
   // A guest may restart by itself.
   const patience = { patience: String((guestAddress && startSeconds) || PATIENCE_SECONDS) };
@@ -137,7 +136,9 @@ export function applicationGroup(
   return {
     name: disk?.group ?? draft.name,
     preferredOwners: draft.preferredOwners,
-    failoverLimit: templateOf(draft.template).hasNoFailoverLimit ? null : DEFAULT_FAILOVER_LIMIT,
+    failoverLimit: templateOf(draft.template, draft.system).hasNoFailoverLimit
+      ? null
+      : DEFAULT_FAILOVER_LIMIT,
     resources: members.map((member, i) => ({
       ...member,
       dependsOn: i < offset ? [] : before.slice(i - offset, i - offset + 1),

@@ -7,6 +7,7 @@ import {
 } from "@/features/application-templates/model/application-draft";
 import type { NodeNeeds } from "@/features/application-templates/protocol";
 import { templateOf } from "@/features/application-templates/templates/all";
+import { mountPrograms, sharePrograms } from "@/features/application-templates/templates/packages";
 import type { Parameters } from "@/features/application-templates/templates/template";
 import { isInDirectory } from "@/protocol/unmounted-data";
 
@@ -15,7 +16,7 @@ const unitsIn = (units: Readonly<Record<string, string>> = {}) =>
 
 /** What the nodes need for an application. Files on its disk are left out: they are there once it is mounted. */
 export function nodeNeeds(draft: ApplicationDraft, site: ApplicationSite): NodeNeeds {
-  const { pair } = templateOf(draft.template);
+  const { pair } = templateOf(draft.template, draft.system);
   const [first, second] = groupDrafts(draft);
   const needs = groupNeeds(first, site);
   if (!pair || !second) return needs;
@@ -33,7 +34,7 @@ export function nodeNeeds(draft: ApplicationDraft, site: ApplicationSite): NodeN
 }
 
 function groupNeeds(draft: ApplicationDraft, site: ApplicationSite): NodeNeeds {
-  const template = templateOf(draft.template);
+  const template = templateOf(draft.template, draft.system);
   const mountPoint = mountPointOf(draft, site);
   const named = (files: readonly string[] = []) =>
     files
@@ -54,12 +55,8 @@ function groupNeeds(draft: ApplicationDraft, site: ApplicationSite): NodeNeeds {
     running: unitsIn(template.running),
     programs: Object.entries({
       ...template.programs,
-      // The agent that mounts disks needs them, but its package does not bring them.
-      ...((draft.data === "disk" || draft.share !== "") && {
-        "/usr/bin/fuser": "psmisc",
-        "/usr/sbin/modprobe": "kmod",
-      }),
-      ...(draft.share !== "" && { "/sbin/mount.nfs": "nfs-common" }),
+      ...((draft.data === "disk" || draft.share !== "") && mountPrograms),
+      ...(draft.share !== "" && sharePrograms(draft.system)),
     }).map(([path, name]) => ({ path, package: name })),
     address: draft.address || null,
     freePorts: ports(false),

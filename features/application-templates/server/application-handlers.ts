@@ -9,8 +9,10 @@ import { dataFaults, fileWarnings } from "@/features/application-templates/serve
 import {
   bindingFaults,
   faultsOf,
+  installableIn,
   withTakenPortsRefused,
 } from "@/features/application-templates/server/node-faults";
+import { type System, systemOf } from "@/features/application-templates/templates/system";
 import { phrase } from "@/protocol/phrase";
 import { asPhrase, type Phrase, toProblem } from "@/protocol/problem";
 import type { FeatureParts } from "@/server/feature-parts";
@@ -19,6 +21,7 @@ import type { Handlers } from "@/server/http/api-routes";
 type Parts = Pick<FeatureParts, "clusters" | "hub">;
 interface Asked {
   node: string;
+  system: System;
   /** null: the node did not tell, for the reason below. */
   found: Found | null;
   configuration: Configuration | null;
@@ -32,8 +35,8 @@ export const applicationHandlers = (parts: Parts): Pick<Handlers, "checkApplicat
     const { nodes } = parts.clusters.require(params.id).definition;
     const all = await Promise.all(nodes.map((node) => askNode(parts, node, nodes, needs)));
     const first = all.find(({ found }) => found !== null);
-    const checked = all.map(({ node, found, configuration, faults, unchecked }) => {
-      if (!found) return { node, unchecked, faults, warnings: [] };
+    const checked = all.map(({ node, system, found, configuration, faults, unchecked }) => {
+      if (!found) return { node, unchecked, faults, warnings: [], installable: [] };
       const lacking = faultsOf(needs, found, node);
       const own = { node, found, configuration };
       const differing = first?.found ? fileWarnings(own, { ...first, found: first.found }) : [];
@@ -42,6 +45,7 @@ export const applicationHandlers = (parts: Parts): Pick<Handlers, "checkApplicat
         unchecked,
         faults: [...lacking.faults, ...dataFaults(needs, own), ...faults],
         warnings: [...lacking.warnings, ...differing],
+        installable: installableIn(lacking.faults, system),
       };
     });
     return { nodes: withTakenPortsRefused(checked) };
@@ -49,12 +53,13 @@ export const applicationHandlers = (parts: Parts): Pick<Handlers, "checkApplicat
 });
 
 async function askNode(
-  { hub }: Parts,
+  { hub, clusters }: Parts,
   { name: node, serverId }: { name: string; serverId: string },
   nodes: readonly { name: string }[],
   needs: NodeNeeds,
 ): Promise<Asked> {
-  const nothing = { node, found: null, configuration: null, faults: [], unchecked: null };
+  const system = systemOf(clusters.report(serverId).host?.os);
+  const nothing = { node, system, found: null, configuration: null, faults: [], unchecked: null };
   const greeting = hub.greetingOf(serverId);
   if (greeting && greeting.protocol < TEMPLATES_SINCE_PROTOCOL)
     return { ...nothing, faults: [phrase("application.agent-too-old", { node })] };
@@ -87,9 +92,10 @@ async function askNode(
     );
     return {
       node,
+      system,
       found,
       configuration,
-      faults: [...bindingFaults(needs, bindings, node), ...refused],
+      faults: [...bindingFaults(needs, bindings, node, system), ...refused],
       unchecked: null,
     };
   } catch (thrown) {

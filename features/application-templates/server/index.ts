@@ -1,6 +1,7 @@
 import { addingOperations } from "@/features/application-templates/server/add-application";
 import { applicationHandlers } from "@/features/application-templates/server/application-handlers";
 import { creatingOperations } from "@/features/application-templates/server/create-application";
+import { installingOperations } from "@/features/application-templates/server/install-application";
 import { templateLifecycle } from "@/features/application-templates/server/lifecycle";
 import { startsAtBoot } from "@/features/application-templates/server/starts-at-boot";
 import { withGroups } from "@/features/application-templates/server/with-groups";
@@ -8,7 +9,7 @@ import type { FeatureServer } from "@/server/feature-server";
 
 export const applicationServer = {
   handlers: applicationHandlers,
-  operations: () => ({ ...addingOperations, ...creatingOperations }),
+  operations: (parts) => ({ ...addingOperations, ...creatingOperations, ...installingOperations(parts) }),
   troubles: [startsAtBoot],
   lifecycles: { template: templateLifecycle },
   provides: { withGroups },

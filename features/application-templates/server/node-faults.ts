@@ -1,4 +1,7 @@
 import type { Binding, Found, NodeNeeds } from "@/features/application-templates/protocol";
+import { bindingFiles } from "@/features/application-templates/templates/apache-and-tomcat";
+import { installablePackages } from "@/features/application-templates/templates/packages";
+import type { System } from "@/features/application-templates/templates/system";
 import { AGENT_PACKAGE, listenAt } from "@/features/application-templates/templates/template";
 import { phrase } from "@/protocol/phrase";
 import type { Phrase } from "@/protocol/problem";
@@ -50,6 +53,12 @@ export function faultsOf(
   return { faults, warnings };
 }
 
+/** Pure: the missing packages that an agent can install. */
+export const installableIn = (faults: readonly Phrase[], system: System): string[] =>
+  [...installablePackages(system)].filter((name) =>
+    faults.some(({ code, params }) => code === "application.package-missing" && params.package === name),
+  );
+
 /** Programs that have the port at the application's address, or at all addresses. */
 function listenersAt({ address }: NodeNeeds, { listeners }: Found, port: number, protocol: string) {
   const own = address && addressForm(address);
@@ -66,13 +75,15 @@ export const bindingFaults = (
   { bindings = [] }: NodeNeeds,
   found: readonly Binding[],
   node: string,
+  system: System,
 ): Phrase[] =>
   bindings.flatMap(({ server, address }) => {
     const own = found.filter((each) => each.server === server && each.port === 80);
     if (own.length > 0 && own.every((each) => addressForm(each.address) === addressForm(address))) return [];
+    const file = bindingFiles(system)[server];
     return server === "apache"
-      ? phrase("application.apache-binding", { node, binding: listenAt(address) })
-      : phrase("application.tomcat-binding", { node, attributes: `address="${address}" port="80"` });
+      ? phrase("application.apache-binding", { node, file, binding: listenAt(address) })
+      : phrase("application.tomcat-binding", { node, file, attributes: `address="${address}" port="80"` });
   });
 
 const isPortTaken = ({ code }: Phrase): boolean => code === "application.port-taken";

@@ -17,7 +17,8 @@ import { redis } from "@/features/application-templates/templates/redis";
 import { samba } from "@/features/application-templates/templates/samba";
 import { script } from "@/features/application-templates/templates/script";
 import { service } from "@/features/application-templates/templates/service";
-import type { Template } from "@/features/application-templates/templates/template";
+import { type System, systemOf } from "@/features/application-templates/templates/system";
+import type { Template, TemplateFor } from "@/features/application-templates/templates/template";
 import { tomcat } from "@/features/application-templates/templates/tomcat";
 import { understudy } from "@/features/application-templates/templates/understudy";
 import { valkey } from "@/features/application-templates/templates/valkey";
@@ -50,8 +51,13 @@ const all = {
   program,
   address,
   understudy,
-} as const satisfies Record<string, Template>;
+} as const satisfies Record<string, Template | TemplateFor>;
 
 export type TemplateId = keyof typeof all;
 export const templateIds = Object.keys(all) as TemplateId[];
-export const templateOf = (id: TemplateId): Template => all[id];
+
+/** Leave `system` out only for what all systems share, such as names and questions. */
+export function templateOf(id: TemplateId, system: System = systemOf()): Template {
+  const template = all[id];
+  return typeof template === "function" ? template(system) : template;
+}

@@ -1,6 +1,28 @@
-import type { Template } from "@/features/application-templates/templates/template";
+import type { TemplateFor } from "@/features/application-templates/templates/template";
 
-export const dns: Template = {
+const layouts = {
+  debian: {
+    started: { named: "bind9" },
+    sameFiles: ["/etc/bind/named.conf", "/etc/bind/named.conf.options", "/etc/bind/named.conf.local"],
+    data: { mountPoint: "/var/lib/bind" },
+  },
+  el: {
+    started: { named: "bind" },
+    sameFiles: ["/etc/named.conf"],
+    data: { mountPoint: "/var/named" },
+    advice: {
+      en: "This system's BIND accepts only local clients. On every node, change listen-on and allow-query in /etc/named.conf.",
+      zh: "此系统的 BIND 默认只接受本机查询。请在每个节点上修改 /etc/named.conf 中的 listen-on 和 allow-query。",
+    },
+  },
+  suse: {
+    started: { named: "bind" },
+    sameFiles: ["/etc/named.conf"],
+    data: { mountPoint: "/var/lib/named" },
+  },
+};
+
+export const dns: TemplateFor = ({ family }) => ({
   name: { en: "DNS server", zh: "DNS 服务器" },
   about: {
     en: "BIND resolves names at one address, which moves with it.",
@@ -8,9 +30,7 @@ export const dns: Template = {
   },
   words: "bind bind9 named name server domain 域名 解析",
   parts: [{ suffix: "Server", type: "systemd:named" }],
-  started: { named: "bind9" },
-  sameFiles: ["/etc/bind/named.conf", "/etc/bind/named.conf.options", "/etc/bind/named.conf.local"],
-  data: { mountPoint: "/var/lib/bind" },
+  ...layouts[family],
   // Asks for the server's version: it answers that itself, whether or not it reaches other servers.
   checks: [
     {
@@ -20,4 +40,4 @@ export const dns: Template = {
       expect: String.raw`^Un[\x80-\xff]`,
     },
   ],
-};
+});

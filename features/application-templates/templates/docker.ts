@@ -1,6 +1,18 @@
-import type { Template } from "@/features/application-templates/templates/template";
+import type { TemplateFor } from "@/features/application-templates/templates/template";
 
-export const docker: Template = {
+const layouts = {
+  debian: { running: { docker: "docker.io" } },
+  el: {
+    running: { docker: "docker-ce" },
+    advice: {
+      en: "RHEL has no Docker package. Add Docker's own repository on every node, or choose a Podman container.",
+      zh: "RHEL 不提供 Docker 软件包。请在每个节点上添加 Docker 官方软件源，或改用 Podman 容器。",
+    },
+  },
+  suse: { running: { docker: "docker" } },
+};
+
+export const docker: TemplateFor = ({ family }) => ({
   name: { en: "Docker container", zh: "Docker 容器" },
   about: {
     en: "A container of the Docker engine, which runs on every node.",
@@ -8,8 +20,8 @@ export const docker: Template = {
   },
   words: "container image oci 镜像",
   parts: [{ suffix: "Container", type: "ocf:heartbeat:docker" }],
-  running: { docker: "docker.io" },
+  ...layouts[family],
   data: {},
   checks: [{ port: null }],
   ownAddress: true,
-};
+});

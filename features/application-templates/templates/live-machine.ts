@@ -1,11 +1,13 @@
-import type { Template } from "@/features/application-templates/templates/template";
+import type { TemplateFor } from "@/features/application-templates/templates/template";
 import {
   machineParameters,
   virtualMachine,
 } from "@/features/application-templates/templates/virtual-machine";
 
-export const liveMachine: Template = {
-  ...virtualMachine,
+const sshClients = { debian: "openssh-client", el: "openssh-clients", suse: "openssh-clients" };
+
+export const liveMachine: TemplateFor = (system) => ({
+  ...virtualMachine(system),
   name: { en: "Virtual machine with live migration", zh: "可实时迁移的虚拟机" },
   about: {
     en: "A libvirt machine that keeps running while it moves.",
@@ -23,7 +25,11 @@ export const liveMachine: Template = {
       liveMigration: true,
     },
   ],
-  programs: { "/usr/bin/ssh": "openssh-client", "/usr/sbin/sshd": "openssh-server" },
+  programs: {
+    ...virtualMachine(system).programs,
+    "/usr/bin/ssh": sshClients[system.family],
+    "/usr/sbin/sshd": "openssh-server",
+  },
   // A disk that the cluster mounts on one node would stop the machine for every move.
   data: undefined,
-};
+});

@@ -1,21 +1,33 @@
-import type { Template } from "@/features/application-templates/templates/template";
+import type { TemplateFor } from "@/features/application-templates/templates/template";
 
-export const mail: Template = {
+const layouts = {
+  debian: { dovecot: "dovecot-imapd", mailboxes: "/var/mail" },
+  el: { dovecot: "dovecot", mailboxes: "/var/spool/mail" },
+  suse: { dovecot: "dovecot", mailboxes: "/var/spool/mail" },
+};
+
+const localOnlyAdvice = {
+  en: "Postfix must listen at the group's address. On every node, set inet_interfaces = all in /etc/postfix/main.cf.",
+  zh: "Postfix 必须监听组的地址。请在每个节点的 /etc/postfix/main.cf 中设置 inet_interfaces = all。",
+};
+
+export const mail: TemplateFor = ({ family }) => ({
   name: { en: "Mail server", zh: "邮件服务器" },
   about: {
     en: "Postfix receives mail, Dovecot delivers it to mail clients.",
     zh: "Postfix 接收邮件，邮件客户端通过 Dovecot 收取。",
   },
+  advice: family === "debian" ? undefined : localOnlyAdvice,
   words: "postfix dovecot smtp imap email exchange 电子邮件",
   parts: [
     { suffix: "Smtp", type: "ocf:heartbeat:postfix" },
     { suffix: "Imap", type: "systemd:dovecot" },
   ],
-  started: { postfix: "postfix", dovecot: "dovecot-imapd" },
+  started: { postfix: "postfix", dovecot: layouts[family].dovecot },
   sameFiles: ["/etc/postfix/main.cf", "/etc/postfix/master.cf", "/etc/dovecot/dovecot.conf"],
-  data: { mountPoint: "/var/mail" },
+  data: { mountPoint: layouts[family].mailboxes },
   checks: [
     { port: 25, expect: "^220" },
     { port: 143, expect: String.raw`^\* OK` },
   ],
-};
+});

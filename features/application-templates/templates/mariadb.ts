@@ -1,16 +1,45 @@
-import { mysqlFiles, pingCheck } from "@/features/application-templates/templates/mysql";
-import type { Template } from "@/features/application-templates/templates/template";
+import { firstStartAdvice, mysqlFiles, pingCheck } from "@/features/application-templates/templates/mysql";
+import type { TemplateFor } from "@/features/application-templates/templates/template";
 
-export const mariadb: Template = {
+const programs = { binary: "/usr/bin/mariadbd-safe", client_binary: "/usr/bin/mariadb" };
+
+const layouts = {
+  debian: {
+    name: "mariadb-server",
+    // The agent's default log is in a directory that Debian's package does not create.
+    parameters: { ...programs, log: "/var/lib/mysql/error.log" },
+    admin: "/usr/bin/mariadb-admin",
+    advice: {
+      en: "Debian's MariaDB accepts only local clients. On every node, set bind-address = 0.0.0.0.",
+      zh: "Debian 的 MariaDB 默认只接受本机连接。请在每个节点上设置 bind-address = 0.0.0.0。",
+    },
+  },
+  // MariaDB 10.3 of EL 8 has only the programs' old names.
+  el: {
+    name: "mariadb-server",
+    parameters: {
+      binary: "/usr/bin/mysqld_safe",
+      log: "/var/log/mariadb/mariadb.log",
+      pid: "/run/mariadb/mariadb.pid",
+    },
+    admin: "/usr/bin/mysqladmin",
+    advice: firstStartAdvice("mariadb"),
+  },
+  suse: {
+    name: "mariadb",
+    parameters: { ...programs, log: "/var/log/mysql/mysqld.log", pid: "/run/mysql/mysqld.pid" },
+    admin: "/usr/bin/mariadb-admin",
+    advice: firstStartAdvice("mariadb"),
+  },
+};
+
+export const mariadb: TemplateFor = ({ family }) => ({
   name: { en: "MariaDB", zh: "MariaDB" },
   about: {
     en: "A database that MySQL clients can use, replicated or on a cluster disk.",
     zh: "兼容 MySQL 客户端的数据库，可复制或存放在群集磁盘上。",
   },
-  advice: {
-    en: "Debian's MariaDB accepts only local clients. On every node, set bind-address = 0.0.0.0.",
-    zh: "Debian 的 MariaDB 默认只接受本机连接。请在每个节点上设置 bind-address = 0.0.0.0。",
-  },
+  advice: layouts[family].advice,
   words: "database sql mysql 数据库",
   parts: [
     {
@@ -18,17 +47,11 @@ export const mariadb: Template = {
       // The resource agent `mariadb` is only for replication.
       type: "ocf:heartbeat:mysql",
       recoversAtStart: true,
-      parameters: {
-        ...mysqlFiles,
-        binary: "/usr/bin/mariadbd-safe",
-        client_binary: "/usr/bin/mariadb",
-        // The agent's default is in a directory that Debian's package does not create.
-        log: "/var/lib/mysql/error.log",
-      },
+      parameters: { ...mysqlFiles[family], ...layouts[family].parameters },
     },
   ],
-  started: { mariadb: "mariadb-server" },
+  started: { mariadb: layouts[family].name },
   sameFiles: ["config"],
   data: { parameter: "datadir", mountPoint: "/var/lib/mysql", canReplicate: true },
-  checks: [pingCheck("/usr/bin/mariadb-admin")],
-};
+  checks: [pingCheck(layouts[family].admin)],
+});

@@ -1,12 +1,14 @@
 import {
   AGENT_PACKAGE,
   HELPER_FOLDER,
-  type Template,
+  type TemplateFor,
 } from "@/features/application-templates/templates/template";
 
 const initScript = `${HELPER_FOLDER}/nfs-server`;
 
-export const nfs: Template = {
+const packages = { debian: "nfs-kernel-server", el: "nfs-utils", suse: "nfs-kernel-server" };
+
+export const nfs: TemplateFor = ({ family }) => ({
   name: { en: "NFS share", zh: "NFS 共享" },
   about: {
     en: "A folder for Linux and Unix clients.",
@@ -33,7 +35,7 @@ export const nfs: Template = {
       },
     },
   ],
-  started: { "nfs-server": "nfs-kernel-server" },
+  started: { "nfs-server": packages[family] },
   programs: { [initScript]: AGENT_PACKAGE },
   paths: ["directory"],
   data: { parameter: "directory", mountPoint: "/srv/nfs" },
@@ -47,4 +49,4 @@ export const nfs: Template = {
   ],
   // Clients that find the address before the share would get stale file handles.
   addressLast: true,
-};
+});

@@ -1,6 +1,12 @@
-import { listenAt, type Template, webCheck } from "@/features/application-templates/templates/template";
+import { listenAt, type TemplateFor, webCheck } from "@/features/application-templates/templates/template";
 
-export const nginx: Template = {
+const layouts = {
+  debian: { user: "www-data", pages: "/var/www", sites: "/var/www" },
+  el: { user: "nginx", pages: "/usr/share/nginx/html", sites: "/var/www" },
+  suse: { user: "nginx", pages: "/srv/www", sites: "/srv/www" },
+};
+
+export const nginx: TemplateFor = ({ family }) => ({
   name: { en: "nginx", zh: "nginx" },
   about: {
     en: "A web server or reverse proxy, with its address.",
@@ -13,11 +19,11 @@ export const nginx: Template = {
   canRunEverywhere: true,
   started: { nginx: "nginx" },
   sameFiles: ["configfile"],
-  data: { mountPoint: "/var/www", isOptional: true },
+  data: { mountPoint: layouts[family].pages, isOptional: true },
   // Many servers refuse unknown host names with "return 444".
   checks: [{ ...webCheck, mayClose: true }],
   beside: (name) => ({ configfile: `/etc/nginx/${name}.conf` }),
-  example: ({ name, address }) => `user www-data;
+  example: ({ name, address }) => `user ${layouts[family].user};
 pid /run/nginx-${name}.pid;
 error_log /var/log/nginx/${name}-error.log;
 events {}
@@ -26,8 +32,8 @@ http {
   access_log /var/log/nginx/${name}.log;
   server {
     listen ${listenAt(address)};
-    root /var/www/${name};
+    root ${layouts[family].sites}/${name};
   }
 }
 `,
-};
+});

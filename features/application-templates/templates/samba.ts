@@ -1,14 +1,16 @@
-import type { Template } from "@/features/application-templates/templates/template";
+import type { TemplateFor } from "@/features/application-templates/templates/template";
 
-export const samba: Template = {
+const units = { debian: "smbd", el: "smb", suse: "smb" };
+
+export const samba: TemplateFor = ({ family }) => ({
   name: { en: "Samba", zh: "Samba" },
   about: {
     en: "Shared folders for Windows clients.",
     zh: "供 Windows 客户端使用的共享文件夹。",
   },
   words: "file share shared folder file server smb cifs windows 文件共享 文件服务器",
-  parts: [{ suffix: "Server", type: "systemd:smbd" }],
-  started: { smbd: "samba" },
+  parts: [{ suffix: "Server", type: `systemd:${units[family]}` }],
+  started: { [units[family]]: "samba" },
   sameFiles: ["/etc/samba/smb.conf"],
   data: { mountPoint: "/srv/samba" },
   // A client's first message offers "SMB 2.002"; the server answers in SMB 2.
@@ -19,4 +21,4 @@ export const samba: Template = {
       expect: String.raw`^\x00.{3}\xfeSMB`,
     },
   ],
-};
+});

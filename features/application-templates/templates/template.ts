@@ -1,10 +1,9 @@
 import type { WebServer } from "@/features/application-templates/protocol";
+import type { System } from "@/features/application-templates/templates/system";
 
 /** A text for people, in every language of the console. */
 export type Texts = Readonly<Record<"en" | "zh", string>>;
 export type Parameters = Readonly<Record<string, string>>;
-/** Of the nodes: packages of Debian's releases differ. */
-export type Release = { id: string; version: string };
 
 /** Something that the cluster runs on one node at a time. */
 export interface Part {
@@ -13,7 +12,7 @@ export interface Part {
   /** null: the administrator chooses one of the nodes' systemd services. */
   type: string | null;
   /** Initial values. The wizard asks for those of the first part. */
-  parameters?: Parameters | ((release: Release | undefined) => Parameters);
+  parameters?: Parameters;
   /** It keeps running while it moves. */
   liveMigration?: true;
   /** Its start may replay a long log after a crash. */
@@ -53,7 +52,7 @@ export type Check = NetworkCheck | CommandCheck;
 export const HELPER_FOLDER = "/usr/lib/ocf/lib/understudy";
 export const AGENT_PACKAGE = "understudy-agent";
 
-/** systemd unit → Debian package that has it. */
+/** systemd unit → the package that has it. */
 type Units = Readonly<Record<string, string>>;
 
 /** One application that *New Application* offers. */
@@ -71,6 +70,8 @@ export interface Template {
   startSeconds?: number;
   /** What the administrator has to set up, as far as the wizard cannot check it. */
   advice?: Texts;
+  /** Why this system cannot run it, and what to choose instead. */
+  refusal?: Texts;
   /** A second application, with a group and an address of its own. Both use port 80, so each must name its address. */
   pair?: { first: WebServer; second: WebServer };
   /** The parts run on every node and only the address moves. The wizard asks for a database and a file server. */
@@ -81,11 +82,11 @@ export interface Template {
   started?: Units;
   /** Units that must run on every node all the time. */
   running?: Units;
-  /** Programs that its resource agent uses, with the Debian packages that have them. */
+  /** Programs that its resource agent uses, with the packages that have them. */
   programs?: Readonly<Record<string, string>>;
   /** Files that must be the same on every node: paths, or names of the first part's parameters. */
   sameFiles?: readonly string[];
-  /** Parameters of the first part with paths that must exist. */
+  /** Paths that must exist, or names of the first part's parameters. */
   paths?: readonly string[];
   /** It keeps data, so the wizard asks where. */
   data?: {
@@ -93,7 +94,7 @@ export interface Template {
     parameter?: string;
     /** The setting in `sameFiles` with the place. */
     setting?: "dir";
-    /** Where Debian's package keeps it: the usual mount point of its disk. */
+    /** Where its package keeps it: the usual mount point of its disk. */
     mountPoint?: string;
     /** It works only with a disk at `mountPoint`. */
     isFixed?: true;
@@ -114,7 +115,7 @@ export interface Template {
   /** Clients must not find the address before the application runs. */
   addressLast?: true;
   /** Parameters that follow from what was just entered. */
-  follow?(parameters: Parameters): Parameters;
+  follow?(parameters: Parameters, before?: Parameters): Parameters;
   /** Parameters for a second application beside one that uses the usual ones. */
   beside?(name: string): Parameters;
   /** More parameters if it listens only at this address. */
@@ -122,6 +123,9 @@ export interface Template {
   /** Contents of its configuration file, for an application with its own address and files. */
   example?(site: { name: string; address: string }): string;
 }
+
+/** A template that differs between systems. */
+export type TemplateFor = (system: System) => Template;
 
 /** The answer of a web server. An error of the server itself is none. */
 export const webCheck: NetworkCheck = {

@@ -1,4 +1,5 @@
-import type { Template } from "@/features/application-templates/templates/template";
+import type { System } from "@/features/application-templates/templates/system";
+import type { Template, TemplateFor } from "@/features/application-templates/templates/template";
 
 /** By default the resource agent writes the machine's size into the CIB, which would count as a change by other tools. */
 export const machineParameters = {
@@ -8,7 +9,25 @@ export const machineParameters = {
   autoset_utilization_hv_memory: "false",
 } as const;
 
-export const virtualMachine: Template = {
+const virsh = { "/usr/bin/virsh": "libvirt-client" };
+
+/** EL from 9 on and SUSE run one daemon for each driver. */
+const layoutsOf = ({
+  release,
+  major,
+}: System): Record<System["family"], Pick<Template, "running" | "programs">> => ({
+  debian: { running: { "libvirtd.socket": "libvirt-daemon-system" } },
+  el: {
+    running: {
+      [major < 9 || /^(openeuler|kylin) /i.test(release) ? "libvirtd.socket" : "virtqemud.socket"]:
+        "libvirt-daemon-kvm",
+    },
+    programs: virsh,
+  },
+  suse: { running: { "virtqemud.socket": "libvirt-daemon-qemu" }, programs: virsh },
+});
+
+export const virtualMachine: TemplateFor = (system) => ({
   name: { en: "Virtual machine", zh: "虚拟机" },
   about: {
     en: "A libvirt machine on a cluster disk. It restarts when it moves.",
@@ -16,7 +35,7 @@ export const virtualMachine: Template = {
   },
   words: "vm kvm qemu libvirt hyper-v guest 虚拟化",
   parts: [{ suffix: "Machine", type: "ocf:heartbeat:VirtualDomain", parameters: machineParameters }],
-  running: { "libvirtd.socket": "libvirt-daemon-system" },
+  ...layoutsOf(system)[system.family],
   sameFiles: ["config"],
   paths: ["config"],
   data: {},
@@ -24,4 +43,4 @@ export const virtualMachine: Template = {
   checks: [{ port: null }],
   guestAddress: true,
   ownAddress: true,
-};
+});

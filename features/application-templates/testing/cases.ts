@@ -37,6 +37,22 @@ export const applicationCases = {
         "resources.*.dependsOn.*": [...notNames, unknownName, "Database"],
       },
     },
+    "application.install": {
+      good: {
+        clusterId,
+        nodes: [
+          { node: "alpha", packages: ["nginx"] },
+          { node: "beta", packages: ["wget"] },
+        ],
+      },
+      bad: {
+        ...badCluster,
+        nodes: [...notLists, MISSING, []],
+        "nodes.*.node": [...notNodes, MISSING, unknownName, refusedAt("nodes.1.node", "beta")],
+        "nodes.*.packages": [...notLists, MISSING, []],
+        "nodes.*.packages.*": ["", "--purge", "./nginx.deb", "nginx-", "telnetd", "understudy", "httpd"],
+      },
+    },
     "application.create": {
       good: {
         clusterId,
@@ -77,6 +93,7 @@ export const applicationCases = {
   secondMonth: {
     "application.add": "set-up",
     "application.create": excuses.likeGoBack,
+    "application.install": excuses.noData,
   },
   excusedEndpoints: { "they return what only real nodes can tell": ["checkApplication"] },
 } satisfies FeatureCases;

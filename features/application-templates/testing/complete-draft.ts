@@ -45,10 +45,11 @@ export const completeDraft = (
   change: Partial<ApplicationDraft> = {},
   site = emptySite,
 ): ApplicationDraft => ({
-  ...draftOf({ ...nothingEntered, template, name: "Shop", network: "public", address: "192.0.2.50" }, site, {
-    id: "debian",
-    version: "12",
-  }),
+  ...draftOf(
+    { ...nothingEntered, template, name: "Shop", network: "public", address: "192.0.2.50" },
+    site,
+    change.system,
+  ),
   data: "nowhere",
   ...needed[template],
   ...change,

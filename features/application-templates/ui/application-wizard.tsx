@@ -1,7 +1,7 @@
 "use client";
 import { useState } from "react";
 import { useTranslations } from "use-intl";
-import { useCluster, useConsole } from "@/components/console/use-console";
+import { useCluster } from "@/components/console/use-console";
 import { useRequestOperation } from "@/components/console/use-request-operation";
 import { useFreeAddress } from "@/components/forms/use-free-address";
 import { isMade } from "@/components/operation/is-made";
@@ -30,6 +30,8 @@ import { useFaultText } from "@/features/application-templates/ui/use-fault-text
 import { useGalleryChoice } from "@/features/application-templates/ui/use-gallery-choice";
 import { useNodeCheck } from "@/features/application-templates/ui/use-node-check";
 import { usePartParameters } from "@/features/application-templates/ui/use-part-parameters";
+import { useSystem } from "@/features/application-templates/ui/use-system";
+import { Prerequisites } from "@/features/ui-forms";
 import type { ClusterState } from "@/protocol/console-state";
 
 /** New Application: a whole group with its address and what runs there, from a few questions. */
@@ -48,20 +50,20 @@ function Wizard({ cluster }: { cluster: ClusterState }) {
     network: clientNetworksOf(cluster.networks)[0]?.name ?? "",
   });
   const [touched, touch] = useState<ReadonlySet<string>>(new Set());
-  const [node] = Object.values(cluster.nodes);
-  const release = useConsole((state) => state.servers?.[node?.serverId ?? ""]?.report?.os) ?? undefined;
+  const { system, refusal } = useSystem(cluster, entered.template);
   const { request, reset, operation, problem, sending } = useRequestOperation();
 
   const choice = useGalleryChoice(entered.template, (template) => enter(withTemplate(entered, template)));
   const run = useRunVerb();
   const goTo = (next: number) => {
+    if (nodeCheck.installation.operation?.state === "failed") nodeCheck.installation.reset();
     if (!choice.otherDialog) return go(next);
     const place = { kind: "cluster", clusterId: cluster.id } as const;
     run({ do: "verb", id: choice.otherDialog, place, answers: { product: choice.entry } });
   };
 
   const site = siteOf(cluster, entered.network);
-  const draft = draftOf(entered, site, release);
+  const draft = draftOf(entered, site, system);
   const faults = applicationFaults(draft, site);
   const part = usePartParameters(cluster.id, draft, site);
   const { guestAddress } = templateOf(draft.template);
@@ -75,6 +77,7 @@ function Wizard({ cluster }: { cluster: ClusterState }) {
   const isOnSettings = at === 2 && !faults.port && !faults.directory;
   const nodeCheck = useNodeCheck(cluster.id, isOnSettings ? nodeNeeds(draft, site) : null);
   const plan = applicationPlan(draft, site);
+  const creation = { ...requestFor(plan), clusterId: cluster.id };
 
   const change = (next: Partial<ApplicationDraft>) => {
     touch(new Set([...touched, ...Object.keys(next)]));
@@ -97,12 +100,20 @@ function Wizard({ cluster }: { cluster: ClusterState }) {
   const pages: WizardPage[] = [
     page(
       "kind",
-      <TemplatePage draft={draft} choice={choice} faults={told} onName={(name) => change({ name })} />,
+      <TemplatePage
+        draft={draft}
+        choice={choice}
+        faults={told}
+        refusal={refusal}
+        onName={(name) => change({ name })}
+      />,
       choice.asksProtection && choice.protection === null
         ? t("protection.missing")
         : choice.otherDialog
           ? null
-          : blockedBy("template", "name"),
+          : refusal
+            ? t("system.blocked")
+            : blockedBy("template", "name"),
     ),
     page(
       "address",
@@ -132,7 +143,10 @@ function Wizard({ cluster }: { cluster: ClusterState }) {
       operation ? (
         <OperationProgress operation={operation} />
       ) : (
-        <ReviewPage cluster={cluster} draft={draft} plan={plan} problem={problem} onChange={change} />
+        <>
+          <ReviewPage cluster={cluster} draft={draft} plan={plan} problem={problem} onChange={change} />
+          <Prerequisites clusterId={cluster.id} draft={creation} />
+        </>
       ),
       sending || operation ? t("fault.running") : null,
     ),
@@ -144,7 +158,7 @@ function Wizard({ cluster }: { cluster: ClusterState }) {
       at={at}
       onGo={goTo}
       finish={t("create")}
-      onFinish={() => request({ ...requestFor(plan), clusterId: cluster.id })}
+      onFinish={() => request(creation)}
       closing={
         operation ? (
           <>

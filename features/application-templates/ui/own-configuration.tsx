@@ -6,9 +6,8 @@ import { templateOf } from "@/features/application-templates/templates/all";
 /** For a second web server: it needs files of its own, with an example where they are missing. */
 export function OwnConfiguration({ draft, isMissing }: { draft: ApplicationDraft; isMissing: boolean }) {
   const t = useTranslations("application");
-  const { parts, example } = templateOf(draft.template);
-  const given = parts[0]?.parameters;
-  const usual = (typeof given === "object" && given.configfile) || "";
+  const { parts, example } = templateOf(draft.template, draft.system);
+  const usual = parts[0]?.parameters?.configfile ?? "";
   if (!example || draft.parameters.configfile === usual) return null;
   return (
     <>

@@ -18,6 +18,7 @@ import { AgentCheck, useAgentCheck } from "@/features/application-templates/ui/a
 import { DataFields } from "@/features/application-templates/ui/data-fields";
 import { DiskAdvice } from "@/features/application-templates/ui/disk-advice";
 import { FarmFields } from "@/features/application-templates/ui/farm-fields";
+import { InstallPackages } from "@/features/application-templates/ui/install-packages";
 import { NodeCheck } from "@/features/application-templates/ui/node-check";
 import { OwnConfiguration } from "@/features/application-templates/ui/own-configuration";
 import { ServiceField } from "@/features/application-templates/ui/service-field";
@@ -46,7 +47,7 @@ export function SettingsPage({ cluster, draft, site, faults, part, nodeCheck, on
   const textOf = useTemplateText();
   const { type, metadata, errors } = part;
   const { parameters } = draft;
-  const template = templateOf(draft.template);
+  const template = templateOf(draft.template, draft.system);
   const [first] = template.parts;
   const isComplete = type !== "" && metadata.data && Object.keys(errors).length === 0;
   const check = useAgentCheck(cluster, isComplete ? { type, parameters } : null);
@@ -72,7 +73,7 @@ export function SettingsPage({ cluster, draft, site, faults, part, nodeCheck, on
           field="group.resources"
           metadata={metadata.data}
           values={{ ...parameters }}
-          onChange={(next) => onChange({ parameters: template.follow?.(next) ?? next })}
+          onChange={(next) => onChange({ parameters: template.follow?.(next, parameters) ?? next })}
           errors={errors}
           fresh
         />
@@ -109,6 +110,7 @@ export function SettingsPage({ cluster, draft, site, faults, part, nodeCheck, on
       ) : null}
       {mountPoint && template.data ? <DiskAdvice data={template.data} mountPoint={mountPoint} /> : null}
       <NodeCheck check={nodeCheck} />
+      <InstallPackages clusterId={cluster.id} check={nodeCheck} />
       {isComplete && nodeCheck.state === "ready" ? (
         <AgentCheck
           cluster={cluster}

@@ -12,15 +12,17 @@ interface Props {
   choice: GalleryChoice;
   /** Faults to show; fields that were not edited yet have none. */
   faults: ApplicationFaults;
+  /** Why the nodes cannot run the chosen template. */
+  refusal: string | null;
   onName: (name: string) => void;
 }
 
 /** Which application it is, how a database's data is protected, and what it is called in the cluster. */
-export function TemplatePage({ draft, choice, faults, onName }: Props) {
+export function TemplatePage({ draft, choice, faults, refusal, onName }: Props) {
   const t = useTranslations("application");
   const dialogs = useTranslations("dialogs");
   const faultText = useFaultText();
-  const templateFault = faultText(faults.template);
+  const templateFault = refusal ?? faultText(faults.template);
   return (
     <>
       <Gallery chosen={choice.entry} onChoose={choice.choose} />

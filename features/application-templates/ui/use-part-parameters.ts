@@ -13,8 +13,8 @@ import { templateOf } from "@/features/application-templates/templates/all";
 import { useFaultText } from "@/features/application-templates/ui/use-fault-text";
 
 /** The type of the application's first part if it is a resource agent, which has parameters; empty: it has none. */
-export const agentTypeOf = ({ template }: Pick<ApplicationDraft, "template">): string => {
-  const type = templateOf(template).parts[0]?.type ?? "";
+export const agentTypeOf = ({ template, system }: Pick<ApplicationDraft, "template" | "system">): string => {
+  const type = templateOf(template, system).parts[0]?.type ?? "";
   return type.startsWith("ocf:") ? type : "";
 };
 
