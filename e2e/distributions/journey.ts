@@ -4,10 +4,9 @@ import { chooseCommand } from "@/e2e/menus";
 import { operationSucceeds } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
 import { expect, type Stand, waitHealthy } from "@/e2e/stand";
-import { installOffered } from "@/lab/install-offered";
 import { joinServers } from "@/lab/stand/join-servers";
 import { groupAddress, writeStartPages } from "@/lab/stand/web-cluster";
-import { fetchPage, servedBy } from "@/lab/stand/web-page";
+import { servedBy } from "@/lab/stand/web-page";
 import { offerRpmUpdates } from "@/lab/stand-ins/offer-rpm-updates";
 
 export const SLOW = { timeout: 120_000 };
@@ -58,25 +57,25 @@ export function journey(page: Page, stand: Stand) {
     },
 
     async createWebApplication(): Promise<void> {
-      for (const host of nodes) {
-        await installOffered(host, ["nginx"]);
-        await host.run(["systemctl", "disable", "--now", "nginx"]);
-      }
-      await writeStartPages(nodes);
       await openCluster();
       await chooseCommand(page, "File", /New Application/);
       await dialog.getByRole("radio", { name: /^nginx/ }).check();
       await dialog.getByLabel("Application name").fill("Web");
       await next();
       await dialog.getByLabel("Address for its clients").fill(cluster.address);
-      for (const _ of ["settings", "review"]) await next();
+      await next();
+      await button(/^Install packages on /).click(SLOW);
+      await next();
+      for (const host of nodes)
+        expect(
+          await host.run(["systemctl", "show", "--value", "--property=ActiveState,UnitFileState", "nginx"]),
+        ).toBe("inactive\ndisabled\n");
+      await writeStartPages(nodes);
+      await expect(dialog.locator("[data-port=closed]")).toHaveCount(2, SLOW);
+      await button("Open ports").click();
+      await expect(dialog.locator("[data-port=limited]")).toHaveCount(2, SLOW);
       await dialog.getByLabel("alpha", { exact: true }).check();
       await button("Create").click();
-      await operationSucceeds(dialog, SLOW.timeout);
-      expect(await fetchPage(cluster.address)).toBeUndefined();
-      await openCluster();
-      await page.getByRole("button", { name: "Open Ports…" }).first().click(SLOW);
-      await button("Open ports").click();
       await operationSucceeds(dialog, SLOW.timeout);
       await servedBy(cluster.address, "alpha");
     },
