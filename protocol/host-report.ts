@@ -120,6 +120,8 @@ export const hostReportSchema = z.strictObject({
   disks: z.array(hostDiskSchema),
   fileSystems: z.array(z.strictObject({ mountPoint: z.string(), size: z.number(), free: z.number() })),
   packages: z.record(clusterPackageSchema, z.string().nullable()),
+  /** The version that runs the programs of the agent's RPM. Missing: none from 3.9 on, no RPM, or an agent before protocol 20. */
+  python: z.string().optional(),
   services: z.record(z.enum(["corosync", "pacemaker"]), serviceStateSchema),
   /** Watchdogs that programs here can open, the best first; missing from an agent that does not look. */
   watchdogs: z.array(watchdogSchema).optional(),

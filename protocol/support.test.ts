@@ -2,7 +2,6 @@ import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { refusesJoin } from "@/protocol/engine-versions";
 import type { HostReport } from "@/protocol/host-report";
-import { englishOf } from "@/protocol/phrase";
 import { type Support, supportOf, supportTable } from "@/protocol/support";
 
 it.each([
@@ -22,10 +21,11 @@ it.each([
   expect(supportOf({ os: { id, version, name: id }, packages }).level).toBe(level);
 });
 
-it("a rebuild of RHEL counts as EL", () => {
+it("a rebuild of RHEL 8 counts as EL 8, which needs a newer Python", () => {
   const os = { id: "anolis", like: ["rhel"], version: "8.8", name: "Anolis" };
   const packages = { corosync: null, pacemaker: null } as HostReport["packages"];
   expect(supportOf({ os, packages })).toEqual({ level: "refused", reason: "python" });
+  expect(supportOf({ os, packages, python: "3.12.1" }).level).toBe("expected");
 });
 
 it.each([
@@ -47,10 +47,14 @@ const levels = {
   refused: "Refused",
 };
 
+const needs = {
+  node: "The agent's Node comes from the console.",
+  python: "Refused until it has Python 3.9 or newer beside its 3.6. The join line installs it.",
+};
+
 function noteOf(support: Support): string {
-  if ("needsNode" in support) return "Install Node 18 or newer from another source first.";
-  if (support.level !== "refused") return "";
-  return support.reason === "engine" ? `It has ${support.engine}.` : englishOf("check.old-python.why");
+  if ("needs" in support && support.needs) return needs[support.needs];
+  return "engine" in support ? `It has ${support.engine}.` : "";
 }
 
 it("the reference has the table that the analysis uses", async () => {

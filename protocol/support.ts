@@ -3,7 +3,7 @@ import type { HostReport } from "@/protocol/host-report";
 
 export type Support =
   | { level: "tested" | "stand-in" | "unlisted" }
-  | { level: "expected"; needsNode?: true }
+  | { level: "expected"; needs?: "node" | "python" }
   | { level: "refused"; reason: "python" }
   | { level: "refused"; reason: "engine"; engine: string };
 
@@ -30,11 +30,11 @@ export const supportTable: readonly SupportRow[] = [
     name: "Ubuntu 22.04",
     ids: ["ubuntu"],
     version: "22.04",
-    support: { level: "expected", needsNode: true },
+    support: { level: "expected", needs: "node" },
   },
   { name: "EL 10", ids: el, version: "10", support: { level: "expected" } },
   { name: "EL 9", ids: el, version: "9", support: { level: "stand-in" } },
-  { name: "EL 8", ids: el, version: "8", support: { level: "refused", reason: "python" } },
+  { name: "EL 8", ids: el, version: "8", support: { level: "expected", needs: "python" } },
   { name: "EL 7", ids: el, version: "7", support: tooOld("Corosync 2") },
   { name: "SLES 16", ids: sles, version: "16", support: { level: "stand-in" } },
   { name: "SLES 15", ids: sles, version: "15", support: tooOld("Corosync 2") },
@@ -43,13 +43,13 @@ export const supportTable: readonly SupportRow[] = [
     name: "openEuler 22.03, from SP1",
     ids: ["openeuler"],
     version: "22.03",
-    support: { level: "expected", needsNode: true },
+    support: { level: "expected", needs: "node" },
   },
   { name: "openEuler 20.03", ids: ["openeuler"], version: "20.03", support: tooOld("Pacemaker 2.0") },
 ];
 
 /** The installed engine overrides the table in both directions, because it may come from another repository. */
-export function supportOf({ os, packages }: Pick<HostReport, "os" | "packages">): Support {
+export function supportOf({ os, packages, python }: Pick<HostReport, "os" | "packages" | "python">): Support {
   const engine = oldEngineOf(packages);
   if (engine) return tooOld(engine);
   // Rebuilds of RHEL share its version numbers. Other derivatives have their own.
@@ -57,6 +57,8 @@ export function supportOf({ os, packages }: Pick<HostReport, "os" | "packages">)
   const listed = supportTable.find(
     ({ ids, version }) => ids.includes(id) && `${os.version}.`.startsWith(`${version}.`),
   )?.support;
+  if (listed?.level === "expected" && listed.needs === "python" && !python)
+    return { level: "refused", reason: "python" };
   const hasNewEngine = releaseOf(packages.corosync) && releaseOf(packages.pacemaker);
   return !listed || ("engine" in listed && hasNewEngine) ? { level: "unlisted" } : listed;
 }

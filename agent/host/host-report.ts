@@ -9,6 +9,7 @@ import { keptWhileSame } from "@/agent/host/kept";
 import { readMachineId } from "@/agent/host/machine-id";
 import { readPackages } from "@/agent/host/packages";
 import { readPolicies } from "@/agent/host/policies";
+import { readPython } from "@/agent/host/python";
 import { readOptionalFields } from "@/agent/host/read-optional-fields";
 import { engineUnits, parseServices } from "@/agent/host/services";
 import { readBootId, readSystem } from "@/agent/host/system";
@@ -61,6 +62,7 @@ export async function readHostReport(
     readOptionalFields({
       gateways: async () => network?.gateways ?? readGateways(),
       policies: () => readPolicies(),
+      python: readPython,
       watchdogs: () => readWatchdogs(),
       ...ofFeatures(units),
     }),

@@ -10,10 +10,11 @@ export const servers = {
   "check.old-engine.why":
     "New clusters, new nodes and changes of corosync.conf need Corosync 3 and Pacemaker 2.1 or newer.",
   "check.old-engine.remedy": "Upgrade the server to a release that has them.",
-  "check.old-python.found": "{os} is not supported",
+  "check.old-python.found": "{os}, and the agent reports no Python 3.9 or newer",
   "check.old-python.why":
     "Its /usr/bin/python3 is 3.6 by default. The programs on the nodes need 3.9 or newer.",
-  "check.old-python.remedy": "Upgrade the server to the next major release.",
+  "check.old-python.remedy":
+    "Run `dnf install python3.12` on the server; before EL 8.10, install python39. The default Python can stay. If the agent differs from the console's, update it too.",
   // These four are only in stored operations of earlier releases.
   "check.features": "Features on {node}",
   "check.features.found": "only clusters, groups, the witness server and updates",
@@ -77,7 +78,7 @@ export const servers = {
   "server.old-engine":
     "{node} cannot become a node, because its system has {engine}. Upgrade it to a release with Corosync 3 and Pacemaker 2.1 or newer.",
   "server.old-python":
-    "{node} cannot become a node, because the default Python of {os} is older than 3.9. Upgrade it to the next major release.",
+    "{node} cannot become a node, because its agent reports no Python 3.9 or newer. Install the package python3.12 or python39 of {os}, and update the agent.",
   "server.older-pacemaker":
     "The cluster has Pacemaker {newer} and would not let {node} join with {version}, whose feature set is older. The cluster was not changed. Upgrade Pacemaker on {node}.",
   "corosync-conf.old-engine":
