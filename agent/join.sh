@@ -37,6 +37,7 @@ main() {
   unset UNDERSTUDY_TOKEN
   install_with_node || tell_log
   is_recent "$interpreters/node" || fail "the installed Node does not run the agent. The token has not been used. $node_cure"
+  /usr/lib/understudy/split-package >"$directory/log" 2>&1 || tell_log
   if [ "$format" = rpm ] && ! have zypper; then install_python; fi
 
   UNDERSTUDY_TOKEN=$token understudy-agent join --console "$console" ${UNDERSTUDY_AGAIN:+--again} || exit 1
@@ -131,7 +132,7 @@ have_deb() {
 
 # The same options as in update-agent, which also needs the file for a rollback.
 install_rpm() {
-  set -- --upgrade --oldpackage --replacepkgs --define '_flush_io 1' --define '_minimize_writes 0' "$@"
+  set -- --upgrade --oldpackage --replacepkgs --replacefiles --define '_flush_io 1' --define '_minimize_writes 0' "$@"
   missing=$(LC_ALL=C rpm --test "$@" 2>&1 | sed -n 's/^\t\(.*\) is needed by understudy-.*/\1/p')
   # rpm decides whether it has worked: zypper also fails if it only skipped a repository.
   [ -z "$missing" ] || echo "$missing" | install_missing || true

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
-import { chmod, mkdir, mkdtemp, readFile, rename, rm } from "node:fs/promises";
+import { chmod, mkdir, mkdtemp, readFile, rename, rm, symlink } from "node:fs/promises";
 import { createRequire } from "node:module";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { build } from "esbuild";
 import { cacheFolder } from "@/lab/debian-root";
 import { command, tryCommand } from "@/lab/run-command";
@@ -51,11 +51,24 @@ async function requireCommit(commit: string): Promise<void> {
     );
 }
 
-async function buildIn(folder: string, commit: string): Promise<void> {
+/** Builds only the agent of a commit, with today's node_modules, in an empty folder. Returns the folder of its packages. */
+export async function buildReleasedAgent(folder: string, commit: string): Promise<string> {
+  await requireCommit(commit);
+  await extractTo(folder, commit);
+  await symlink(resolve("node_modules"), join(folder, "node_modules"));
+  await command(["env", `--chdir=${folder}`, process.execPath, "--import", "tsx", "agent/build.ts"], slow);
+  return join(folder, "dist/agent");
+}
+
+async function extractTo(folder: string, commit: string): Promise<void> {
   const archive = join(folder, "source.tar");
   await command(["git", "archive", `--output=${archive}`, commit], slow);
   await command(["tar", "--extract", `--file=${archive}`, `--directory=${folder}`], slow);
   await rm(archive);
+}
+
+async function buildIn(folder: string, commit: string): Promise<void> {
+  await extractTo(folder, commit);
   const npm = (...args: string[]) =>
     command(["env", `--chdir=${folder}`, "--unset=NODE_ENV", "UNDERSTUDY_SET_UP=1", "npm", ...args], slow);
   if (!(await linkPackages(folder)))

@@ -7,14 +7,16 @@ import type { PackageFormat } from "@/protocol/agent-package";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 const MODULES = "/usr/lib/ocf/lib/understudy";
-const UPDATE_UNIT = "understudy-agent-update.service";
+export const PROGRAMS = dirname(paths.program);
+/** Their conditions say whether there is anything to do. */
+const startsAtBoot = /-(update|split)\.service$|\.path$/;
 const HELPERS = [
   "alert",
+  "before-removal",
   "corosync-reader",
   "pacemaker-reader",
   "process-ends",
   "scheduling-pauses",
-  "update-agent",
 ];
 
 /** A file or link of a package, by its path on the server. */
@@ -27,42 +29,51 @@ async function fileIn(folder: string, source: string, mode = 0o755): Promise<Ent
   return { path: join(folder, basename(source)), content: await readFile(source), mode };
 }
 
-/** What the agent's package installs, in either format. */
-export async function listContents(bundle: string, format: PackageFormat): Promise<Entry[]> {
-  const unitFolder = format === "deb" ? "/lib/systemd/system" : "/usr/lib/systemd/system";
+function unitsOf(files: string[], format: PackageFormat): (Entry | Promise<Entry>)[] {
+  const folder = format === "deb" ? "/lib/systemd/system" : "/usr/lib/systemd/system";
+  const links = files
+    .map((file) => basename(file))
+    .filter((name) => startsAtBoot.test(name))
+    .map((name) => ({ path: join(folder, "multi-user.target.wants", name), target: `../${name}` }));
+  return [...files.map((file) => fileIn(folder, file, 0o644)), ...links];
+}
+
+/** What only the console's agent needs. */
+export function listAgentFiles(format: PackageFormat): Promise<Entry[]> {
+  const units = ["understudy-agent", "understudy-agent-update", "understudy-agent-split"];
+  return Promise.all([
+    fileIn("/usr/bin", part("understudy-agent")),
+    fileIn(PROGRAMS, part("update-agent")),
+    fileIn(PROGRAMS, part("split-package")),
+    ...unitsOf(
+      units.map((name) => part(`${name}.service`)),
+      format,
+    ),
+    ...(format === "rpm" ? [{ path: RPM_MARK, content: Buffer.alloc(0), mode: 0o644 }] : []),
+  ]);
+}
+
+/** What a cluster needs without a console. That includes the bundle, which synchronises folders and guards disks. */
+export async function listClusterFiles(bundle: string, format: PackageFormat): Promise<Entry[]> {
   const features = (await readdir(join(root, "features"), { recursive: true })).sort();
   // `units` run beside the agent. `ocf`: resource agents. `ocf-lib`: their modules and helpers. `sbin`: fence agents.
   const ofFeatures = (folder: "units" | "ocf" | "ocf-lib" | "sbin") =>
     features.filter((file) => file.includes(`/agent/${folder}/`)).map((file) => join(root, "features", file));
   const python = join(root, "agent/python/understudy");
   const shared = (await readdir(python)).filter((name) => name.endsWith(".py"));
-  const units = [part("understudy-agent.service"), part(UPDATE_UNIT), ...ofFeatures("units")];
-  // Their conditions say whether there is anything to do.
-  const startedAtBoot = units
-    .map((unit) => basename(unit))
-    .filter((name) => name === UPDATE_UNIT || name.endsWith(".path"));
   const entries = await Promise.all([
     { path: paths.program, content: await readFile(bundle), mode: 0o755 },
     fileIn(paths.interpreters, part("node")),
-    fileIn("/usr/bin", part("understudy-agent")),
     fileIn("/usr/sbin", part("fence_understudy_delay")),
-    ...HELPERS.map((name) => fileIn("/usr/lib/understudy", part(name))),
+    ...HELPERS.map((name) => fileIn(PROGRAMS, part(name))),
     ...ofFeatures("sbin").map((file) => fileIn("/usr/sbin", file)),
     ...ofFeatures("ocf").map((file) => fileIn("/usr/lib/ocf/resource.d/understudy", file)),
     ...ofFeatures("ocf-lib").map((file) => fileIn(MODULES, file, file.endsWith(".py") ? 0o644 : 0o755)),
     ...shared.map((name) => fileIn(`${MODULES}/understudy`, join(python, name), 0o644)),
-    ...units.map((file) => fileIn(unitFolder, file, 0o644)),
-    ...startedAtBoot.map((name) => ({
-      path: join(unitFolder, "multi-user.target.wants", name),
-      target: `../${name}`,
-    })),
+    ...unitsOf(ofFeatures("units"), format),
   ]);
   if (format === "deb") return entries;
-  return [
-    ...entries.map(withChosenPython),
-    await fileIn(paths.interpreters, part("python3")),
-    { path: RPM_MARK, content: Buffer.alloc(0), mode: 0o644 },
-  ];
+  return [...entries.map(withChosenPython), await fileIn(paths.interpreters, part("python3"))];
 }
 
 /** The bundle stays as it is, because its digest identifies the build. It finds Python through its PATH. */

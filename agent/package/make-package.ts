@@ -1,6 +1,13 @@
 import { readFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { type Entry, listContents, part, writeTree } from "@/agent/package/contents";
+import {
+  type Entry,
+  listAgentFiles,
+  listClusterFiles,
+  PROGRAMS,
+  part,
+  writeTree,
+} from "@/agent/package/contents";
 import { inWorkFolder } from "@/agent/package/formats/in-work-folder";
 import { packDeb } from "@/agent/package/formats/pack-deb";
 import { packRpm } from "@/agent/package/formats/pack-rpm";
@@ -43,18 +50,33 @@ const agent: About = {
   },
 };
 
-/** The file that the console hands out. @throws MissingPacker */
+const resourceAgents: About = {
+  name: "understudy-resource-agents",
+  summary: "resource and fence agents of Understudy",
+  description: ["What a cluster needs to run, fail over and protect its data without the console's agent."],
+  scripts: { prerm: part("resource-agents.prerm"), postrm: part("postrm") },
+};
+
+/**
+ * The file that the console hands out: all files, and the package that then takes over the cluster's (docs/internals/packages.md).
+ * @throws MissingPacker
+ */
 export async function makePackage(format: PackageFormat, bundle: string, version: string): Promise<Buffer> {
-  const pack = (about: About, entries: Entry[]) =>
+  // Packages from before the split have no revision. If one were replaced too, dpkg would skip its files in a downgrade.
+  const revised = `${version}-1`;
+  const pack = (about: About, entries: Entry[], replaces: string) =>
     inWorkFolder(async (work) => {
       const [tree, file] = [join(work, "tree"), join(work, "package")];
       await writeTree(tree, entries);
       const recipe: Recipe = { ...about, version, tree, requires, compression: ["gzip", 6] };
-      if (format === "deb") await packDeb(recipe, file);
+      if (format === "deb") await packDeb({ ...recipe, version: revised }, file, [`Replaces: ${replaces}`]);
       else await packRpm({ ...recipe, atEnd: deleteLeftovers(entries) }, file);
       return readFile(file);
     });
-  return pack(agent, await listContents(bundle, format));
+  const ofCluster = await listClusterFiles(bundle, format);
+  const content = await pack(resourceAgents, ofCluster, `${agent.name} (= ${revised})`);
+  const carried = { path: `${PROGRAMS}/resource-agents.${format}`, content, mode: 0o644 };
+  return pack(agent, [...ofCluster, ...(await listAgentFiles(format)), carried], resourceAgents.name);
 }
 
 /** An interrupted rpm leaves its temporary files, NAME;TRANSACTION. Pacemaker would list them as agents. */

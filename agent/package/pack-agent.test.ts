@@ -3,7 +3,7 @@ import { mkdtemp, readFile, rm, symlink, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { listContents } from "@/agent/package/contents";
+import { listClusterFiles } from "@/agent/package/contents";
 import { packAgent } from "@/agent/package/pack-agent";
 import { command } from "@/lab/run-command";
 import { agentBuildSchema } from "@/protocol/agent-package";
@@ -38,7 +38,7 @@ describe.skipIf(!existsSync("/usr/bin/rpmbuild"))("the agent's RPM", { timeout: 
 
   it("requires every Perl module that its programs use, because EL packages them separately", async () => {
     await pack("");
-    const used = (await listContents(file("cjs"), "rpm"))
+    const used = (await listClusterFiles(file("cjs"), "rpm"))
       .map((entry) => ("content" in entry ? entry.content.toString() : ""))
       .flatMap((text) => text.match(/(?<=^use )[A-Z][\w:]+/gm) ?? [])
       .map((name) => `perl(${name})`);

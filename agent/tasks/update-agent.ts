@@ -47,4 +47,10 @@ export const updateAgent: Executor<"agent.update"> = async ({ id, digest, ...wan
   return {};
 };
 
-export const readUpdateOutcome: Executor<"agent.update-outcome"> = ({ id }) => readOutcome(paths.update, id);
+/** After its result, the unit still splits the package. The next operation would find the package manager locked. */
+export const readUpdateOutcome: Executor<"agent.update-outcome"> = async ({ id }) => {
+  const result = await readOutcome(paths.update, id);
+  if (result.outcome === "none" || result.outcome === "going") return result;
+  const { stdout } = await runCommand("systemctl", ["show", "--property=ActiveState", "--value", UNIT]);
+  return ["inactive", "failed"].includes(stdout.trim()) ? result : { outcome: "going", text: "" };
+};

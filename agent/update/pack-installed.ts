@@ -4,20 +4,32 @@ import { runCommand } from "@/agent/run-command";
 import { writeAtomically } from "@/agent/write-atomically";
 
 const PACKAGE = "understudy-agent";
-const FIELDS = ["Package", "Version", "Architecture", "Section", "Priority", "Maintainer", "Depends"];
+const FIELDS = [
+  "Package",
+  "Version",
+  "Architecture",
+  "Section",
+  "Priority",
+  "Maintainer",
+  "Depends",
+  "Replaces",
+];
 const SCRIPTS = ["preinst", "postinst", "prerm", "postrm"];
 const PACK_MS = 60_000;
 
 /**
- * Makes a package of the agent as it is installed here, for the way back: dpkg keeps none, and the console may have but the
+ * Makes one package of the installed agent and its resource agents, for a rollback: dpkg keeps none, and the console has only the
  * newest. `tree` is made for it and is gone afterwards. @throws ProblemError where the agent is not installed as a package
  */
 export async function packInstalled(file: string, tree: string): Promise<void> {
   await rm(tree, { recursive: true, force: true });
   try {
     await mkdir(join(tree, "DEBIAN"), { recursive: true, mode: 0o755 });
-    const listed = await runCommand("dpkg-query", ["--listfiles", PACKAGE]);
-    for (const path of listed.stdout.split("\n"))
+    // Exit code 1: the package is not split.
+    const listed = await runCommand("dpkg-query", ["--listfiles", PACKAGE, "understudy-resource-agents"], {
+      accept: [0, 1],
+    });
+    for (const path of new Set(listed.stdout.split("\n")))
       if (path.startsWith("/")) await take(path, join(tree, path));
     const format = `${FIELDS.map((name) => `${name}: \${${name}}\\n`).join("")}Description: \${Description}\\n`;
     const control = await runCommand("dpkg-query", ["--show", `--showformat=${format}`, PACKAGE]);

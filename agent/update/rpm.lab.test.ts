@@ -7,6 +7,7 @@ import { openStand, type Stand } from "@/lab/stand/stand";
 import { until } from "@/lab/stand/until";
 
 const PACKAGE = "understudy-agent";
+const RESOURCE_AGENTS = "understudy-resource-agents";
 const MODULES = "/usr/lib/ocf/lib/understudy";
 const DATABASE = "/usr/lib/ocf/resource.d/understudy/database";
 const KEPT = `${paths.update}/installed.rpm`;
@@ -51,7 +52,7 @@ describe.each([
       const server = servers[serverId];
       return server?.connection === "connected" && server.report?.agentDigest === digest;
     });
-    expect(await run("rpm", "--verify", PACKAGE)).toBe("");
+    expect(await run("rpm", "--verify", PACKAGE, RESOURCE_AGENTS)).toBe("");
     expect(await run("rpm", "--query", PACKAGE)).toBe(await run("rpm", "--query", "--package", KEPT));
     expect(await run("ls", paths.update)).not.toMatch(/going|back|new|old/);
   }
@@ -139,15 +140,13 @@ describe.each([
     await expectAgent(await installed());
   });
 
-  it("keeps the package while the cluster uses its resource agents, and removes it afterwards", async () => {
+  it("keeps the resource agents that the cluster uses, in whichever order both packages are removed", async () => {
     await host().writeFile(CIB, '<primitive class="ocf" provider="understudy" type="nginx"/>');
-    await expect(run("rpm", "--erase", PACKAGE)).rejects.toThrow("Evict this node");
-    await expectAgent(await installed());
-    await run("rm", CIB);
-    await run("rpm", "--erase", PACKAGE);
-    await expect(run("systemctl", "is-active", PACKAGE)).rejects.toThrow("inactive");
-    expect(
-      await run("find", "/usr/lib/ocf", "/usr/lib/systemd", "/etc/systemd", "-name", "*understudy*"),
-    ).toBe("");
+    await expect(run("rpm", "--erase", RESOURCE_AGENTS, PACKAGE)).rejects.toThrow("Evict this node");
+    await run(DATABASE, "meta-data");
+    await run("rpm", "--upgrade", "--replacepkgs", "--replacefiles", KEPT);
+    await run("/usr/lib/understudy/split-package");
+    await expect(run("rpm", "--erase", PACKAGE, RESOURCE_AGENTS)).rejects.toThrow("Evict this node");
+    await run(DATABASE, "meta-data");
   });
 });

@@ -33,11 +33,11 @@ describe("the program that installs another agent", () => {
   });
   afterEach(() => rm(folder, { recursive: true }));
 
-  /** Does this with the package in $2 as `$name`, after writing down that it was asked. */
+  /** Does this with the package in $3 as `$name`, after writing down that it was asked. */
   async function dpkg(act: string) {
     await program(
       "dpkg",
-      `name=$(basename "$2"); echo "dpkg $name" >>"${folder}/done"; echo "it said $name"\n${act}`,
+      `name=$(basename "$3"); echo "dpkg $name" >>"${folder}/done"; echo "it said $name"\n${act}`,
     );
     for (const name of await readdir(bin)) await chmod(join(bin, name), 0o755);
   }

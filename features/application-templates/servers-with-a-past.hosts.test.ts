@@ -69,9 +69,12 @@ describe("nginx without a default site", { timeout: 300_000 }, () => {
     await scene.screen.page.getByText("starts at boot on bravo").waitFor({ state: "hidden" });
   });
 
-  it("keeps the agent's package from being removed", async () => {
-    const { code, stderr } = await host("bravo").exec(["dpkg", "--remove", "understudy-agent"], slow);
-    expect([code, stderr]).toEqual([1, expect.stringContaining("Evict this node")]);
+  it("keeps the resource agents' package from being removed", async () => {
+    const { code, stderr } = await host("bravo").exec(
+      ["dpkg", "--remove", "understudy-resource-agents"],
+      slow,
+    );
+    expect([code, stderr]).toEqual([1, expect.stringContaining("understudy-agent needs this package")]);
     expect(await host("bravo").run(["systemctl", "is-active", "understudy-agent"])).toBe("active\n");
     await removeWithoutTraces(scene, "Shop", "Shop-Servers");
   });

@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { cp, mkdtemp, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -28,10 +29,11 @@ export async function handOutAgent(
   }
 }
 
-/** Has it hand out the built agent again. */
-export async function handOutBuilt(folder: string): Promise<void> {
-  for (const format of packageFormats)
-    await cp(join(BUILT, `understudy-agent.${format}`), join(folder, `understudy-agent.${format}`));
-  await cp(join(BUILT, "understudy-agent.json"), join(folder, "told"));
+/** Has it hand out the built agent again, or the build in `from`. */
+export async function handOutBuilt(folder: string, from = BUILT): Promise<void> {
+  const files = packageFormats.map((format) => `understudy-agent.${format}`);
+  for (const file of files.filter((each) => existsSync(join(from, each))))
+    await cp(join(from, file), join(folder, file));
+  await cp(join(from, "understudy-agent.json"), join(folder, "told"));
   await rename(join(folder, "told"), join(folder, "understudy-agent.json"));
 }
