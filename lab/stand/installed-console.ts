@@ -2,11 +2,13 @@ import { createReadStream } from "node:fs";
 import { createServer, type IncomingMessage } from "node:http";
 import { request } from "node:https";
 import type { AddressInfo } from "node:net";
+import { extname } from "node:path";
 import { text } from "node:stream/consumers";
 import type { Lab, LabHost } from "@/lab/lab";
 import { command, tryCommand } from "@/lab/run-command";
 import { ConsoleClient, type Fetch } from "@/lab/stand/console-client";
 import { until } from "@/lab/stand/until";
+import type { PackageFormat } from "@/protocol/agent-package";
 
 /** The console as users install it, for tests and benches of its packages. */
 
@@ -20,11 +22,11 @@ export const hasProgram = (name: string): Promise<boolean> =>
   );
 
 /** Packages the built console, unless that was done before. Returns the file. */
-export async function buildPackage(): Promise<string> {
-  const said = await command([process.execPath, "--import", "tsx", "server/package/build.ts"], {
+export async function buildPackage(format: PackageFormat = "deb"): Promise<string> {
+  const said = await command([process.execPath, "--import", "tsx", "server/package/build.ts", format], {
     timeoutMs: 800_000,
   });
-  return /package: (\S+\.deb)/.exec(said)?.[1] ?? "";
+  return /package: (\S+)/.exec(said)?.[1] ?? "";
 }
 
 export async function copyToHost(lab: Lab, file: string, host: LabHost, target: string): Promise<void> {
@@ -37,10 +39,12 @@ export async function copyToHost(lab: Lab, file: string, host: LabHost, target: 
 }
 
 export async function installPackage(lab: Lab, host: LabHost, file: string): Promise<void> {
-  await copyToHost(lab, file, host, "/var/tmp/understudy.deb");
-  await host.run(["apt-get", "install", "--yes", "--reinstall", "/var/tmp/understudy.deb"], {
-    timeoutMs: 300_000,
-  });
+  const copy = `/var/tmp/understudy${extname(file)}`;
+  await copyToHost(lab, file, host, copy);
+  const install = file.endsWith(".rpm")
+    ? ["dnf", "install", "--assumeyes"]
+    : ["apt-get", "install", "--yes", "--reinstall"];
+  await host.run([...install, copy], { timeoutMs: 300_000 });
 }
 
 /** The password in the text of first-sign-in.txt. */
