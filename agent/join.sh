@@ -147,7 +147,8 @@ install_missing() {
   else
     set -- dnf --assumeyes --setopt=install_weak_deps=0 '--setopt=*.skip_if_unavailable=1' install
   fi
-  xargs -d '\n' "$@"
+  # zypper does not understand "(A or B)".
+  sed 's/^(\(.*\) or .*)$/\1/' | xargs -d '\n' "$@"
 }
 
 tell_log() {
