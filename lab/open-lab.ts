@@ -19,7 +19,8 @@ import { startSwitchProcess } from "@/lab/start-power-switch";
 import { defaultHostSuite, isStandIn, type Suite } from "@/lab/suite";
 import { takeDown } from "@/lab/take-down";
 import { makeChannelKeys } from "@/lab/uml/channel";
-import { umlCache } from "@/lab/uml/uml-cache";
+import { confiningDisk } from "@/lab/uml/confining-disk";
+import { type UmlCache, umlCache } from "@/lab/uml/uml-cache";
 
 export interface LabOptions {
   /** Lower-case letters, digits, "-". A lab of the same name whose owner process died is removed first. */
@@ -29,6 +30,8 @@ export interface LabOptions {
   suite?: Suite;
   /** The machine's kernel (the default), or a separate one for each host ({@link UmlHost}). */
   kernel?: Kernel;
+  /** For hosts with their own kernel: the security module that confines their services. */
+  security?: UmlCache["security"];
   /** Which hosts have the cluster's packages: all (true, the default), none, or the named ones. */
   clusterPackages?: boolean | string[];
   /** "cluster": does not wait for the packages that hosts can install; see {@link debianCache}. */
@@ -56,6 +59,9 @@ export async function openLab(options: LabOptions = {}): Promise<Lab> {
   }
   if (options.kernel === "uml" && (options.clusterPackages ?? true) !== true)
     throw new Error("hosts with a kernel of their own all have the cluster's packages");
+  const { security } = options;
+  if (security && options.kernel !== "uml")
+    throw new Error(`${security} needs hosts with a kernel of their own`);
   await clearRemains(name, say);
   const suite = options.suite ?? (await defaultHostSuite());
   if (options.kernel === "uml" && isStandIn(suite) && suite !== "el")
@@ -63,7 +69,8 @@ export async function openLab(options: LabOptions = {}): Promise<Lab> {
   const cache = isStandIn(suite)
     ? await standInCache(suite, say, options.kernel === "uml")
     : await debianCache(suite, say, options.cachePart);
-  const uml = options.kernel === "uml" ? await umlCache(suite, cache, say) : undefined;
+  const plain = options.kernel === "uml" ? await umlCache(suite, cache, say) : undefined;
+  const uml = plain && security ? { ...plain, security, disk: await confiningDisk(plain.disk, say) } : plain;
   const index = await claimIndex(name);
   options.onGateway?.(gatewayOf(index));
   try {

@@ -60,13 +60,16 @@ export async function makeRootDisk(
   await copyFile(channelUnit, join(units, "lab-channel.service"));
   await mkdir(join(units, "multi-user.target.wants"), { recursive: true });
   await symlink("../lab-channel.service", join(units, "multi-user.target.wants/lab-channel.service"));
+  await writeImage(root, join(folder, "disk.img"));
+  await rm(root, { recursive: true });
+}
+
+export async function writeImage(root: string, disk: string): Promise<void> {
   // Inode tables now, while a hole in the file does for them: the host would write them out at its first start.
   const tables = ["-E", "lazy_itable_init=0"];
-  const disk = join(folder, "disk.img");
   await command(["mke2fs", "-q", "-F", "-t", "ext4", ...tables, "-d", root, disk, `${DISK_GIB}G`], {
     timeoutMs: 120_000,
   });
-  await rm(root, { recursive: true });
 }
 
 async function install(root: string, work: string, suite: DebianSuite): Promise<void> {

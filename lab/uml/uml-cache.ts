@@ -12,6 +12,8 @@ export interface UmlCache {
   kernel: string;
   /** The disk that every host begins with. */
   disk: string;
+  /** The security module that confines services. */
+  security?: "selinux" | "apparmor" | undefined;
 }
 
 /**

@@ -115,6 +115,7 @@ export class UmlHost extends LabHost {
         ...diskArguments(this.folder, this.uml.disk, shared),
         ...kernelArguments,
         ...always,
+        ...(this.uml.security ? [`security=${this.uml.security}`] : []),
       ],
       { stdio: ["ignore", log.fd, log.fd], detached: true },
     );
