@@ -10,6 +10,7 @@ const MODULES = "/usr/lib/ocf/lib/understudy";
 export const PROGRAMS = dirname(paths.program);
 /** Their conditions say whether there is anything to do. */
 const startsAtBoot = /-(update|split)\.service$|\.path$/;
+const DISPATCHER = "/usr/lib/NetworkManager/dispatcher.d";
 const HELPERS = [
   "alert",
   "before-removal",
@@ -57,7 +58,7 @@ export function listAgentFiles(format: PackageFormat): Promise<Entry[]> {
 export async function listClusterFiles(bundle: string, format: PackageFormat): Promise<Entry[]> {
   const features = (await readdir(join(root, "features"), { recursive: true })).sort();
   // `units` run beside the agent. `ocf`: resource agents. `ocf-lib`: their modules and helpers. `sbin`: fence agents.
-  const ofFeatures = (folder: "units" | "ocf" | "ocf-lib" | "sbin") =>
+  const ofFeatures = (folder: "units" | "ocf" | "ocf-lib" | "sbin" | "dispatcher") =>
     features.filter((file) => file.includes(`/agent/${folder}/`)).map((file) => join(root, "features", file));
   const python = join(root, "agent/python/understudy");
   const shared = (await readdir(python)).filter((name) => name.endsWith(".py"));
@@ -69,6 +70,11 @@ export async function listClusterFiles(bundle: string, format: PackageFormat): P
     ...ofFeatures("sbin").map((file) => fileIn("/usr/sbin", file)),
     ...ofFeatures("ocf").map((file) => fileIn("/usr/lib/ocf/resource.d/understudy", file)),
     ...ofFeatures("ocf-lib").map((file) => fileIn(MODULES, file, file.endsWith(".py") ? 0o644 : 0o755)),
+    // NetworkManager runs a script in no-wait.d at once, without waiting for the others.
+    ...ofFeatures("dispatcher").flatMap((file) => [
+      fileIn(`${DISPATCHER}/no-wait.d`, file),
+      { path: join(DISPATCHER, basename(file)), target: `no-wait.d/${basename(file)}` },
+    ]),
     ...shared.map((name) => fileIn(`${MODULES}/understudy`, join(python, name), 0o644)),
     ...unitsOf(ofFeatures("units"), format),
   ]);
