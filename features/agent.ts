@@ -1,6 +1,7 @@
 import { applicationAgent } from "@/features/application-templates/agent";
 import { cloudAgent } from "@/features/cloud/agent";
 import { timeAgent } from "@/features/cluster-time/agent";
+import { confinementAgent } from "@/features/confinement/agent";
 import { consolePairAgent } from "@/features/console-pair/agent";
 import { databaseAgent } from "@/features/database-replication/agent";
 import { diskWitnessAgent } from "@/features/disk-witness/agent";
@@ -40,5 +41,6 @@ export const agentFeatures = [
   databaseAgent,
   farmAgent,
   firewallAgent,
+  confinementAgent,
   cloudAgent,
 ] as const;

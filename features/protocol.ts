@@ -4,6 +4,7 @@ import { availabilityProtocol } from "@/features/availability/protocol";
 import { backupProtocol } from "@/features/backups/protocol";
 import { cloudProtocol } from "@/features/cloud/protocol";
 import { timeProtocol } from "@/features/cluster-time/protocol";
+import { confinementProtocol } from "@/features/confinement/protocol";
 import { consolePairProtocol } from "@/features/console-pair/protocol";
 import { databaseProtocol } from "@/features/database-replication/protocol";
 import { definitionFileProtocol } from "@/features/definition-file/protocol";
@@ -53,6 +54,7 @@ export const protocolFeatures = [
   applicationProtocol,
   farmProtocol,
   firewallProtocol,
+  confinementProtocol,
   cloudProtocol,
   consolePairProtocol,
   definitionFileProtocol,

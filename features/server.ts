@@ -3,6 +3,7 @@ import { availabilityServer } from "@/features/availability/server";
 import { backupServer } from "@/features/backups/server";
 import { cloudServer } from "@/features/cloud/server";
 import { timeServer } from "@/features/cluster-time/server";
+import { confinementServer } from "@/features/confinement/server";
 import { consolePairServer } from "@/features/console-pair/server";
 import { databaseServer } from "@/features/database-replication/server";
 import { definitionFileServer } from "@/features/definition-file/server";
@@ -71,6 +72,7 @@ export const serverFeatures = [
   databaseServer,
   farmServer,
   firewallServer({ ...applicationServer.provides, ...farmServer.provides }),
+  confinementServer,
   cloudServer,
   applicationServer,
 ] as const;

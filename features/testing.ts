@@ -3,6 +3,7 @@ import { availabilityCases } from "@/features/availability/testing/cases";
 import { backupCases } from "@/features/backups/testing/cases";
 import { cloudCases } from "@/features/cloud/testing/cases";
 import { timeCases } from "@/features/cluster-time/testing/cases";
+import { confinementCases } from "@/features/confinement/testing/cases";
 import { consolePairCases } from "@/features/console-pair/testing/cases";
 import { databaseCases } from "@/features/database-replication/testing/cases";
 import { definitionFileCases } from "@/features/definition-file/testing/cases";
@@ -40,6 +41,7 @@ const featureCases = [
   drillCases,
   farmCases,
   firewallCases,
+  confinementCases,
   logCases,
   maintenanceWindowCases,
   notificationCases,

@@ -4,6 +4,7 @@ import { availabilityUi } from "@/features/availability/ui";
 import { backupUi } from "@/features/backups/ui";
 import { cloudUi } from "@/features/cloud/ui";
 import { timeUi } from "@/features/cluster-time/ui";
+import { confinementUi } from "@/features/confinement/ui";
 import { consolePairUi } from "@/features/console-pair/ui";
 import { databaseUi } from "@/features/database-replication/ui";
 import { definitionFileUi } from "@/features/definition-file/ui";
@@ -46,6 +47,7 @@ export const uiFeatures = [
   performanceUi,
   farmUi,
   firewallUi,
+  confinementUi,
   logUi,
   notificationUi,
   backupUi,

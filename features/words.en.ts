@@ -3,6 +3,7 @@ import { availabilityWords } from "@/features/availability/words.en";
 import { backupWords } from "@/features/backups/words.en";
 import { cloudWords } from "@/features/cloud/words.en";
 import { timeWords } from "@/features/cluster-time/words.en";
+import { confinementWords } from "@/features/confinement/words.en";
 import { consolePairWords } from "@/features/console-pair/words.en";
 import { databaseWords } from "@/features/database-replication/words.en";
 import { definitionFileWords } from "@/features/definition-file/words.en";
@@ -44,6 +45,7 @@ export const featureTexts = [
   failoverCostWords,
   farmWords,
   firewallWords,
+  confinementWords,
   folderWords,
   logWords,
   maintenanceWindowWords,

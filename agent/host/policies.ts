@@ -13,8 +13,10 @@ export async function readPolicies(root = "/"): Promise<HostPolicies> {
     // systemd keeps this link while the service runs.
     lstat(join(root, "run/systemd/units/invocation:NetworkManager.service")).catch(ifMissing(null)),
   ]);
+  // Until a policy is loaded, every process has this context, and no file has a label.
+  const lacksPolicy = selinux === "0" && (await read("proc/self/attr/current")).startsWith("kernel");
   return {
-    selinux: selinux === "" ? "off" : selinux === "0" ? "permissive" : "enforcing",
+    selinux: selinux === "" || lacksPolicy ? "off" : selinux === "0" ? "permissive" : "enforcing",
     apparmor: apparmor === "Y",
     fips: fips === "1",
     networkManager: networkManager !== null,

@@ -29,12 +29,12 @@ export const servers = {
   "check.selinux.permissive": "SELinux is permissive: it logs denials and blocks nothing",
   "check.selinux.found": "SELinux is enforcing",
   "check.selinux.why":
-    "This is not tested. The console sets no labels and shows no denials, so a service may be denied its data or port.",
+    "The console labels new cluster disks and shows denials at their resources. This is not tested with the policies of the RHEL family or SUSE.",
   "check.selinux.remedy":
-    "Keep SELinux on. Label data and ports on every node with `semanage` and `restorecon`. If a resource fails, run `ausearch -m avc`.",
+    "Keep SELinux on, and test a failover. Label other folders and unusual ports on every node with `semanage` and `restorecon`.",
   "check.apparmor.found": "AppArmor is on",
   "check.apparmor.why":
-    "The console changes no profile. A service that has one may be denied files outside its usual folders.",
+    "A service with a profile may be denied files outside its usual folders. The console shows such denials at their resources, and changes no profile.",
   "check.apparmor.remedy": "Allow such folders in /etc/apparmor.d/local on every node.",
   "check.fips.found": "FIPS mode is on",
   "check.fips.why":
@@ -43,8 +43,8 @@ export const servers = {
     "For synchronised folders and remote sites, turn FIPS mode on for all their servers. Set up those from before again, and exports too.",
   "check.network-manager.found": "NetworkManager is running",
   "check.network-manager.why":
-    "Reapplying or restarting a connection removes a group's address from the adapter. The group is unreachable until its next check fails and Pacemaker recovers it.",
-  "check.network-manager.remedy": "Drain the node before you change its connections.",
+    "Reapplying or restarting a connection removes a group's address. The node restores it, but the group may restart if a check comes first.",
+  "check.network-manager.remedy": "Drain the node before planned changes of its connections.",
   "check.clones": "Each server has its own machine id",
   "check.clones.found": "the same on {nodes}",
   "check.clones.why":

@@ -169,6 +169,7 @@ export const endpointRules: Readonly<Record<EndpointName, Rule>> = {
   readNewestSiteFiles: administrator,
   compareFolder: operator,
   listFolderVersions: operator,
+  listDenials: operator,
   // The contents of users' files. An administrator can already run any program on the nodes.
   listSnapshotFiles: administrator,
   downloadSnapshotFile: administrator,

@@ -1,6 +1,7 @@
 import type { ApplicationKind } from "@/protocol/application-kind";
 import type { ClusterState, NodeState } from "@/protocol/console-state";
 import type { Definition } from "@/protocol/definition";
+import type { HostReport } from "@/protocol/host-report";
 import { problemError } from "@/protocol/phrase";
 import type { DefinitionBook, StoredDefinition } from "@/server/operations/engine/definition-book";
 import type { Lifecycle } from "@/server/operations/engine/lifecycle";
@@ -14,6 +15,8 @@ export interface ClusterParts {
   nodeSettings: readonly NodeSettings[];
   lifecycles: Partial<Record<ApplicationKind, FeatureLifecycle>>;
   stateOf(clusterId: string): ClusterState | null;
+  /** The last report of a server. */
+  hostOf?(serverId: string): HostReport | null;
   /** @throws ProblemError `server.unknown` */
   participant(serverId: string): Participant;
   nodeState(clusterId: string, node: string): NodeState["state"] | null;

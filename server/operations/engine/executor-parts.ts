@@ -74,6 +74,7 @@ export function executorParts(
         .filter(({ id, definition }) => id !== exceptClusterId && definition.witness?.serverId === serverId)
         .map(({ definition }) => engineNameOf(definition)),
     stateOf: (clusterId) => clusters.state(clusterId),
+    hostOf: (serverId) => clusters.report(serverId).host,
     around: (definition) =>
       surroundingsOf(definition.nodes.map(({ serverId }) => clusters.report(serverId).host)),
     nodeState: (clusterId, node) => clusters.state(clusterId)?.nodes[node]?.state ?? null,

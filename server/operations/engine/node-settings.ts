@@ -1,5 +1,6 @@
 import type { FenceDeviceObject } from "@/compiler/editing/cluster-objects";
 import type { ConfigurationChange } from "@/protocol/configuration-change";
+import type { ClusterState } from "@/protocol/console-state";
 import type { Definition, Secrets } from "@/protocol/definition";
 import type { HostReport } from "@/protocol/host-report";
 import type { Phrase } from "@/protocol/problem";
@@ -10,6 +11,8 @@ export interface Command {
   on: Participant;
   /** Of the fence devices. */
   secrets: Secrets;
+  /** What the cluster and its servers report now. Only a change of the definition has it. */
+  reports?: { state(): ClusterState | null; hostOf(serverId: string): HostReport | null };
 }
 
 /** Settings that a feature decides on the nodes, beside `corosync.conf` and the CIB. */
@@ -32,7 +35,7 @@ export interface NodeSettings {
     after: Definition,
     command: Command,
   ): Promise<() => Promise<void>>;
-  /** Removes what the old CIB needed. The change is stored, so a failure rolls nothing back. */
+  /** Removes what the old CIB needed, or completes what the new one starts. The change is stored, so a failure rolls nothing back. */
   finish?(run: OperationRun, before: Definition, after: Definition, command: Command): Promise<void>;
   /** After a node has left: applies the change on connected nodes. */
   applyWhereConnected?(run: OperationRun, before: Definition, after: Definition): Promise<void>;

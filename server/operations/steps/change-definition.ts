@@ -83,6 +83,7 @@ export async function changeDefinition(
     gone.length > 0
       ? await stopFirst(run, on, before, gone, guardOf(epoch))
       : { held: before, guard: guardOf(epoch) };
+  const reports = { state: () => parts.stateOf(clusterId), hostOf: parts.hostOf ?? (() => null) };
   const rollback = new Rollback();
   // Resources that were stopped for this change start again if it fails.
   let isCibChanged = gone.length > 0;
@@ -91,7 +92,7 @@ export async function changeDefinition(
     rollback.add(await changeConf(run, parts, held, definition, on));
     // After the networks: these settings may name the nodes' addresses.
     for (const { apply } of parts.nodeSettings)
-      rollback.add(await apply(run, held.definition, definition, { on, secrets: before.secrets }));
+      rollback.add(await apply(run, held.definition, definition, { on, secrets: before.secrets, reports }));
     if (configuration !== old) {
       // corosync.conf is changed already, the CIB is not.
       const current = {
@@ -113,7 +114,7 @@ export async function changeDefinition(
     throw await rollback.after(thrown);
   }
   for (const { finish } of parts.nodeSettings)
-    await finish?.(run, before.definition, definition, { on, secrets });
+    await finish?.(run, before.definition, definition, { on, secrets, reports });
   await followChange();
   return { stored, on };
 }

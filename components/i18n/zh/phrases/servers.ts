@@ -25,11 +25,13 @@ export const servers = {
     "SELinux、AppArmor、FIPS 模式和 NetworkManager 的状态未知：请更新代理或查看其日志",
   "check.selinux.permissive": "SELinux 处于宽容模式：只记录，不拦截",
   "check.selinux.found": "SELinux 处于强制模式",
-  "check.selinux.why": "此模式未经测试。控制台不设置标签，也不显示拒绝记录，服务可能无法访问其数据或端口。",
+  "check.selinux.why":
+    "控制台会为新的群集磁盘设置标签，并在资源处显示拒绝记录。尚未使用 RHEL 系列或 SUSE 的策略进行测试。",
   "check.selinux.remedy":
-    "无需关闭 SELinux。请在每个节点上用 `semanage` 和 `restorecon` 为数据和端口设置标签。资源失败时请运行 `ausearch -m avc`。",
+    "无需关闭 SELinux，请测试一次故障转移。其他目录和非常用端口请在每个节点上用 `semanage` 和 `restorecon` 设置标签。",
   "check.apparmor.found": "AppArmor 已启用",
-  "check.apparmor.why": "控制台不会修改其策略。受策略约束的服务可能无法访问常用目录之外的文件。",
+  "check.apparmor.why":
+    "受策略约束的服务可能无法访问常用目录之外的文件。控制台会在资源处显示拒绝记录，但不会修改策略。",
   "check.apparmor.remedy": "请在每个节点的 `/etc/apparmor.d/local` 中放行这些目录。",
   "check.fips.found": "FIPS 模式已启用",
   "check.fips.why": "此服务器的 SSH 使用 ECDSA 密钥，并会拒绝未启用 FIPS 模式的服务器所用的 Ed25519 密钥。",
@@ -37,8 +39,8 @@ export const servers = {
     "如需使用同步文件夹或异地容灾，请在所有相关服务器上启用 FIPS 模式。此前设置的同步文件夹、异地容灾和快照导出需重新设置。",
   "check.network-manager.found": "NetworkManager 正在运行",
   "check.network-manager.why":
-    "重新应用或重启网络连接会从网卡上删除组的虚拟 IP。在下一次检查发现故障并由 Pacemaker 恢复之前，该组无法访问。",
-  "check.network-manager.remedy": "更改网络连接之前，请先排空该节点。",
+    "重新应用或重启网络连接会删除组的虚拟 IP。节点会自动恢复该地址，但如果检查先于恢复执行，该组可能重启。",
+  "check.network-manager.remedy": "按计划更改网络连接之前，请先排空该节点。",
   "check.clones": "每台服务器有自己的机器标识",
   "check.clones.found": "{nodes} 的机器标识相同",
   "check.clones.why": "机器标识相同的克隆机可能获得相同的 DHCP 地址，其绑定网卡和网桥的 MAC 地址也可能相同。",

@@ -1,6 +1,7 @@
 """Actions of the resource agent. The farm's process and HAProxy run as transient systemd services."""
 import ipaddress
 import json
+import os
 import shutil
 import sys
 from dataclasses import asdict
@@ -59,6 +60,9 @@ def start(ip: str) -> int:
     own, *proxies = units(ip)
     for proxy in proxies:
         file = f"{folder_of(ip)}/haproxy.cfg"
+        if os.path.exists("/sys/fs/selinux/class/file"):
+            # A confined HAProxy may make its socket only under this label. Debian's policy lacks it.
+            run("chcon", "--recursive", "--type=haproxy_var_run_t", str(folder_of(ip)), may_fail=True)
         start_unit(proxy, [f"ExecReload=haproxy -c -q -f {file}", "ExecReload=kill -USR2 $MAINPID"], "haproxy", "-Ws", "-f", file)
     start_unit(own, ["WatchdogSec=5", "WatchdogSignal=SIGKILL", "Nice=-10"], sys.argv[0], "serve", ip)
     return SUCCESS

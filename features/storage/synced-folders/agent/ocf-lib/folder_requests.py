@@ -14,6 +14,7 @@ from typing import Any
 import folder_mounts
 from folder_config import CONFLICT_NAME, Folder
 from folder_kept import hold_batches, locked_store, new_batch, require_room
+from folder_labels import apply_policy
 from folder_tree import files_in, mirror_parents, pinned
 from understudy.commands import run
 
@@ -72,6 +73,7 @@ def settle(folder: Folder, _: Any) -> None:
             name = re.sub(r" \(conflict[^/()]*\)([^/]*)\Z", r"\1", path)
             with pinned(batch, path if os.path.basename(name) in ("", ".", "..") else name) as target:
                 run("mv", "--backup=numbered", "--no-target-directory", copy, target, timeout=None)
+    apply_policy(folder.directory)
     stores = filter(os.path.isdir, [folder.conflicts, folder.kept])
     run("sync", "--file-system", folder.directory, *stores, timeout=None)
 

@@ -1,0 +1,36 @@
+import { type ClusterDisk, clusterDisksOf } from "@/compiler/editing/cluster-disks";
+import { programsOf, serviceOf } from "@/features/confinement/model/services";
+import type { DataType } from "@/features/confinement/protocol";
+import type { Definition } from "@/protocol/definition";
+import { requireGroup } from "@/server/operations/steps/member-steps";
+
+export interface DiskToLabel extends ClusterDisk {
+  /** null: no known service uses it, or several that need different labels. */
+  dataType: DataType | null;
+}
+
+const disksOf = (definition: Definition): DiskToLabel[] =>
+  clusterDisksOf(definition).map((disk) => {
+    const users = requireGroup(definition, disk.group).resources.filter(({ name }) =>
+      disk.services.includes(name),
+    );
+    const [only = null, ...more] = new Set(
+      users.flatMap((user) => serviceOf(programsOf(user))?.dataType ?? []),
+    );
+    return { ...disk, dataType: more.length === 0 ? only : null };
+  });
+
+/** The disks that a change adds, and those that get a service, under the names that they have when they are labelled. */
+export function disksToLabel(before: Definition, after: Definition): Record<"added" | "used", DiskToLabel[]> {
+  const earlier = disksOf(before);
+  const pairs = disksOf(after).map((disk) => ({
+    disk,
+    old: earlier.find(({ device, mountPoint }) => device === disk.device && mountPoint === disk.mountPoint),
+  }));
+  return {
+    added: pairs.flatMap(({ disk, old }) => (old ? [] : disk)),
+    used: pairs.flatMap(({ disk: { dataType }, old }) =>
+      old && dataType && dataType !== old.dataType ? { ...old, dataType } : [],
+    ),
+  };
+}
