@@ -62,11 +62,15 @@ const postgresql: Repack[] = [
   },
 ];
 
+const MARIADB_CLIENTS = "^usr/bin/(my_print_defaults|resolveip|mysql(admin|dump)?|mariadb(-admin|-dump)?)$";
+const MARIADB_SERVER =
+  "^usr/(sbin/|share/mysql/|lib/mysql/plugin/|bin/(my_print_defaults|resolveip|.*[-_](safe|install.db)$))";
+
 const mariadb: Repack[] = [
   {
     name: "mariadb",
     debian: ["mariadb-client", "mariadb-client-core"],
-    only: "^usr/bin/(my_print_defaults|resolveip|mysql(admin|dump)?|mariadb(-admin|-dump)?)$",
+    only: MARIADB_CLIENTS,
     written: {
       "etc/my.cnf": lines("[client-server]", "!includedir /etc/my.cnf.d"),
       // EL's clients have this socket compiled in.
@@ -76,7 +80,7 @@ const mariadb: Repack[] = [
   {
     name: "mariadb-server",
     debian: ["mariadb-server", "mariadb-server-core"],
-    only: "^usr/(sbin/|share/mysql/|lib/mysql/plugin/|bin/(my_print_defaults|resolveip|.*[-_](safe|install.db)$))",
+    only: MARIADB_SERVER,
     moved: { "usr/sbin": "usr/libexec", "usr/lib/mysql": "usr/lib64/mariadb" },
     links: {
       "usr/sbin/mariadbd": "/usr/libexec/mariadbd",
@@ -112,3 +116,65 @@ const mariadb: Repack[] = [
 
 /** Debian's builds in EL's folders. As there, an installation creates no database. */
 export const databasesOfEl: Repack[] = [...postgresql, ...mariadb];
+
+const susePostgresql: Repack = {
+  name: "postgresql-server",
+  debian: ["postgresql-15", "postgresql-client-15"],
+  only: "/postgresql/15/",
+  without: "/15/(man|bin/pg_config|lib/(bitcode|llvmjit|pgxs))",
+  moved: {
+    "usr/lib/postgresql/15/lib": "usr/lib/postgresql15/lib64",
+    "usr/lib/postgresql/15": "usr/lib/postgresql15",
+    "usr/share/postgresql/15": "usr/share/postgresql15",
+  },
+  links: {
+    "usr/bin/postgres": "/usr/lib/postgresql15/bin/postgres",
+    "usr/bin/psql": "/usr/lib/postgresql15/bin/psql",
+    // For Debian's programs.
+    "usr/lib/postgresql15/lib": "lib64",
+    "usr/share/postgresql/15": "/usr/share/postgresql15",
+  },
+  written: {
+    "etc/sysconfig/postgresql": lines('POSTGRES_DATADIR="/var/lib/pgsql/data"', 'POSTGRES_OPTIONS=""'),
+    "usr/lib/systemd/system/postgresql.service": unit(
+      "postgres",
+      "EnvironmentFile=-/etc/sysconfig/postgresql",
+      "ExecStart=/usr/share/postgresql/postgresql-script start",
+    ),
+    "usr/share/postgresql/postgresql-script": lines(
+      "#!/bin/sh",
+      'exec /usr/bin/postgres -D "$POSTGRES_DATADIR"',
+    ),
+    "usr/lib/tmpfiles.d/postgresql.conf": lines(
+      "d /run/postgresql 0755 postgres postgres",
+      "d /var/lib/pgsql 0750 postgres postgres",
+    ),
+  },
+  account: { user: "postgres", group: "postgres" },
+};
+
+const suseMariadb: Repack[] = [
+  { name: "mariadb-client", debian: ["mariadb-client", "mariadb-client-core"], only: MARIADB_CLIENTS },
+  {
+    name: "mariadb",
+    debian: ["mariadb-server", "mariadb-server-core", "mariadb-backup"],
+    only: `${MARIADB_SERVER}|^usr/bin/(mariadb-backup|mbstream)$`,
+    moved: { "usr/lib/mysql": "usr/lib64/mysql" },
+    links: { "usr/lib/mysql/plugin": "/usr/lib64/mysql/plugin" },
+    written: {
+      "etc/my.cnf": lines("[mysqld]", "bind-address=127.0.0.1", "server-id=1", "!includedir /etc/my.cnf.d"),
+      // SUSE's programs have this socket compiled in.
+      "etc/my.cnf.d/socket.cnf": lines("[client-server]", "socket=/run/mysql/mysql.sock"),
+      "usr/lib/systemd/system/mariadb.service": unit("mysql", "ExecStart=/usr/sbin/mysqld"),
+      "usr/lib/tmpfiles.d/mariadb.conf": lines(
+        "d /run/mysql 0755 mysql mysql",
+        "d /var/lib/mysql 0700 mysql mysql",
+      ),
+    },
+    requires: ["mariadb-client"],
+    account: { user: "mysql", group: "mysql" },
+  },
+];
+
+/** The same in SUSE's folders. Unlike there, the first start of a unit creates no database. */
+export const databasesOfSuse: Repack[] = [susePostgresql, ...suseMariadb];

@@ -1,6 +1,6 @@
 import { named, type Repack, same } from "@/lab/stand-ins/repack";
 import { applicationsOfEl } from "@/lab/stand-ins/rpm-applications";
-import { databasesOfEl } from "@/lab/stand-ins/rpm-databases";
+import { databasesOfEl, databasesOfSuse } from "@/lab/stand-ins/rpm-databases";
 import { systemServices } from "@/lab/stand-ins/rpm-services";
 
 export interface RpmSystem {
@@ -160,6 +160,7 @@ const suse: RpmSystem = {
   ],
   base: [
     ...base,
+    ...databasesOfSuse,
     same("rsync"),
     { ...node, name: "nodejs18", provides: ["nodejs = %{version}", "nodejs(engine) = %{version}"] },
     named("perl", "perl-base"),
