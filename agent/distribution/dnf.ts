@@ -105,3 +105,22 @@ async function enableRepository(id: string): Promise<void> {
     await enable();
   });
 }
+
+/** The offered versions of a package, in the active streams of modules or in all. */
+export async function readDnfVersions(name: string, streams: "active" | "all"): Promise<string[]> {
+  const scope = streams === "all" ? ["--disable-modular-filtering"] : [];
+  const output = await run([
+    "--quiet",
+    SKIP_SILENT,
+    "repoquery",
+    ...scope,
+    "--queryformat=%{version}\\n",
+    name,
+  ]);
+  return output.match(/^\d[\d.]*$/gm) ?? [];
+}
+
+/** Fails if the administrator has enabled another stream. */
+export async function enableDnfStream(module: string, stream: string): Promise<void> {
+  await run([SKIP_SILENT, "module", "enable", `${module}:${stream}`]);
+}

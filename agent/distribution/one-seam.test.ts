@@ -10,9 +10,6 @@ const isTest = /\.(test|e2e)\.tsx?$|\/(testing|recorded[^/]*|generated|__pycache
 /** This folder, and the agent's own packages. */
 const seam = /^agent\/(distribution\/|package\/|update\/|join\.sh|build\.ts)/;
 
-/** Take a line off when its code works on every family. Add none. */
-const debianOnly = ["features/database-replication/"];
-
 const naming = ["agent", "features"]
   .flatMap((folder) =>
     readdirSync(folder, { recursive: true, encoding: "utf8" }).map((path) => `${folder}/${path}`),
@@ -23,10 +20,6 @@ const naming = ["agent", "features"]
     return packageManager.test(text) || (!isLayout.test(file) && pathOfOneFamily.test(text));
   });
 
-test("no new code for servers names a package manager or a path of one family", () => {
-  expect(naming.filter((file) => !debianOnly.some((start) => file.startsWith(start)))).toEqual([]);
-});
-
-test("code that was ported is no longer excused", () => {
-  expect(debianOnly.filter((start) => !naming.some((file) => file.startsWith(start)))).toEqual([]);
+test("no other code for servers names a package manager or a path of one family", () => {
+  expect(naming).toEqual([]);
 });

@@ -11,6 +11,7 @@ const rpm: Table = {
   "pacemaker-cli-utils": [["pacemaker-cli"]],
   "fence-agents": [["fence-agents-all"], ["fence-agents"]],
   "openssh-client": [["openssh-clients"]],
+  postgresql: [["postgresql-server", "openssl"], ["postgresql-server"]],
   "sg3-utils": [["sg3_utils"]],
 };
 
@@ -36,12 +37,18 @@ const tables: Record<Family, Table> = {
     ...rpm,
     corosync: [["corosync", "libknet1-plugins-all"], ["corosync"]],
     "drbd-utils": drbdOfEl,
+    "mariadb-server": [["mariadb-server", "openssl"], ["mariadb-server"]],
     "multipath-tools": [["device-mapper-multipath"], ["multipath-tools"]],
     "open-iscsi": [["iscsi-initiator-utils"], ["open-iscsi"]],
     rsync: [["rsync", "rsync-rrsync"], ["rsync"]],
     "thin-provisioning-tools": [["device-mapper-persistent-data"], ["thin-provisioning-tools"]],
   },
-  suse: { ...rpm, "btrfs-progs": [["btrfsprogs"]] },
+  suse: {
+    ...rpm,
+    "btrfs-progs": [["btrfsprogs"]],
+    "mariadb-server": [["mariadb", "mariadb-client"]],
+    "mariadb-backup": [["mariadb"]],
+  },
 };
 
 export const choicesFor = (family: Family, name: string): Choices =>

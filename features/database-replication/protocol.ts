@@ -227,6 +227,10 @@ const databaseOperations = [
         .optional()
         .describe("databases on the other nodes are set aside instead of refused"),
       instance: instanceNameSchema.optional().describe("needed if the source has several, such as 15/main"),
+      install: z
+        .boolean()
+        .optional()
+        .describe("nodes without the engine or without a database get the package and an empty database"),
       admitClients: z
         .boolean()
         .optional()
@@ -279,6 +283,12 @@ const databaseOperations = [
   }),
 ] as const;
 
+/** What must be equal on all nodes. Debian and Ubuntu report none. */
+const platformSchema = z.strictObject({
+  layout: z.enum(["el", "suse", "pgdg"]).describe("whose packages; pgdg: the RPMs of postgresql.org"),
+  collation: shortText.nullable().describe("the library that sorts text; null: the engine's own"),
+});
+
 export const inspectionSchema = z.strictObject({
   version: z.string(),
   contents: z.array(z.string()).describe("some of the users' databases or tables"),
@@ -295,12 +305,18 @@ export const inspectionSchema = z.strictObject({
   folder: z.string().optional(),
   hazards: z.array(hazardSchema).optional(),
   needs: needsSchema.optional(),
+  platform: platformSchema.optional(),
 });
 export type Inspection = z.infer<typeof inspectionSchema>;
 
-export const previewSchema = inspectionSchema.pick({ version: true, contents: true, origin: true }).partial();
+export const previewSchema = inspectionSchema
+  .pick({ version: true, contents: true, origin: true, folder: true, platform: true })
+  .extend({ lacks: z.enum(["package", "data"]) })
+  .partial();
 export type Preview = z.infer<typeof previewSchema>;
 export const PREVIEWS_SINCE = 18;
+/** The first protocol whose agents know other layouts than Debian's, and create a database. */
+export const INITIALISES_SINCE = 20;
 export const PREVIEW_SECONDS = 20;
 
 const passwordSchema = z.string().regex(/^[0-9a-f]{32}$/);
@@ -320,6 +336,7 @@ export const sourceSchema = z.strictObject({
     .describe("settings that must be equal on all nodes"),
   instance: instanceNameSchema.optional(),
   needs: needsSchema.optional(),
+  platform: platformSchema.optional(),
   requiresTls: z.boolean().optional(),
   offersTls: z.boolean().optional(),
   admitsClients: z.boolean().optional(),
@@ -341,8 +358,29 @@ export const databaseTasks = {
   /** The checks of the inspection that are quick and change nothing. */
   "database.preview": {
     isParallel: true,
-    input: z.strictObject({ ...onNode, source: nodeNameSchema, instance: instanceNameSchema.optional() }),
+    input: z.strictObject({
+      ...onNode,
+      source: nodeNameSchema,
+      instance: instanceNameSchema.optional(),
+      isAdded: z.boolean().optional().describe("to an existing database"),
+    }),
     result: previewSchema,
+  },
+  /** Before an installation: lets the package sources offer this version, or else one that is new enough. */
+  "database.choose-version": {
+    input: z.strictObject({
+      ...onNode,
+      version: z
+        .string()
+        .regex(/^[0-9]{1,3}(\.[0-9]{1,3})?$/)
+        .optional(),
+    }),
+    result: z.strictObject({}),
+  },
+  /** After an installation: disables the start at boot, and creates a database if the data folder is empty. */
+  "database.initialise": {
+    input: z.strictObject({ ...onNode, instance: instanceNameSchema.optional() }),
+    result: z.strictObject({}),
   },
   /** Configures replication. The source keeps running; the others try their login. */
   "database.prepare": {
@@ -416,10 +454,12 @@ export const databaseApi = {
       source: nodeNameSchema,
       instance: instanceNameSchema.optional(),
       setAside: z.boolean().optional(),
+      install: z.boolean().optional(),
     }),
     answer: z.strictObject({
       faults: z.array(phraseSchema).describe("why the set-up would be refused"),
       unchecked: z.array(z.string()).describe("nodes that did not tell, or whose server is stopped"),
+      lacking: z.array(z.string()).describe("nodes without the engine or without a database"),
     }),
   },
 } as const;

@@ -82,12 +82,13 @@ export const databases = {
     unchecked: "Not every node could be checked now. The set-up checks them before it changes anything.",
     title: "New Replicated Database",
     action: "Set Up Replication",
-    text: "Each node keeps its own copy, so no shared disk is needed. Install the same version of the database on every node first. The database restarts during set-up.",
+    text: "Each node keeps its own copy, so no shared disk is needed. All nodes need the same version of the database. The database restarts during set-up.",
     name: "Application name",
     engine: "Engine",
     source: "First primary",
     sourceHint: "Its data is copied to the other nodes.",
     setAside: "Set aside databases that the other nodes have. Their folders are renamed, not deleted.",
+    install: "Install {engine} and create an empty database on the nodes that have none.",
     network: "Replication network",
     address: "Address for clients",
     readAddress: "Read-only address (optional)",
@@ -193,6 +194,21 @@ export const databasePhrases = {
     "{engine} on {node} is still running under an earlier replication set-up. Remove that replication first.",
   "replication.not-installed":
     "{engine} is missing or too old on {node}. Install the package {package} ({version} or newer).",
+  "replication.missing":
+    "{engine} is not installed on {node}. Let the set-up install it, or install version {version} or newer yourself.",
+  "replication.not-initialised":
+    "{engine} on {node} has no database in {detail}. If its data is on a disk, mount that disk. Otherwise let the set-up create an empty database.",
+  "replication.unit-options":
+    "The service {detail} on {node} passes options to {engine}, and the cluster would start it without them. Move them to postgresql.conf.",
+  "replication.not-offered":
+    "The package sources of {node} do not offer {engine} {version}. Add a source that does, or install it yourself.",
+  "replication.layouts-differ":
+    "The database packages for {node} are those of {layout}, and for {source} those of {wanted}. Use the same system on all nodes, and install the database from the same source.",
+  "replication.collations-differ":
+    "{node} sorts text with {library}, and {source} with {wanted}. After a failover, indexes could give wrong results. Use the same release of the system on all nodes.",
+  "step.database-initialise": "Create an empty database on {node}",
+  "cancelled.database-installed":
+    "{user} cancelled the set-up of {subject}. The installed packages and the empty databases stay on the nodes.",
   "replication.starts-at-boot":
     "{engine} starts at boot on {node}, but only the cluster may start it. Run there: `systemctl disable {detail}`",
   "replication.port-taken":

@@ -80,12 +80,13 @@ const databases: typeof en.databases = {
     unchecked: "目前无法检查所有节点。配置过程会在更改之前检查这些节点。",
     title: "新建复制数据库",
     action: "配置复制",
-    text: "每个节点各保存一份数据，无需共享磁盘。请先在所有节点上安装相同版本的数据库。配置期间数据库会重启。",
+    text: "每个节点各保存一份数据，无需共享磁盘。所有节点都需要相同版本的数据库。配置期间数据库会重启。",
     name: "应用程序名称",
     engine: "数据库类型",
     source: "初始主库",
     sourceHint: "该节点的数据将复制到其他节点。",
     setAside: "另存其他节点上已有的数据库。其目录只会重命名，不会删除。",
+    install: "在尚无数据库的节点上安装 {engine} 并创建空数据库。",
     network: "复制网络",
     address: "虚拟 IP",
     readAddress: "只读虚拟 IP（可选）",
@@ -182,6 +183,19 @@ const databasePhrases: typeof en.databasePhrases = {
   "replication.left-over": "{node} 上的 {engine} 仍在以先前的复制配置运行。请先移除该复制。",
   "replication.not-installed":
     "{node} 上未安装 {engine} 或版本过旧。请安装软件包 {package}（{version} 及以上）。",
+  "replication.missing": "{node} 上未安装 {engine}。请让向导安装，或自行安装 {version} 及以上版本。",
+  "replication.not-initialised":
+    "{node} 上的 {engine} 在 {detail} 中没有数据库。如果数据在某个磁盘上，请先挂载该磁盘；否则请让向导创建空数据库。",
+  "replication.unit-options":
+    "{node} 上的服务 {detail} 向 {engine} 传递了启动选项，而群集启动时不会使用这些选项。请将它们移到 `postgresql.conf`。",
+  "replication.not-offered":
+    "{node} 的软件源不提供 {engine} {version}。请添加提供该版本的软件源，或自行安装。",
+  "replication.layouts-differ":
+    "{node} 使用 {layout} 的数据库软件包，而 {source} 使用 {wanted} 的软件包。请在所有节点上使用相同的系统，并从同一软件源安装数据库。",
+  "replication.collations-differ":
+    "{node} 使用 {library} 排序文本，而 {source} 使用 {wanted}。故障转移后索引可能返回错误结果。请在所有节点上使用相同的系统版本。",
+  "step.database-initialise": "在 {node} 上创建空数据库",
+  "cancelled.database-installed": "{user} 取消了 {subject} 的配置。已安装的软件包和空数据库仍保留在节点上。",
   "replication.starts-at-boot":
     "{node} 上的 {engine} 已设为开机启动，但它只能由群集启动。请在该节点运行：`systemctl disable {detail}`",
   "replication.port-taken":

@@ -1,4 +1,6 @@
 import { z } from "zod";
+import { readFamily } from "@/agent/distribution/family";
+import { choicesFor } from "@/agent/distribution/package-names";
 import { runCommand } from "@/agent/run-command";
 import {
   type Engine,
@@ -6,6 +8,7 @@ import {
   enginePackages,
   oldestVersions,
 } from "@/features/database-replication/protocol";
+import type { Family } from "@/protocol/distribution";
 import { problemError } from "@/protocol/phrase";
 
 const RESOURCE_AGENT = "/usr/lib/ocf/resource.d/understudy/database";
@@ -15,6 +18,8 @@ const refusalSchema = z.object({
   fault: z.enum([
     "left-over",
     "not-installed",
+    "not-initialised",
+    "unit-options",
     "starts-at-boot",
     "port-taken",
     "no-login",
@@ -51,11 +56,15 @@ export async function askResourceAgent<Input extends { engine: Engine; node: str
     },
     timeoutMs,
   });
-  return answerOf(stdout, input);
+  return answerOf(stdout, input, await readFamily());
 }
 
 /** @throws ProblemError `replication.…` if the resource agent has refused */
-export function answerOf(stdout: string, input: { engine: Engine; node: string }): object {
+export function answerOf(
+  stdout: string,
+  input: { engine: Engine; node: string },
+  family: Family = "debian",
+): object {
   const answer: object = JSON.parse(stdout);
   if (!("fault" in answer)) return answer;
   const { fault, detail } = refusalSchema.parse(answer);
@@ -66,7 +75,7 @@ export function answerOf(stdout: string, input: { engine: Engine; node: string }
       engine: engineNames[input.engine],
       detail,
       ...(fault === "not-installed" && {
-        package: enginePackages[input.engine],
+        package: choicesFor(family, enginePackages[input.engine])[0][0],
         version: oldestVersions[input.engine],
       }),
     },

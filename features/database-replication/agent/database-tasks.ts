@@ -1,6 +1,7 @@
 import type { Executor } from "@/agent/tasks/task-context";
 import { askResourceAgent as ask } from "@/features/database-replication/agent/ask-resource-agent";
 import { awaitCopy } from "@/features/database-replication/agent/await-copy";
+import { chooseVersion } from "@/features/database-replication/agent/choose-version";
 import {
   databaseTasks,
   inspectionSchema,
@@ -13,6 +14,7 @@ const inspect: Executor<"database.inspect"> = async (input) =>
   inspectionSchema.parse(await ask("inspect", input));
 const preview: Executor<"database.preview"> = async (input) =>
   previewSchema.parse(await ask("preview", input, PREVIEW_SECONDS * 1000));
+const initialise: Executor<"database.initialise"> = (input) => ask("initialise", input).then(() => ({}));
 const prepare: Executor<"database.prepare"> = (input) => ask("prepare", input).then(() => ({}));
 const request: Executor<"database.request"> = (input) => ask(input.action, input).then(() => ({}));
 const describe: Executor<"database.describe"> = async (input) =>
@@ -26,6 +28,8 @@ const connect: Executor<"database.connect"> = async (input) =>
 export const databaseExecutors = {
   "database.inspect": inspect,
   "database.preview": preview,
+  "database.choose-version": chooseVersion,
+  "database.initialise": initialise,
   "database.prepare": prepare,
   "database.request": request,
   "database.describe": describe,

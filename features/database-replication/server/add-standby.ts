@@ -12,6 +12,7 @@ import {
 import { requireCurrentAgents } from "@/features/database-replication/server/database-checks";
 import { awaitFirstCopies } from "@/features/database-replication/server/first-copies";
 import { loadDatabase } from "@/features/database-replication/server/load-database";
+import { provideStandby } from "@/features/database-replication/server/provide-engine";
 import { becomes } from "@/features/database-replication/server/wait-for-state";
 import { JOBS_SINCE } from "@/protocol/agent-protocol";
 import type { Definition } from "@/protocol/definition";
@@ -91,10 +92,11 @@ async function enrolStandby(
     run.step(phrase("step.install-database", { ...about, engine: name }), about, () =>
       installOnServer(run, on, [name]),
     );
+  await provideStandby(run, on, { engine, database, primary }, source);
   if (engine === "mariadb") await install(BACKUP_PACKAGE);
   await run.step(phrase("step.prepare-database", about), about, () =>
     enrol().catch(async (thrown) => {
-      if (toProblem(thrown).code !== "replication.not-installed") throw thrown;
+      if (source.platform || toProblem(thrown).code !== "replication.not-installed") throw thrown;
       await install(enginePackages[engine]);
       await enrol();
     }),

@@ -56,3 +56,22 @@ it("lists a node's refusal, and calls a node unchecked that fails or has an olde
   ]);
   expect(await checked({ alpha: shop, beta: shop }, false, PREVIEWS_SINCE - 1)).toEqual(["alpha", "beta"]);
 });
+
+const el = { layout: "el", collation: "glibc 2.34" } as const;
+const bare: Preview = { lacks: "package", contents: [], platform: el };
+
+it("names nodes without the engine or a database, and data that an empty source would replace (L4)", async () => {
+  expect(await checked({ alpha: bare, beta: { ...bare, lacks: "data" } })).toEqual([
+    "replication.missing",
+    "replication.not-initialised",
+  ]);
+  expect(await checked({ alpha: bare, beta: { ...shop, platform: el } })).toContain("replication.has-data");
+});
+
+it.each<[Preview["platform"], string]>([
+  [undefined, "replication.layouts-differ"],
+  [{ ...el, layout: "pgdg" }, "replication.layouts-differ"],
+  [{ ...el, collation: "glibc 2.28" }, "replication.collations-differ"],
+])("refuses an EL node beside a source with %j, before anything is installed", async (platform, code) => {
+  expect(await checked({ alpha: { ...shop, platform }, beta: bare })).toContain(code);
+});

@@ -1,9 +1,17 @@
-import { PREVIEW_SECONDS, PREVIEWS_SINCE } from "@/features/database-replication/protocol";
 import {
-  requireNoOwnData,
-  requireSameVersion,
+  type Engine,
+  engineNames,
+  enginePackages,
+  oldestVersions,
+  PREVIEW_SECONDS,
+  PREVIEWS_SINCE,
+  type Preview,
+} from "@/features/database-replication/protocol";
+import {
   requireSuitableCluster,
+  requireSuitableStandby,
 } from "@/features/database-replication/server/database-checks";
+import { phrase } from "@/protocol/phrase";
 import { asPhrase, type Phrase, ProblemError } from "@/protocol/problem";
 import type { FeatureParts } from "@/server/feature-parts";
 import type { Handlers } from "@/server/http/api-routes";
@@ -17,11 +25,11 @@ export const databaseHandlers = ({
   clusters,
   hub,
 }: Pick<FeatureParts, "clusters" | "hub">): Pick<Handlers, "checkDatabase"> => ({
-  async checkDatabase({ params, body: { setAside, ...wanted } }) {
+  async checkDatabase({ params, body: { setAside, install, ...wanted } }) {
     const { definition } = clusters.require(params.id);
     requireNode(definition, wanted.source);
     const unsuitable = faultsOf(() => requireSuitableCluster(definition, wanted.engine));
-    if (unsuitable.length > 0) return { faults: unsuitable, unchecked: [] };
+    if (unsuitable.length > 0) return { faults: unsuitable, unchecked: [], lacking: [] };
 
     const asked = definition.nodes.map(async ({ name: node, serverId }) => {
       if ((hub.greetingOf(serverId)?.protocol ?? 0) < PREVIEWS_SINCE) return { node };
@@ -41,18 +49,28 @@ export const databaseHandlers = ({
     const source = nodes.find(({ node }) => node === wanted.source)?.server;
     const faults = nodes.flatMap(({ server, refusal }) => {
       if (!server || !source || server === source) return refusal ?? [];
-      return faultsOf(() => {
-        requireSameVersion(server, source);
-        // Only a running source tells whether the standby is a former copy of it.
-        if (!setAside && source.contents) requireNoOwnData(server, source);
-      });
+      return faultsOf(() => requireSuitableStandby(server, source, setAside));
     });
     const unchecked = nodes
       .filter(({ server, refusal }) => !server?.contents && !refusal)
       .map(({ node }) => node);
-    return { faults, unchecked };
+    const lacking = nodes.flatMap(({ server }) => (server?.lacks ? server : []));
+    const missing = lacking.map((server) => lackOf(server, wanted.engine));
+    return {
+      faults: [...(install ? [] : missing), ...faults],
+      unchecked,
+      lacking: lacking.map(({ node }) => node),
+    };
   },
 });
+
+function lackOf({ node, lacks, folder = "", platform }: Preview & { node: string }, engine: Engine): Phrase {
+  const [about, version] = [{ node, engine: engineNames[engine] }, oldestVersions[engine]];
+  if (lacks === "data") return phrase("replication.not-initialised", { ...about, detail: folder });
+  return platform
+    ? phrase("replication.missing", { ...about, version })
+    : phrase("replication.not-installed", { ...about, version, package: enginePackages[engine] });
+}
 
 function faultsOf(require: () => void): Phrase[] {
   try {

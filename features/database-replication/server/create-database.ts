@@ -10,6 +10,7 @@ import {
   requireSuitableCluster,
 } from "@/features/database-replication/server/database-checks";
 import { awaitFirstCopies } from "@/features/database-replication/server/first-copies";
+import { provideEngines } from "@/features/database-replication/server/provide-engine";
 import { waitForState } from "@/features/database-replication/server/wait-for-state";
 import { JOBS_SINCE } from "@/protocol/agent-protocol";
 import type { Definition } from "@/protocol/definition";
@@ -123,12 +124,13 @@ async function setUp(
   if (away) throw problemError({ code: "replication.node-away", params: { node: away.name } });
   requireCurrentAgents(run, all, name, JOBS_SINCE);
 
-  const instance = await inspect(run, request, source, standbys);
   const adapter = interfaces.find(({ node }) => node === source.name)?.adapter;
   for (const address of addresses)
     if (adapter && (await run.task(source, "address.check", { address, adapter })).taken)
       throw problemError({ code: "replication.address-taken", params: { address } });
-  run.mayEnd({ leaves: "cancelled.looked" });
+  const hasInstalled = request.install && (await provideEngines(run, request, source, standbys));
+  const instance = await inspect(run, request, source, standbys);
+  run.mayEnd({ leaves: hasInstalled ? "cancelled.database-installed" : "cancelled.looked" });
   if (engine === "mariadb")
     await settleAll(
       all.map((on) =>

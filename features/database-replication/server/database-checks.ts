@@ -99,16 +99,43 @@ function requireNoHazard(node: string, hazards: Inspection["hazards"] = []): voi
 
 type Server = Preview & { node: string };
 
-export function requireSameVersion(
-  { node, version }: Server,
-  { node: source, version: wanted }: Server,
-): void {
+const layoutNames = {
+  debian: "Debian/Ubuntu",
+  el: "RHEL",
+  suse: "SUSE",
+  pgdg: "postgresql.org (PGDG)",
+} as const;
+
+/** A copy needs the same kind of packages. Its indexes are only valid with the library that sorted them. */
+function requireSamePlatform(server: Server, source: Server): void {
+  if (![server, source].every(({ version, lacks }) => version || lacks)) return;
+  const nodes = { node: server.node, source: source.node };
+  const layoutOf = ({ platform }: Server) => layoutNames[platform?.layout ?? "debian"];
+  if (layoutOf(server) !== layoutOf(source))
+    throw problemError({
+      code: "replication.layouts-differ",
+      params: { ...nodes, layout: layoutOf(server), wanted: layoutOf(source) },
+    });
+  const [library, wanted] = [server.platform?.collation, source.platform?.collation];
+  if (library && wanted && library !== wanted)
+    throw problemError({ code: "replication.collations-differ", params: { ...nodes, library, wanted } });
+}
+
+/** What the previews tell against a standby. */
+export function requireSuitableStandby(server: Server, source: Server, setAside = false): void {
+  requireSamePlatform(server, source);
+  requireSameVersion(server, source);
+  // Only a running source tells whether the standby is a former copy of it.
+  if (!setAside && source.contents) requireNoOwnData(server, source);
+}
+
+function requireSameVersion({ node, version }: Server, { node: source, version: wanted }: Server): void {
   if (version && wanted && version !== wanted)
     throw problemError({ code: "replication.versions-differ", params: { node, version, source, wanted } });
 }
 
 /** A former copy of the source is set aside without consent, unless it has more transactions (L8). */
-export function requireNoOwnData({ node, origin, contents = [] }: Server, source: Server): void {
+function requireNoOwnData({ node, origin, contents = [] }: Server, source: Server): void {
   const ahead =
     origin && origin.id === source.origin?.id ? origin.transactions - source.origin.transactions : null;
   if (ahead !== null && ahead > 0)
@@ -128,6 +155,7 @@ export function requireCopyable(
   for (const [node, standby] of found) {
     if (!original || node === source) continue;
     const { freeBytes, settings, hazards } = standby;
+    requireSamePlatform({ ...standby, node }, { ...original, node: source });
     requireSameVersion({ ...standby, node }, { ...original, node: source });
     requireNoHazard(node, hazards);
     if (!setAside) requireNoOwnData({ ...standby, node }, { ...original, node: source });

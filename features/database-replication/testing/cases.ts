@@ -40,6 +40,7 @@ export const databaseCases = {
         instance: [...notTexts, "", "main", "15/../x", "15/-o"],
         admitClients: notBooleans,
         setAside: notBooleans,
+        install: notBooleans,
       },
     },
     "database.delete": aboutResource(clusterId),

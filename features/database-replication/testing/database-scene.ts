@@ -65,7 +65,7 @@ export class DatabaseScene {
   }
 
   /** With alpha as the first primary. */
-  async setUp(options: { setAside?: boolean } = {}): Promise<void> {
+  async setUp(options: { setAside?: boolean; install?: boolean } = {}): Promise<void> {
     const { clusterId } = this;
     for (const { name, engine, address, readAddress } of this.clients)
       await this.stand.client.operate(

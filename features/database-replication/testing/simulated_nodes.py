@@ -176,7 +176,7 @@ def leaving_node() -> None:
     set_up("alpha", "bravo")
     engines["alpha"].reset_mock()
     database_actions.REQUESTS["retire"](on("alpha"), {})
-    assert engines["alpha"].mock_calls == [call.stop(), call.set_retired(True), call.uninstall()]
+    assert engines["alpha"].mock_calls == [call.stop(), call.settle_folder(), call.set_retired(True), call.uninstall()]
 
 
 def crashed_mariadb(arguments: list[str]) -> None:

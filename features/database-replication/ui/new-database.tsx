@@ -43,6 +43,7 @@ function Form({ clusterId, product }: Props) {
   const [address, setAddress] = useState("");
   const [readAddress, setReadAddress] = useState("");
   const [setAside, setSetAside] = useState(false);
+  const [install, setInstall] = useState(false);
   const [admitClients, setAdmitClients] = useState(false);
   const [chosen, choose] = useState("");
   const reported = useConsole(
@@ -57,7 +58,7 @@ function Form({ clusterId, product }: Props) {
   const nameError = useNameError()(name, Object.keys({ ...cluster?.groups, ...cluster?.resources }));
   const addressError = useAddressError(cluster, address);
   const readAddressError = useAddressError(cluster, readAddress);
-  const check = useNodeCheck(clusterId, { engine, source, instance, setAside });
+  const check = useNodeCheck(clusterId, { engine, source, instance, setAside, install });
   const isComplete =
     !check.data?.faults.length &&
     (instance || instances.length === 0) &&
@@ -75,6 +76,7 @@ function Form({ clusterId, product }: Props) {
     address,
     readAddress: readAddress || null,
     setAside,
+    ...(install && { install }),
     ...(engine === "postgresql" && { instance, admitClients }),
   };
   return (
@@ -137,6 +139,13 @@ function Form({ clusterId, product }: Props) {
           textOf={instanceText}
           value={instance ?? ""}
           onChange={choose}
+        />
+      ) : null}
+      {install || check.data?.lacking.length ? (
+        <Checkbox
+          label={t("install", { engine: engineNames[engine] })}
+          checked={install}
+          onChange={({ target }) => setInstall(target.checked)}
         />
       ) : null}
       <NodeCheck check={check} />

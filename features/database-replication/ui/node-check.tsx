@@ -12,7 +12,7 @@ const ASK_EVERY_MS = 3000;
 /** What the nodes have against a new database with these answers. */
 export const useNodeCheck = (
   clusterId: string,
-  body: { engine: Engine; source: string; instance?: string; setAside: boolean },
+  body: { engine: Engine; source: string; instance?: string; setAside: boolean; install: boolean },
 ) =>
   useQuery({
     queryKey: ["database-check", clusterId, body],

@@ -257,7 +257,7 @@ def main(action: str) -> int:
     RUNTIME.mkdir(mode=0o700, exist_ok=True)
     with open(RUNTIME / f"{kind}.lock", "w") as lock:
         # These requests only read, and can take longer than a monitor may wait.
-        if action not in ("describe", "connect", "preview"):
+        if action not in ("describe", "connect", "preview", "instances"):
             fcntl.flock(lock, fcntl.LOCK_EX)
         node = Node(kind)
         try:

@@ -4,6 +4,7 @@ from __future__ import annotations
 import json
 import os
 import pwd
+import shutil
 import subprocess
 import sys
 import time
@@ -12,7 +13,7 @@ from pathlib import Path
 from typing import Any, Callable, Generator, Iterable
 
 from understudy import ocf
-from understudy.commands import Failure, run
+from understudy.commands import ENVIRONMENT, Failure, run
 
 Json = dict[str, Any]
 ACCOUNT = "understudy_replication"
@@ -76,6 +77,22 @@ def size_of(*folders: Path, without: Iterable[str] = ()) -> int:
     """Files may vanish meanwhile."""
     listed = run("du", "-sbL", *(f"--exclude={pattern}" for pattern in without), *folders, timeout=None, may_fail=True)
     return sum(int(line.split()[0]) for line in listed.splitlines())
+
+
+def is_blank(folder: Path) -> bool:
+    """Whether it is missing or empty. Hidden files are left by logins of the database's user."""
+    return not any(folder.glob("[!.]*"))
+
+
+def relabel(*paths: Path) -> None:
+    """A new folder has the SELinux label of its parent, in which a confined server may not work."""
+    if shutil.which("restorecon", path=ENVIRONMENT["PATH"]):
+        run("restorecon", "-R", *paths, timeout=None, may_fail=True)
+
+
+def make_folder(folder: Path, owner: str, mode: str) -> None:
+    run("install", "-d", f"-m{mode}", f"-o{owner}", f"-g{owner}", folder)
+    relabel(folder)
 
 
 def make_certificate(file: Path, owner: str) -> None:

@@ -1,7 +1,11 @@
 """Which of a node's database servers is meant. With several, nothing is guessed."""
 from __future__ import annotations
 
-from database_host import Json, Refusal
+import os
+from pathlib import Path
+
+from database_host import Json, Refusal, is_blank
+from database_layouts import FAMILY
 from database_node import ENGINES
 
 
@@ -17,4 +21,19 @@ def find_instance(kind: str, wanted: str | None, is_source: bool) -> Json:
         raise Refusal("several-instances", ", ".join(names))
     if not names or not (found := engine.find(names[0])):
         raise Refusal("not-installed")
+    if found.get("unitOptions"):
+        raise Refusal("unit-options", found["units"][0])
     return found
+
+
+def lacks_data(found: Json) -> bool:
+    """Debian's packages create a database. RPMs do not."""
+    return "layout" in found and is_blank(Path(found["data"]))
+
+
+def platform_of(kind: str, found: Json) -> Json:
+    """What must be equal on all nodes; nothing on Debian. MariaDB has its own collations."""
+    if FAMILY == "debian":
+        return {}
+    return {"platform": {"layout": found.get("layout", FAMILY),
+                         "collation": os.confstr("CS_GNU_LIBC_VERSION") if kind == "postgresql" else None}}

@@ -5,7 +5,7 @@ import shutil
 
 from database_hazards import met_needs
 from database_host import Json, Refusal, is_port_taken, succeeds
-from database_instances import find_instance
+from database_instances import find_instance, lacks_data, platform_of
 from database_mariadb import MariaDB
 from database_members import access_settings, free_number, members_of, seed_of, set_members
 from database_node import ENGINES, Node, checks_of
@@ -29,7 +29,7 @@ def describe(node: Node, _request: Json) -> Json:
     return {**{key: node.settings[key] for key in ("version", "port", "clients", "instance", *CHOICES)
                if key in node.settings},
             "members": members_of(node.settings), "password": seed_of(node.settings),
-            "bytes": node.engine.size(None), "shared": shared,
+            "bytes": node.engine.size(None), "shared": shared, **platform_of(node.kind, node.settings),
             "needs": met_needs(node.checks.survey(False).needs, node.checks.has)}
 
 
@@ -42,6 +42,8 @@ def enrol(node: Node, request: Json) -> Json:
     found = find_instance(node.kind, source.get("instance", default), False)
     engine = ENGINES[node.kind](found)
     checks = checks_of(engine)
+    if lacks_data(found):
+        raise Refusal("not-initialised", engine.data)
     if found["version"] != source["version"]:
         raise Refusal("other-version", source["version"])
     if engine.data.is_mount() or engine.data.is_symlink():

@@ -1,4 +1,4 @@
-"""MariaDB's replication with GTIDs and semi-synchronous commits, in Debian's layout."""
+"""MariaDB's replication with GTIDs and semi-synchronous commits."""
 from __future__ import annotations
 
 import hashlib
@@ -17,16 +17,18 @@ import database_mariadb_backup as backup
 import database_mariadb_relay as relay
 from database_decisions import Lineage, Stream
 from database_host import (ACCOUNT, AGENT_ACCOUNT, HUNG_SECONDS, Json, NeedsCopy, Record, last_change, live_pid,
-                           make_certificate, number_of, read, seconds_left, size_of, stamped, succeeds, wait_until, write)
+                           make_certificate, make_folder, number_of, read, relabel, seconds_left, size_of, stamped,
+                           succeeds, wait_until, write)
+from database_layouts import FAMILY, MARIADB, OTHER_MYSQL_SERVERS
 from database_mariadb_options import FIXED, OPTIONS, read_options
 from understudy.commands import ENVIRONMENT, Failure, run
 
 SERVER = Path("/usr/sbin/mariadbd")
-RETIRED = Path("/etc/mysql/mariadb.conf.d/99-left-cluster.cnf")
-LOGIN = Path("/etc/mysql/understudy-replication.cnf")
-AGENT_LOGIN = Path("/etc/mysql/understudy-agent.cnf")
-CERTIFICATE = Path("/etc/mysql/understudy.pem")
-INIT_FILE = Path("/run/mysqld/understudy-init.sql")
+RETIRED = Path(MARIADB.included.format("left-cluster"))
+LOGIN = Path(MARIADB.login.format("understudy-replication"))
+AGENT_LOGIN = Path(MARIADB.login.format("understudy-agent"))
+CERTIFICATE = LOGIN.with_name("understudy.pem")
+INIT_FILE = MARIADB.runtime / "understudy-init.sql"
 # The server's defaults must not reach the agent's sessions.
 SESSION = "set sql_mode = '', autocommit = 1, max_statement_time = 0, sql_select_limit = 1000000000, sql_big_selects = 1;"
 # A standby that answers later loses its grant. This includes a TLS handshake, and counts towards the asynchronous limit.
@@ -68,17 +70,19 @@ class MariaDB:
 
     @staticmethod
     def instances() -> list[str]:
-        return ["mariadb"] if SERVER.exists() else []
+        return ["mariadb"] if any(server.exists() for server in (SERVER, *OTHER_MYSQL_SERVERS)) else []
 
     @staticmethod
     def find(_instance: str) -> Json | None:
+        if not SERVER.exists():
+            return None
         text = run(SERVER, "--help", "--verbose", user="mysql")
         values = dict(re.findall(r"(?m)^(datadir|port|pid-file) +(\S.*)$", text))
         version = re.findall(r"Ver (\d+)\.(\d+)", text)[0]
         if tuple(map(int, version)) < (10, 11):
             return None
         return {"version": ".".join(version), "data": values["datadir"].rstrip("/"), "port": int(values["port"]),
-                "pidFile": values["pid-file"], "units": ["mariadb"]}
+                "pidFile": values["pid-file"], "units": ["mariadb"], **({} if FAMILY == "debian" else {"layout": FAMILY})}
 
     def source(self, node: str) -> list[str]:
         return [f"--defaults-file={LOGIN}", f"--host={self.settings['nodes'][node]}", f"--port={self.settings['port']}"]
@@ -90,7 +94,7 @@ class MariaDB:
         """root, until the agent has its account."""
         if AGENT_LOGIN.exists():
             return [f"--defaults-file={AGENT_LOGIN}"]
-        return [f"--socket={self.option('socket', '/run/mysqld/mysqld.sock')}"]
+        return [f"--socket={self.option('socket', MARIADB.socket)}"]
 
     def sql(self, text: str, node: str | None = None, timeout: float | None = 20, form: str = "-N",
             retries: int = BUSY_RETRIES) -> str:
@@ -112,7 +116,9 @@ class MariaDB:
         return dict(re.findall(r"(?m)^ *(\w+): ?(.*)$", self.sql(text, node, timeout, "--vertical")))
 
     def pid(self) -> int | None:
-        return live_pid(self.data / self.settings["pidFile"], "mariadbd")
+        """SUSE's unit starts the server by its old name."""
+        file = self.data / self.settings["pidFile"]
+        return live_pid(file, "mariadbd") or (live_pid(file, "bin/mysqld\0") if FAMILY == "suse" else None)
 
     def has_data(self) -> bool:
         return (self.data / "mysql").exists()
@@ -125,7 +131,7 @@ class MariaDB:
         password, user = os.urandom(16).hex(), f"{AGENT_ACCOUNT}@localhost"
         return (f"set sql_log_bin = 0;\n{create_user(user, password)}grant all on *.* to {user} with grant option;\n",
                 f"[client]\nuser={AGENT_ACCOUNT}\npassword={password}\n"
-                f"socket={self.option('socket', '/run/mysqld/mysqld.sock')}\n")
+                f"socket={self.option('socket', MARIADB.socket)}\n")
 
     def keep_login(self) -> None:
         """For a server that an earlier release has started."""
@@ -140,7 +146,8 @@ class MariaDB:
             self.sql("set global event_scheduler = off")
 
     def launch(self, *options: str, seconds: float | None = None) -> None:
-        run("install", "-d", "-omysql", "/run/mysqld")
+        run("install", "-d", "-omysql", MARIADB.runtime)
+        relabel(MARIADB.runtime)
         if "node" in self.settings:
             # This needs no login, so it works whatever was done to root, and on a new copy.
             statements, login = self.new_agent_account()
@@ -159,7 +166,8 @@ class MariaDB:
             raise Failure("MariaDB is still recovering: raise the start timeout of the resource")
         INIT_FILE.unlink(missing_ok=True)
         if server.poll() is not None:
-            raise Failure("MariaDB does not start: see journalctl -t mariadbd")
+            log = self.option("log_error")
+            raise Failure(f"MariaDB does not start: see {log if log.startswith('/') else 'journalctl -t mariadbd'}")
 
     def await_start(self) -> None:
         wait_until(lambda: not self.pid() or self.is_ready(), seconds_left())
@@ -308,6 +316,13 @@ class MariaDB:
     def copied_bytes(self, _progress: Record) -> int:
         return size_of(self.data)
 
+    def leave_folder(self) -> None:
+        """The data folder has no settings."""
+
+    def settle_folder(self) -> None:
+        """After the data folder got other contents."""
+        relabel(self.data)
+
     def delete(self, folder: Path) -> None:
         if folder.exists():
             shutil.rmtree(folder)
@@ -347,7 +362,12 @@ class MariaDB:
         self.sql(f"reset master; set global gtid_binlog_state = '{','.join([*earlier, last])}'")
 
     def make_empty(self) -> None:
-        run("mariadb-install-db", "--user=mysql", "--skip-test-db", "--skip-name-resolve", timeout=None)
+        options = ["--user=mysql", "--skip-test-db", "--skip-name-resolve"]
+        if FAMILY != "debian":
+            make_folder(self.data, "mysql", MARIADB.data_mode)
+            # Without --rpm, it changes the owner and mode of the package's PAM helper.
+            options += ["--rpm", f"--datadir={self.data}"]
+        run("mariadb-install-db", *options, timeout=None)
 
     def is_retired(self) -> bool:
         return RETIRED.exists()

@@ -20,7 +20,8 @@ from contextlib import suppress
 from pathlib import Path
 from typing import IO
 
-from database_host import RUNTIME, Json, Record, make_certificate, size_of
+from database_host import RUNTIME, Json, Record, make_certificate, make_folder, size_of
+from database_layouts import MARIADB
 from understudy.commands import ENVIRONMENT, Failure, run
 
 PROGRAM = Path("/usr/bin/mariadb-backup")
@@ -128,7 +129,7 @@ def receive(settings: Json, primary: str, progress: Record) -> tuple[str, int]:
     """Leaves a data folder that is ready to start. Returns its place in the primary's binary log."""
     allow_open_files()
     data = Path(settings["data"])
-    run("install", "-d", "-omysql", "-gmysql", data)
+    make_folder(data, "mysql", MARIADB.data_mode)
     with accept(settings, primary, progress) as stream, tempfile.TemporaryFile() as log:
         progress.save(receiver=None, total=int(take(stream)))
         if shutil.disk_usage(data).free < progress["total"]:

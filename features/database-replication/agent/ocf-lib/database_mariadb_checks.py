@@ -8,6 +8,7 @@ from typing import Collection
 import database_mariadb_backup as backup
 from database_hazards import Need, Reading, Rule, Survey, comment_out, hazard, judge, listening_rule, listing
 from database_host import RUNTIME, Json, Record, enabled_units, rewrite, succeeds
+from database_layouts import MARIADB
 from database_mariadb import SERVER, MariaDB
 from database_mariadb_options import FIXED, MAIN, OPTIONS, read_options
 from understudy.commands import run
@@ -129,7 +130,7 @@ class MariaDBChecks:
         kind, name = need
         if kind == "extension" and self.loaded is not None:
             return name in self.loaded
-        return Path(self.server.option("plugin_dir", "/usr/lib/mysql/plugin"), name).exists()
+        return Path(self.server.option("plugin_dir", MARIADB.plugins), name).exists()
 
     def inspect(self) -> Json:
         server = self.server

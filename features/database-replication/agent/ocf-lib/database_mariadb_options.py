@@ -6,9 +6,10 @@ from pathlib import Path
 from typing import Iterator
 
 from database_hazards import Entry
+from database_layouts import MARIADB
 
-OPTIONS = Path("/etc/mysql/mariadb.conf.d/99-understudy.cnf")
-MAIN = Path("/etc/mysql/my.cnf")
+OPTIONS = Path(MARIADB.included.format("understudy"))
+MAIN = MARIADB.main
 FIXED = {
     "bind_address": "*", "log_bin": "understudy-bin", "relay_log": "understudy-relay", "log_slave_updates": "1",
     "binlog_format": "ROW", "expire_logs_days": "7", "gtid_strict_mode": "1", "sync_binlog": "1",
@@ -23,7 +24,7 @@ INCLUDE_DEPTH = 10
 def read_options(version: str) -> list[Entry]:
     """In the server's order. Before the set-up, the options that it will write stand in their place."""
     groups = rf"(mysqld|mariadbd?)(-{re.escape(version)})?|server|client-server|galera"
-    return [entry for file in (Path("/etc/my.cnf"), MAIN) for entry in read_file(file, groups, INCLUDE_DEPTH)]
+    return [entry for file in dict.fromkeys([Path("/etc/my.cnf"), MAIN]) for entry in read_file(file, groups, INCLUDE_DEPTH)]
 
 
 def read_file(file: Path, groups: str, depth: int) -> Iterator[Entry]:

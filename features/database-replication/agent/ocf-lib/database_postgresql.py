@@ -1,4 +1,4 @@
-"""PostgreSQL's streaming replication, in Debian's layout."""
+"""PostgreSQL's streaming replication."""
 from __future__ import annotations
 
 import json
@@ -9,14 +9,18 @@ from pathlib import Path
 from typing import Any, Callable
 
 from database_decisions import Lineage, Stream
-from database_host import (ACCOUNT, AGENT_ACCOUNT, HUNG_SECONDS, Json, NeedsCopy, NeedsLog, Overloaded, Record, is_running,
-                           last_change, live_pid, make_certificate, number_of, read, rights_for, seconds_left, size_of,
-                           stamped, succeeds, wait_until, write)
+from database_host import (ACCOUNT, AGENT_ACCOUNT, HUNG_SECONDS, Json, NeedsCopy, NeedsLog, Overloaded, Record, is_blank,
+                           is_running, last_change, live_pid, make_certificate, make_folder, number_of, read, relabel,
+                           rewrite, rights_for, seconds_left, size_of, stamped, succeeds, wait_until, write)
+from database_layouts import DEBIAN_INSTANCES, DEBIAN_LOGS, FAMILY, RPM_HOME, postgresql_layout
+from database_postgresql_files import MAIN_FILES, OwnFiles
 from database_postgresql_processes import end_processes, is_full, is_replay_asleep, processes_of
+from database_postgresql_units import unit_instances
 from understudy.commands import Failure, run
 
 MARK = " # understudy"
-RETIRED = "This node has left its cluster. To write here, start PostgreSQL and run pg_ctlcluster VERSION main promote.\n"
+PROMOTE = "pg_ctlcluster VERSION main promote" if FAMILY == "debian" else "SELECT pg_promote()"
+RETIRED = f"This node has left its cluster. To write here, start PostgreSQL and run {PROMOTE}.\n"
 REWIND_FUNCTIONS = ("pg_ls_dir(text, boolean, boolean), pg_stat_file(text, boolean), pg_read_binary_file(text), "
                     "pg_read_binary_file(text, bigint, bigint, boolean)")
 # A standby needs at least the values of the primary that wrote its WAL. With their names in pg_controldata.
@@ -72,20 +76,39 @@ class PostgreSQL:
         self.settings = settings
         self.data = Path(settings["data"])
         self.instance: str = settings.get("instance", f"{settings['version']}/main")
-        self.etc = Path("/etc/postgresql", self.instance)
-        self.log = Path(f"/var/log/postgresql/postgresql-{self.instance.replace('/', '-')}.log")
+        self.is_debian = "layout" not in settings
+        self.layout = postgresql_layout(settings.get("layout", "debian"), settings["version"])
+        self.files = OwnFiles(Path(settings.get("etc", DEBIAN_INSTANCES / self.instance)), self.data)
+        # For the replication's files. They stay out of the data folder, and so out of copies and backups.
+        self.own = self.files.etc if self.is_debian else RPM_HOME / "understudy"
+        self.log = (DEBIAN_LOGS / f"postgresql-{self.instance.replace('/', '-')}.log" if self.is_debian
+                    else RPM_HOME / f"{settings['units'][0]}-start.log")
         self.users = [AGENT_ACCOUNT, "postgres"] if "node" in settings else ["postgres"]
+
+    @property
+    def etc(self) -> Path:
+        """Has the administrator's configuration files."""
+        return self.files.folder
 
     @staticmethod
     def instances() -> list[str]:
-        return sorted("/".join(file.parts[3:5]) for file in Path("/etc/postgresql").glob("*/*/postgresql.conf")
-                      if Path(f"/usr/lib/postgresql/{file.parts[3]}/bin/postgres").exists())
+        if FAMILY != "debian":
+            return list(unit_instances())
+        return sorted("/".join(file.parts[3:5]) for file in DEBIAN_INSTANCES.glob("*/*/postgresql.conf")
+                      if (postgresql_layout("debian", file.parts[3]).programs / "postgres").exists())
 
     @staticmethod
     def find(instance: str) -> Json | None:
         version = instance.partition("/")[0]
         if float(version) < 15:
             return None
+        if FAMILY != "debian":
+            server = PostgreSQL(unit_instances()[instance])
+            if is_blank(server.etc):
+                return {**server.settings, "port": int(server.environment().get("PGPORT", 5432))}
+            data = Path(server.configured("data_directory"))
+            return {**server.settings, "data": str(server.data if data.resolve() == server.etc.resolve() else data),
+                    "port": int(server.configured("port"))}
         server = PostgreSQL({"version": version, "instance": instance, "data": ""})
         # The unit `postgresql` starts the other instances too, and start.conf keeps it from starting this one.
         common = ["postgresql"] if len(PostgreSQL.instances()) == 1 else []
@@ -93,7 +116,7 @@ class PostgreSQL:
                 "units": [*common, f"postgresql@{instance.replace('/', '-')}"]}
 
     def tool(self, name: str, *arguments: object, **options: Any) -> str:
-        program = f"/usr/lib/postgresql/{self.settings['version']}/bin/{name}"
+        program = self.layout.programs / name
         if name not in ("pg_ctl", "postgres"):
             return run(program, *arguments, user="postgres", env={"PGOPTIONS": SESSION}, **options)
         # postgres can write the file, so its variables get their names only after root's rights are dropped.
@@ -105,6 +128,8 @@ class PostgreSQL:
     def environment(self) -> dict[str, str]:
         """As from pg_ctlcluster. Without a PATH, the shell of an archive command uses its default, with /usr/local/bin."""
         found = {"LANG": "C.UTF-8", "PG_OOM_ADJUST_FILE": "/proc/self/oom_score_adj"}
+        if not self.is_debian:
+            return {**found, **self.settings["environment"]}
         with suppress(OSError):
             for key, quoted, plain in VARIABLE.findall(read(self.etc / "environment")):
                 found[key] = plain or re.sub(r"\\(.)|'(')", r"\1\2", quoted)
@@ -117,7 +142,7 @@ class PostgreSQL:
         # With channel binding, the password proves the server's certificate.
         tls = " sslmode=require channel_binding=require" if self.settings.get("requiresTls") else ""
         return (f"host={self.settings['nodes'][node]} port={self.settings['port']} user={ACCOUNT} dbname=postgres "
-                f"passfile={self.etc}/understudy.pgpass connect_timeout=3 tcp_user_timeout=20000 keepalives_idle=10{tls}")
+                f"passfile={self.own}/understudy.pgpass connect_timeout=3 tcp_user_timeout=20000 keepalives_idle=10{tls}")
 
     def sql(self, text: str, node: str | None = None, timeout: float | None = 20, database: str = "postgres",
             retries: int = 5) -> str:
@@ -158,7 +183,7 @@ class PostgreSQL:
         return f"understudy_{number_of(self.settings, node)}"
 
     def configure(self, part: str, **values: object) -> None:
-        file = self.etc / f"conf.d/understudy-{part}.conf"
+        file = self.own / f"conf.d/understudy-{part}.conf"
         text = "".join(f"{name} = '{value}'\n" for name, value in values.items())
         if not file.exists() or file.read_text() != text:
             write(file, text, "postgres")
@@ -169,8 +194,8 @@ class PostgreSQL:
             self.tool("pg_ctl", "reload", "-D", self.data)
 
     def pid(self) -> int | None:
-        """After a power cut, the number can belong to another instance."""
-        pid = live_pid(self.data / "postmaster.pid", "bin/postgres")
+        """After a power cut, the number can belong to another instance. Some units start the server as postmaster."""
+        pid = live_pid(self.data / "postmaster.pid", "bin/post")
         with suppress(OSError):
             return pid if pid and Path(f"/proc/{pid}/cwd").samefile(self.data) else None
         return None
@@ -187,10 +212,13 @@ class PostgreSQL:
 
     def launch(self, *options: str) -> None:
         """Without hot_standby, pg_ctl would not even wait for the end of a crash recovery."""
+        self.files.restore()
+        # A restored backup can be older than the set-up.
+        self.include_own()
         for folder in re.split(r", *", self.configured("unix_socket_directories")):
             # A restart of the node empties /run. Under any other name, postgres could get a folder that root trusts.
             if re.fullmatch(r"(/var)?/run/(pg|postgres)[\w-]*/?", folder) and not Path(folder).exists():
-                run("install", "-d", "-m2775", "-opostgres", "-gpostgres", folder)
+                make_folder(Path(folder), "postgres", "2775")
             # A crash or a full disk can leave it empty, and PostgreSQL then refuses to start.
             socket_lock = Path(folder, f".s.PGSQL.{self.settings['port']}.lock")
             with suppress(OSError), rights_for(socket_lock):
@@ -251,7 +279,7 @@ class PostgreSQL:
             write(self.data / "standby.signal", "", "postgres")
 
     def launch_unreachable(self) -> None:
-        rules = self.etc / "understudy.hba"
+        rules = self.own / "understudy.hba"
         write(rules, "local all postgres peer\n", "postgres")
         self.users = ["postgres"]
         try:
@@ -362,7 +390,7 @@ class PostgreSQL:
         self.configure("wait", synchronous_standby_names=f"{len(nodes)} ({names})" if nodes else "")
 
     def is_waiting_as_configured(self, in_force: str) -> bool:
-        file = self.etc / "conf.d/understudy-wait.conf"
+        file = self.own / "conf.d/understudy-wait.conf"
         return not file.exists() or file.read_text() == f"synchronous_standby_names = '{in_force}'\n"
 
     def apply_received(self, _is_forced: bool) -> None:
@@ -414,6 +442,7 @@ class PostgreSQL:
         # pg_rewind reads the primary's timeline from its last checkpoint.
         self.sql("checkpoint", primary, None)
         self.stop()
+        self.files.move_out()
 
     def rewind(self, primary: str) -> None:
         own = self.data / "postgresql.auto.conf"
@@ -423,6 +452,7 @@ class PostgreSQL:
                   f"--source-server={self.source(primary)}", timeout=None)
         # pg_rewind brings the primary's file.
         write(own, settings, "postgres")
+        self.settle_folder()
         label = self.data / "backup_label"
         for segment in re.findall(r"\(file \w{8}(\w{16})\)", label.read_text() if label.exists() else ""):
             if not any(self.data.glob(f"pg_wal/*{segment}")):
@@ -457,13 +487,23 @@ class PostgreSQL:
         # The folder that was set aside keeps its tablespaces where they are.
         targets = {old: home_of(old) / (stamped("copy") if any(home_of(old).iterdir()) else "")
                    for old in self.tablespaces(primary)}
-        write(self.etc / "understudy.tablespaces", json.dumps(list(map(str, targets.values()))))
+        write(self.own / "understudy.tablespaces", json.dumps(list(map(str, targets.values()))))
         progress.save(folders=list(map(str, targets.values())))
         mappings = ["-T" + "=".join(str(path).replace("=", "\\=") for path in pair) for pair in targets.items()]
-        run("install", "-d", "-m700", "-opostgres", "-gpostgres", self.data)
+        make_folder(self.data, "postgres", "700")
         self.tool("pg_basebackup", "-w", "-d", self.source(primary), "-D", self.data, "-c", "fast",
                   "--slot", self.slot(self.settings["node"]), *mappings, timeout=None)
-        (self.etc / "understudy.tablespaces").unlink()
+        (self.own / "understudy.tablespaces").unlink()
+        self.settle_folder()
+
+    def leave_folder(self) -> None:
+        """Before the data folder is set aside."""
+        self.files.keep()
+
+    def settle_folder(self) -> None:
+        """After the data folder got other contents."""
+        self.files.restore()
+        relabel(self.data)
 
     def copied_bytes(self, progress: Record) -> int:
         return size_of(self.data, *map(Path, progress.get("folders", [])), without=["pg_wal"])
@@ -473,9 +513,11 @@ class PostgreSQL:
         def linked(data: Path) -> set[Path]:
             return {link.resolve() for link in data.glob("pg_tblspc/*")}
 
+        if folder == self.data:
+            self.files.keep()
         places = linked(folder)
         # pg_basebackup makes the links last.
-        if folder == self.data and (unfinished := self.etc / "understudy.tablespaces").exists():
+        if folder == self.data and (unfinished := self.own / "understudy.tablespaces").exists():
             places |= {Path(place).resolve() for place in json.loads(unfinished.read_text())}
             unfinished.unlink()
         others = {self.data, *self.data.parent.glob(f"{self.data.name}.*")} - {folder}
@@ -489,11 +531,11 @@ class PostgreSQL:
             shutil.rmtree(folder)
 
     def make_empty(self) -> None:
-        run("install", "-d", "-m700", "-opostgres", "-gpostgres", self.data)
-        self.tool("initdb", "-D", self.data, timeout=None)
-        # Debian keeps these in /etc.
-        for name in ("postgresql.conf", "pg_hba.conf", "pg_ident.conf"):
+        make_folder(self.data, "postgres", "700")
+        self.tool("initdb", "-D", self.data, "--auth-local=peer", "--auth-host=scram-sha-256", timeout=None)
+        for name in () if self.files.are_in_data else MAIN_FILES:
             (self.data / name).unlink()
+        self.settle_folder()
 
     def own_rules(self, name: str) -> list[str]:
         """The administrator's lines."""
@@ -513,7 +555,33 @@ class PostgreSQL:
 
     def set_rules(self, name: str, first: list[str], last: list[str]) -> None:
         before, after = ([rule + MARK for rule in rules] for rules in (first, last))
-        write(self.etc / name, "\n".join([*before, *self.own_rules(name), *after, ""]), "postgres")
+        with self.files.locked():
+            if not self.has_lost(name):
+                write(self.etc / name, "\n".join([*before, *self.own_rules(name), *after, ""]), "postgres")
+
+    def has_lost(self, name: str) -> bool:
+        """Whether a configuration file went with the data. The next copy brings the primary's."""
+        return self.files.are_in_data and not (self.etc / name).exists()
+
+    def include_own(self) -> None:
+        """Adds or removes the line that includes the replication's settings. Debian's file includes conf.d by itself."""
+        if self.is_debian or self.has_lost("postgresql.conf"):
+            return
+        included = self.own / "understudy.conf"
+        # A backup of the data folder must also start on a server without that file.
+        wanted = [f"include_if_exists = '{included}'{MARK}"] if "node" in self.settings and included.exists() else []
+        with self.files.locked(), rights_for(self.etc / "postgresql.conf"):
+            main = (self.etc / "postgresql.conf").resolve()
+            if [line for line in read(main).splitlines() if line.endswith(MARK)] != wanted:
+                write(main, "\n".join([*self.own_rules("postgresql.conf"), *wanted, ""]), like=main.stat())
+
+    def set_value(self, name: str, value: str) -> None:
+        """In the administrator's file."""
+        if self.is_debian:
+            run("pg_conftool", "--", *self.instance.split("/"), "set", name, value, user="postgres")
+            return
+        main, quoted = self.etc / "postgresql.conf", re.sub(r"(['\\])", r"\1\1", value).replace("\n", r"\n")
+        rewrite(main, f"{read(main).rstrip()}\n{name} = '{quoted}'\n")
 
     def set_access(self) -> None:
         kind = "hostssl" if self.settings.get("requiresTls") else "host"
@@ -545,14 +613,18 @@ class PostgreSQL:
         write(file, re.sub(f"(?m)^{old}", new, read(file)), like=file.stat())
 
     def install(self) -> None:
-        write(self.etc / "understudy.pgpass", f"*:*:*:{ACCOUNT}:{self.settings['password']}\n", "postgres")
+        write(self.own / "understudy.pgpass", f"*:*:*:{ACCOUNT}:{self.settings['password']}\n", "postgres")
         self.configure("replication", **FIXED, max_slot_wal_keep_size=f"{self.settings['logLimitBytes'] >> 20}MB")
-        if self.settings.get("offersTls") and self.configured("ssl") == "off":
-            certificate = self.etc / "understudy.pem"
+        if not self.is_debian:
+            write(self.own / "understudy.conf", "include_dir = 'conf.d'\n", "postgres")
+            self.include_own()
+        if self.settings.get("offersTls") and not self.has_lost("postgresql.conf") and self.configured("ssl") == "off":
+            certificate = self.own / "understudy.pem"
             make_certificate(certificate, "postgres")
             self.configure("tls", ssl="on", ssl_cert_file=certificate, ssl_key_file=certificate)
         self.set_access()
-        self.set_start("auto", "manual")
+        if self.is_debian:
+            self.set_start("auto", "manual")
 
     def make_agent_account(self) -> None:
         self.sql(f"""set synchronous_commit = local;
@@ -580,13 +652,19 @@ class PostgreSQL:
             where slot_name ~ '^understudy_' and slot_name <> all('{{{",".join(map(self.slot, nodes))}}}')""")
 
     def uninstall(self) -> None:
-        for file in [*self.etc.glob("conf.d/understudy-*.conf"), *self.etc.glob("understudy.*")]:
+        for file in [*self.own.glob("conf.d/understudy-*.conf"), *self.own.glob("understudy.*")]:
             file.unlink(missing_ok=True)
         for name in ("pg_hba.conf", "pg_ident.conf"):
             self.set_rules(name, [], [])
-        self.set_start("manual", "auto")
-        # A generator of systemd reads start.conf.
-        run("systemctl", "daemon-reload", timeout=None)
+        if self.is_debian:
+            self.set_start("manual", "auto")
+            # A generator of systemd reads start.conf.
+            run("systemctl", "daemon-reload", timeout=None)
+            return
+        self.include_own()
+        for folder in (self.own / "conf.d", self.own):
+            with suppress(OSError):
+                folder.rmdir()
 
     def drop_account(self) -> None:
         self.release_log()

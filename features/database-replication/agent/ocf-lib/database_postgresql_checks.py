@@ -12,7 +12,7 @@ from database_hazards import (Entry, Hazard, Need, Reading, Rule, Survey, commen
                               listening_rule, listing)
 from database_host import ACCOUNT, AGENT_ACCOUNT, RUNTIME, Json, Record, enabled_units, read, rewrite, stamped, write
 from database_postgresql import FIXED, LIMITS, PostgreSQL, home_of
-from understudy.commands import Failure, run
+from understudy.commands import Failure
 
 COMMIT = Rule("on", "remote_apply", "synchronous")
 RULES = {
@@ -88,13 +88,18 @@ class PostgreSQLChecks:
 
     def planned_facts(self) -> Json:
         """As the set-up will leave the files. A line without effect shows where PostgreSQL reads the agent's settings."""
-        probe = self.server.etc / "conf.d/understudy-probe.conf"
+        probe = self.server.own / "conf.d/understudy-probe.conf"
+        planned: list[list[object]] = [[name, value, str(probe), 0, None] for name, value in {**FIXED, "ssl": "on"}.items()]
+        if not self.server.is_debian:
+            # They will be included at the end of postgresql.conf.
+            facts = self.facts()
+            rows: list[list[object]] = [*(facts["entries"] or []), *planned]
+            return {**facts, "entries": sorted(rows, key=lambda row: str(row[2]).endswith("/postgresql.auto.conf"))}
         write(probe, "understudy.probe = 1\n", "postgres")
         try:
             facts = self.facts()
         finally:
             probe.unlink()
-        planned = [[name, value, str(probe), 0, None] for name, value in {**FIXED, "ssl": "on"}.items()]
         return {**facts, "entries": [each for row in facts["entries"] for each in (planned if row[2] == str(probe) else [row])]}
 
     def rules(self, facts: Json) -> dict[str, Rule]:
@@ -132,7 +137,8 @@ class PostgreSQLChecks:
         mistakes = self.mistakes(facts)
         # PostgreSQL lists nothing after a syntax error, so the included files may only be hidden.
         if not mistakes and not any(map(is_own, entries)):
-            found.insert(0, hazard("include", "blocks" if "synchronous" in roles else "weakens", etc / "conf.d", file=self.main))
+            found.insert(0, hazard("include", "blocks" if "synchronous" in roles else "weakens", self.server.own / "conf.d",
+                                   file=self.main))
         # Without the value: primary_conninfo can contain a password.
         found += [hazard("managed", "blocks" if MANAGED[entry.name] in roles else "weakens", entry.name,
                          file=f"{entry.file}:{entry.line}") for entry in overriding(entries)]
@@ -179,7 +185,7 @@ class PostgreSQLChecks:
         return False
 
     def boot_units(self) -> list[str]:
-        is_automatic = re.search(r"(?m)^auto", (self.server.etc / "start.conf").read_text())
+        is_automatic = self.server.is_debian and re.search(r"(?m)^auto", (self.server.etc / "start.conf").read_text())
         return enabled_units(sorted({*self.settings["units"], *(["postgresql"] if is_automatic else [])}))
 
     def survey(self, is_primary: bool) -> Survey:
@@ -210,17 +216,16 @@ class PostgreSQLChecks:
         return Survey([*found, *listing("unlogged", "weakens", unlogged if is_primary else [])], sorted(needs))
 
     def has(self, need: Need) -> bool:
-        (kind, name), version = need, self.settings["version"]
+        (kind, name), layout = need, self.server.layout
         if kind == "locale":
             try:
                 return bool(locale.setlocale(locale.LC_COLLATE, name))
             except locale.Error:
                 return False
         if kind == "extension":
-            return Path(f"/usr/share/postgresql/{version}/extension/{name}.control").exists()
+            return Path(f"{layout.shared}/extension/{name}.control").exists()
         if kind == "library":
-            return any(Path(f"/usr/lib/postgresql/{version}/lib", name.removeprefix("$libdir/") + end).exists()
-                       for end in (".so", ""))
+            return any(Path(layout.libraries, name.removeprefix("$libdir/") + end).exists() for end in (".so", ""))
         return Path(name).is_dir()
 
     def inspect(self) -> Json:
@@ -254,11 +259,11 @@ class PostgreSQLChecks:
         if changed and server.is_ready():
             comment_out(entry for entry in entries_of(self.facts()) if entry.name in changed)
         for name, value in changed.items():
-            run("pg_conftool", "--", *server.instance.split("/"), "set", name, value, user="postgres")
+            server.set_value(name, value)
 
     def repair(self, is_primary: bool) -> None:
         server = self.server
-        if not any(map(is_own, entries_of(self.facts()))):
+        if server.is_debian and not any(map(is_own, entries_of(self.facts()))):
             rewrite(self.main, f"{read(self.main)}\ninclude_dir = 'conf.d'\n")
         facts = self.facts()
         entries, rules = entries_of(facts), {**self.rules(facts), "ssl": Rule("on")}

@@ -19,7 +19,7 @@ def processes_of(data: Path) -> list[int]:
         own.append(data.stat())
     for pid in map(int, filter(str.isdigit, os.listdir("/proc"))):
         with suppress(OSError):
-            if Path(f"/proc/{pid}/comm").read_bytes() == b"postgres\n":
+            if Path(f"/proc/{pid}/comm").read_bytes() in (b"postgres\n", b"postmaster\n"):
                 folders[pid] = os.stat(f"/proc/{pid}/cwd")
                 # A container can use the same path.
                 if is_running(pid, f"\0-D\0{data}\0") and os.path.samefile(f"/proc/{pid}/root", "/"):

@@ -67,6 +67,7 @@ def abandon_copy(node: Node) -> None:
         node.history.note(filledFrom=None)
         node.engine.delete(node.engine.data)
         move(node, Path(kept), node.engine.data)
+    node.engine.settle_folder()
 
 
 def can_go_back(node: Node) -> bool:
@@ -115,6 +116,7 @@ def make_room(node: Node, suffix: str, needed: int) -> None:
     begun = {"isKeptComplete": engine.has_data() and not node.history.get("isIncomplete"), "isIncomplete": True,
              "isCopying": True, "filledFrom": None}
     if data.exists():
+        engine.leave_folder()
         engine.delete(kept)
         move(node, data, kept, **begun, keptIn=str(kept))
     else:

@@ -9,7 +9,7 @@ from pathlib import Path
 
 from database_hazards import Survey, digests, hazard, met_needs
 from database_host import Json, Refusal, enabled_units, is_port_taken, size_of
-from database_instances import find_instance
+from database_instances import find_instance, lacks_data, platform_of
 from database_lifecycle import release
 from database_mariadb import MariaDB
 from database_node import ENGINES, Node, checks_of
@@ -37,13 +37,45 @@ def suitable_server(node: Node, request: Json, is_source: bool) -> tuple[Json, P
 
 def preview(node: Node, request: Json) -> Json:
     """The quick part of `inspect`. It changes nothing, so the contents of a stopped server stay unknown."""
-    if node.memory or node.settings:
+    # The resource is also started on a node without a copy.
+    if node.settings or (node.memory and not request.get("isAdded")):
         return {}
-    found, engine = suitable_server(node, request, request["source"] == request["node"])
-    if not engine.pid():
-        return {"version": found["version"]}
+    if not ENGINES[node.kind].instances():
+        return {"lacks": "package", "contents": [], **platform_of(node.kind, {})}
+    is_source = request["source"] == request["node"]
+    if request.get("isAdded"):
+        # `enrol` stops and disables the server, and checks the rest.
+        found, engine = find_instance(node.kind, request.get("instance"), is_source), None
+    else:
+        found, engine = suitable_server(node, request, is_source)
+    server = {"version": found["version"], "folder": found["data"], **platform_of(node.kind, found)}
+    if lacks_data(found):
+        return {**server, "lacks": "data", "contents": []}
+    if not engine or not engine.pid():
+        return server
     facts = checks_of(engine).inspect()
-    return {"version": found["version"], "contents": facts["contents"][:5], "origin": facts["origin"]}
+    return {**server, "contents": facts["contents"][:5], "origin": facts["origin"]}
+
+
+def list_instances(node: Node, _request: Json) -> Json:
+    kind = ENGINES[node.kind]
+    return {"instances": [{"name": found["instance"], "port": found["port"], "folder": found["data"]}
+                          for found in filter(None, map(kind.find, kind.instances()))]}
+
+
+def initialise(node: Node, request: Json) -> Json:
+    """After an installation. It creates a database only in an empty folder (L4)."""
+    if node.settings:
+        raise Refusal("has-copy")
+    found = find_instance(node.kind, request.get("instance"), False)
+    for unit in enabled_units(found["units"]):
+        run("systemctl", "disable", unit, timeout=None)
+    if lacks_data(found):
+        engine = ENGINES[node.kind](found)
+        if engine.data.is_mount() or engine.data.is_symlink():
+            raise Refusal("layout", engine.data)
+        engine.make_empty()
+    return {}
 
 
 def inspect(node: Node, request: Json) -> Json:
@@ -55,6 +87,8 @@ def inspect(node: Node, request: Json) -> Json:
         undo(node, {})
     is_source = "needs" not in request
     found, engine = suitable_server(node, request, is_source)
+    if lacks_data(found):
+        raise Refusal("not-initialised", engine.data)
     checks = checks_of(engine)
     pid = engine.pid()
     try:
@@ -76,12 +110,13 @@ def inspect(node: Node, request: Json) -> Json:
     # The first start in the cluster would empty them: PostgreSQL resets unlogged tables whenever it starts as a standby.
     hazards += [each for each in surveyed.hazards if each["kind"] == "unlogged"]
     if not is_source:
-        # The copy replaces what is in the data folder.
-        hazards = [each for each in hazards if each["kind"] != "override" and not each["file"].startswith(f"{engine.data}/")]
+        # The copy replaces what is in the data folder, except the node's own configuration files.
+        replaced = f"{engine.data}/{'postgresql.auto.conf' if found.get('etc') == found['data'] else ''}"
+        hazards = [each for each in hazards if each["kind"] != "override" and not each["file"].startswith(replaced)]
         hazards += [hazard(f"no-{kind}", "blocks", name) for kind, name in request["needs"] if not checks.has((kind, name))]
     return {**{key: found[key] for key in ("version", "instance", "port") if key in found}, "folder": found["data"],
             "contents": facts["contents"][:5], "origin": facts["origin"], "hazards": hazards,
-            "needs": met_needs(surveyed.needs, checks.has),
+            "needs": met_needs(surveyed.needs, checks.has), **platform_of(node.kind, found),
             "bytes": size_of(engine.data), "freeBytes": shutil.disk_usage(engine.data).free,
             "settings": {name: hashlib.sha256(str(value).encode()).hexdigest()
                          for name, value in {**digests(shared), "port": found["port"]}.items()}}
@@ -197,4 +232,5 @@ def release_log(node: Node, _request: Json) -> Json:
 
 
 REQUESTS = {"preview": preview, "inspect": inspect, "prepare": prepare, "hand-over": hand_over, "undo": undo, "connect": connect,
-            "force": force, "copy": copy_again, "repair": repair, "release-log": release_log}
+            "force": force, "copy": copy_again, "repair": repair, "release-log": release_log, "initialise": initialise,
+            "instances": list_instances}
