@@ -78,7 +78,9 @@ function portsAfter(definition: Definition, request: OperationRequest, context: 
     }
     case "database.create": {
       const { name, engine, network } = request;
-      const ports = portOf("tcp", proposedPort([{ type: engine, parameters: {} }]));
+      const source = hostOf(nodes.find((each) => each.name === request.source)?.serverId ?? "");
+      const instance = source?.databaseInstances?.find((each) => each.name === request.instance);
+      const ports = portOf("tcp", instance?.port ?? proposedPort([{ type: engine, parameters: {} }]));
       const flows = between(
         nodes,
         networks.filter((each) => each.name === network),
