@@ -224,6 +224,8 @@ export const replicatedDiskPhrases = {
     "The disk of {disk} is still being copied, {megabytes} MB are left. Until the copy is complete, only {node} has all data.",
   "attention.disk-alone":
     "Only {node} has the newest data of {disk}, because no other node is connected to it. If {node} fails now, this data is missing.",
+  "attention.disk-old-takeover":
+    "The cluster can give {disk} to {node} without asking, but {node} lacks everything that {user} wrote since they were last connected.",
   "attention.disk-last-writes": "{node} can take over {disk}, but may lack the last writes of {user}.",
   "attention.disk-lost-user":
     "{node} has lost its connection to {user}, which uses the disk of {disk}. It may lack the newest data.",
@@ -253,6 +255,7 @@ export const replicatedDiskPhrases = {
   "evidence.disk-wrote-alone": "It continued without the other copy.",
   "evidence.disk-seen-last": "It had the newest data when it last reported.",
   "evidence.disk-used-last": "It used the disk last, and may hold writes that it did not send.",
+  "evidence.disk-left-behind": "It lacks all writes since it lost the connection.",
   "evidence.disk-last-writes": "It may lack the last writes of the other node.",
   "evidence.disk-barred": "DRBD barred it when the connection was lost.",
   "evidence.disk-missed-writes": "The other node continued without it.",

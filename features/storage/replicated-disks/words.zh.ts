@@ -210,6 +210,8 @@ const replicatedDiskPhrases: Record<keyof typeof enPhrases, string> = {
   "attention.disk-copying": "磁盘 {disk} 仍在同步，剩余 {megabytes} MB。完成之前只有 {node} 拥有全部数据。",
   "attention.disk-alone":
     "{disk} 的最新数据只在 {node} 上，因为没有其他节点与它连接。如果 {node} 此时发生故障，这些数据将缺失。",
+  "attention.disk-old-takeover":
+    "群集可能自动让 {node} 接管 {disk}，但 {node} 缺少连接中断以来 {user} 的全部写入。",
   "attention.disk-last-writes": "{node} 可以接管 {disk}，但可能缺少 {user} 最后的写入。",
   "attention.disk-lost-user": "{node} 与正在使用 {disk} 磁盘的 {user} 断开了连接，可能缺少最新数据。",
   "attention.disk-connect":
@@ -234,6 +236,7 @@ const replicatedDiskPhrases: Record<keyof typeof enPhrases, string> = {
   "evidence.disk-wrote-alone": "它在没有另一份副本的情况下继续运行过。",
   "evidence.disk-seen-last": "它最后一次报告时拥有最新数据。",
   "evidence.disk-used-last": "它最后使用该磁盘，可能有尚未发送的写入。",
+  "evidence.disk-left-behind": "它缺少连接中断以来的全部写入。",
   "evidence.disk-last-writes": "它可能缺少另一节点最后的写入。",
   "evidence.disk-barred": "连接中断时 DRBD 已禁止使用它。",
   "evidence.disk-missed-writes": "另一个节点在没有它的情况下继续运行过。",

@@ -216,6 +216,7 @@ describe("the standby of an asynchronous disk whose owner was fenced", () => {
   const settings = { ...setup.settings, mode: "asynchronous" } as const;
   const standby = { ...alone("UpToDate"), setup: { ...setup, settings } };
   const details = { asynchronous: { inFlight: null, buffers: null } } as DrbdVolume["details"];
+  const owner = { ...writing, setup: standby.setup };
   const fenced: Moment = ["off", standby];
   const unnoticed: Moment = ["off", { ...connected("Secondary"), setup: standby.setup }];
 
@@ -231,6 +232,17 @@ describe("the standby of an asynchronous disk whose owner was fenced", () => {
       mayTakeOver: true,
       needsChoice: false,
       troubles: [{ phrase: { fallback: "beta can take over Data, but may lack the last writes of alpha." } }],
+    });
+  });
+
+  it.each<[string, Moment[]]>([
+    ["whose owner wrote without it", [[owner, standby], fenced, fenced]],
+    ["whose owner was lost while it was away", [[owner, "off"], ["off", "off"], fenced]],
+  ])("lacks more than the last writes, and still takes over unasked: a standby %s", (_which, moments) => {
+    expect(conclusionOf(well, ...moments)).toMatchObject({
+      standings: "newest behind",
+      needsChoice: false,
+      troubles: [{ phrase: { code: "attention.disk-old-takeover" } }],
     });
   });
 

@@ -115,10 +115,11 @@ function otherOf(
 ): Verdict {
   const { volume, isBarred } = place;
   const was = earlier(place);
-  const behind: Verdict = [
-    "behind",
-    phrase(isBarred ? "evidence.disk-barred" : "evidence.disk-missed-writes"),
-  ];
+  const wasLeftBehind =
+    was?.evidence?.code === "evidence.disk-left-behind" ||
+    (newest?.isPresent && newest.isInUse && isAsynchronous(newest));
+  const missed = wasLeftBehind ? "evidence.disk-left-behind" : "evidence.disk-missed-writes";
+  const behind: Verdict = ["behind", phrase(isBarred ? "evidence.disk-barred" : missed)];
   // The newest copy knows its peer better: the peer's report may be older, or missing.
   const known = peerAt(place, newest?.volume);
   const peer = known?.connection === "Connected" ? known : undefined;
@@ -131,7 +132,7 @@ function otherOf(
         ? ["absent", phrase("evidence.disk-failed")]
         : ["copying", null];
   if (volume?.disk === "Inconsistent") return ["copying", phrase("evidence.disk-incomplete")];
-  if (newest && newest === lostWriterOf(places, earlier) && isUsable(place) && !isBarred)
+  if (newest && newest === lostWriterOf(places, earlier) && isUsable(place) && !isBarred && !wasLeftBehind)
     // A copy that still reports its connection has not noticed the loss yet.
     return isConnected(place) ? ["unknown", null] : ["behind", phrase("evidence.disk-last-writes")];
   if (isUsable(place) && isConnected(place) && !newest?.volume) return ["current", null];
@@ -149,8 +150,11 @@ function otherOf(
 }
 
 /** The cluster promotes such a copy, and asks nobody. */
-export const lacksOnlyLastWrites = ({ evidence }: DataCopy): boolean =>
-  evidence?.code === "evidence.disk-last-writes";
+export const takesOverUnasked = ({ evidence, mayTakeOver }: DataCopy, all: readonly DataCopy[]): boolean =>
+  evidence?.code === "evidence.disk-last-writes" ||
+  (evidence?.code === "evidence.disk-left-behind" &&
+    mayTakeOver === true &&
+    all.some(({ standing, isPresent }) => standing === "newest" && !isPresent));
 
 /** A disconnected copy that calls itself up to date is right, unless the other node went on without it. */
 const isTrusted = (place: Place, places: readonly Place[], was: DataCopy | undefined): boolean =>

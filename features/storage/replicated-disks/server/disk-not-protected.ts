@@ -95,6 +95,11 @@ function withSilentUser(disk: ReplicatedDisk, name: string, situation: Situation
 /** An asynchronous disk's user is gone, and its standby has not taken over yet. */
 function withLostWriter(disk: ReplicatedDisk, name: string, situation: Situation): Phrase[] | null {
   if (disk.state !== "alone" || !disk.node) return null;
+  const copies = copiesOf(disk, situation);
+  const newest = copies.find(({ standing }) => standing === "newest");
+  const own = copies.find(({ place }) => place === disk.node);
+  if (newest && own?.evidence?.code === "evidence.disk-left-behind")
+    return [phrase("attention.disk-old-takeover", { disk: name, node: disk.node, user: newest.place })];
   const lost = otherCopies(disk, situation).find(
     ({ evidence }) => evidence?.code === "evidence.disk-used-last",
   );
@@ -110,12 +115,14 @@ function missingNodes(disk: ReplicatedDisk, situation: Situation): string[] {
 }
 
 /** The copies of the disk, besides the newest. */
-const otherCopies = ({ name, node }: ReplicatedDisk, { cluster }: Situation): DataCopy[] =>
+const otherCopies = (disk: ReplicatedDisk, situation: Situation): DataCopy[] =>
+  copiesOf(disk, situation).filter(({ place, standing }) => place !== disk.node && standing !== "absent");
+
+const copiesOf = ({ name }: ReplicatedDisk, { cluster }: Situation): DataCopy[] =>
   Object.values(cluster.applications)
     .flatMap(({ dataSets }) => dataSets)
     .filter(({ kind, resource }) => kind === "replicated-disk" && resource === name)
-    .flatMap(({ copies }) => copies)
-    .filter(({ place, standing }) => place !== node && standing !== "absent");
+    .flatMap(({ copies }) => copies);
 
 function remediesOf(disk: ReplicatedDisk): AttentionRemedy[] {
   const { state, name: resource, needDisk } = disk;

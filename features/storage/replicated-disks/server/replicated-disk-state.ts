@@ -12,8 +12,8 @@ import {
 import { COPIES } from "@/features/storage/replicated-disks/protocol-new-disk";
 import {
   isConnected,
-  lacksOnlyLastWrites,
   standingsOf,
+  takesOverUnasked,
   wereChangedApart,
 } from "@/features/storage/replicated-disks/server/copy-standings";
 import { dataGapsOf } from "@/features/storage/replicated-disks/server/data-gaps";
@@ -133,7 +133,9 @@ function protectionOf(
   standings: readonly DataCopy[],
 ): Omit<ReplicatedDisk, "name" | "drbd"> {
   const isTooOld = ({ node }: Place) =>
-    standings.some((copy) => copy.place === node && copy.standing === "behind" && !lacksOnlyLastWrites(copy));
+    standings.some(
+      (copy) => copy.place === node && copy.standing === "behind" && !takesOverUnasked(copy, standings),
+    );
   const running = places.filter(({ volume }) => volume);
   const silentUser = places.find(({ isInUse, volume }) => isInUse && !volume);
   const isUsable = (place: Place) =>
