@@ -120,7 +120,7 @@ export const problems: Record<keyof typeof english, string> = {
     "此控制台没有代理软件包。如果设置了 `UNDERSTUDY_AGENT_FOLDER`，请检查该文件夹；否则请重新安装控制台。",
   "agent.lost": "执行期间与该服务器代理的连接中断，因此结果未知。重试之前，请先检查群集的状态。",
   "agent.node-not-built":
-    "此控制台没有适用于 {architecture} 服务器的 Node。如果与控制台架构相同，请在控制台上安装软件包 understudy-node-downloads，或在其源码目录中运行 `npm run package:node` 后重启控制台。",
+    "此控制台没有适用于 {architecture} 服务器的 Node。如果与控制台架构相同，请在控制台上安装软件包 `understudy-node-downloads`，或在其源码目录中运行 `npm run package:node` 后重启控制台。",
   "agent.format-not-built":
     "此控制台在构建时未生成代理的 {format} 软件包。请在构建控制台的机器上安装打包工具（RPM 需要 `rpmbuild`），然后重新构建并启动控制台。",
   "agent.no-rollback":

@@ -12,7 +12,7 @@ export const servers = {
   "check.old-python.found": "{os}，代理未报告 Python 3.9 或更高版本",
   "check.old-python.why": "其默认的 `/usr/bin/python3` 为 3.6，而节点上的程序需要 3.9 或更高版本。",
   "check.old-python.remedy":
-    "请在服务器上运行 `dnf install python3.12`；EL 8.10 之前的版本请安装 python39。无需更改默认的 Python。如果代理与控制台提供的不同，请同时更新代理。",
+    "请在服务器上运行 `dnf install python3.12`；EL 8.10 之前的版本请安装 `python39`。无需更改默认的 Python。如果代理与控制台提供的不同，请同时更新代理。",
   "check.features": "{node} 上可用的功能",
   "check.features.found": "仅限群集、组、见证服务器和更新",
   "check.features.why":
@@ -68,7 +68,7 @@ export const servers = {
   "server.old-engine":
     "{node} 的系统使用 {engine}，不能成为节点。请升级到提供 Corosync 3 和 Pacemaker 2.1 或更高版本的发行版。",
   "server.old-python":
-    "{node} 的代理未报告 Python 3.9 或更高版本，因此不能成为节点。请安装 {os} 的软件包 `python3.12` 或 python39，并更新代理。",
+    "{node} 的代理未报告 Python 3.9 或更高版本，因此不能成为节点。请安装 {os} 的软件包 `python3.12` 或 `python39`，并更新代理。",
   "server.older-pacemaker":
     "群集使用 Pacemaker {newer}，而 {node} 的 {version} 功能集较旧，无法加入。群集未做更改。请升级 {node} 上的 Pacemaker。",
   "corosync-conf.old-engine":
