@@ -124,7 +124,7 @@ it("an address that Pacemaker does not manage stays away", async () => {
   expect(await addressesOf(alpha)).not.toContain(usual);
 });
 
-it("an address that Pacemaker stops just before it is restored is removed again", async () => {
+it("an address that is stopped and deleted while it is restored is removed again", async () => {
   await setMeta("is-managed", "true");
   // It comes first in the program's PATH, and lets the stop win the race.
   await alpha.run(["mv", "/usr/sbin/crm_resource", "/usr/bin/crm_resource"]);
@@ -133,7 +133,8 @@ it("an address that Pacemaker stops just before it is restored is removed again"
     `#!/bin/sh
 PATH=/usr/bin:/usr/sbin
 [ "$1" != --force-start ] || { crm_resource -r Web --meta -p target-role -v Stopped; crm_resource --wait; }
-exec crm_resource "$@"
+crm_resource "$@"
+[ "$1" != --force-start ] || cibadmin --delete --xpath "//primitive[@id='$3']"
 `,
     0o755,
   );
