@@ -35,11 +35,14 @@ export const phrases = {
   "cure.profile": "Extend the profile on every node. `aa-logprof` proposes a rule from the log.",
   "step.label-disk": "Label {folder} for SELinux",
   "finding.labelled": "Its label is {type}",
+  "finding.labels-differ": "It keeps its label {type}, but its service usually needs {wanted}",
+  "finding.labels-rivals":
+    "Its services need different labels. Label each one's folder with `semanage fcontext` and `restorecon`",
   "finding.labels-offline": "Not labelled: the disk is not online",
   "finding.labels-other-owner": "Not labelled: {node} has the disk, and has no SELinux or an older agent",
   "finding.labels-failed": "The labels may be incomplete: labelling failed or was interrupted ({code})",
   "finding.labels-remedy":
-    "SELinux may deny a service this data. Run `restorecon -R {folder}` on a node with SELinux while it has the disk.",
+    "SELinux may deny a service this data. Run `{commands}` on a node with SELinux while it has the disk.",
 };
 
 export const confinementWords = {

@@ -35,11 +35,14 @@ const phrases: typeof en.phrases = {
   "cure.profile": "请在每个节点上补充该策略。`aa-logprof` 可根据日志给出规则建议。",
   "step.label-disk": "为 {folder} 设置 SELinux 标签",
   "finding.labelled": "标签为 {type}",
+  "finding.labels-differ": "标签仍为 {type}，但其服务通常需要 {wanted}",
+  "finding.labels-rivals":
+    "其服务需要不同的标签。请用 `semanage fcontext` 和 `restorecon` 分别为各服务的文件夹设置标签",
   "finding.labels-offline": "未设置标签：磁盘未联机",
   "finding.labels-other-owner": "未设置标签：磁盘位于 {node}，该节点未启用 SELinux 或代理版本过旧",
   "finding.labels-failed": "标签可能不完整：设置失败或被中断（{code}）",
   "finding.labels-remedy":
-    "SELinux 可能禁止服务访问这些数据。请在启用了 SELinux 且持有该磁盘的节点上运行 `restorecon -R {folder}`。",
+    "SELinux 可能禁止服务访问这些数据。请在启用了 SELinux 且持有该磁盘的节点上运行 `{commands}`。",
 };
 
 export const confinementWords = {

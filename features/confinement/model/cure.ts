@@ -57,6 +57,12 @@ function labelCure({ type, path, mountPoint, permissions }: Denial, service?: Se
   };
 }
 
+/** Commands that label a cluster disk. Without a rule, restorecon would give a service's data a general type. */
+export function diskLabelLines(type: string | null, mountPoint: string): string[] {
+  const folder = PLAIN_PATH.test(mountPoint) ? mountPoint : PLACEHOLDER;
+  return type ? labelLines(type, folder) : [sh`restorecon -R ${folder}`];
+}
+
 function labelLines(type: string, folder: string): string[] {
   const pattern = `${folder.replace(/\/$/, "").replace(/[.+]/g, "\\$&").replaceAll(" ", "\\s")}(/.*)?`;
   return [sh`semanage fcontext -a -t ${type} ${pattern}`, sh`restorecon -R ${folder}`];

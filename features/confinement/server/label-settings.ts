@@ -1,4 +1,5 @@
 import { poll } from "@/common/poll";
+import { diskLabelLines } from "@/features/confinement/model/cure";
 import { CONFINEMENT_SINCE } from "@/features/confinement/protocol";
 import { type DiskToLabel, disksToLabel } from "@/features/confinement/server/disks-to-label";
 import type { Definition } from "@/protocol/definition";
@@ -52,9 +53,10 @@ async function labelDisks(
     const warning = (finding: Phrase): Finding => ({
       state: "warning",
       finding,
-      remedy: phrase("finding.labels-remedy", { folder }),
+      remedy: phrase("finding.labels-remedy", { commands: diskLabelLines(dataType, folder).join("; ") }),
     });
     await run.check(phrase("step.label-disk", { folder }), {}, async () => {
+      if (disk.hasRivals) return { state: "warning", finding: phrase("finding.labels-rivals") };
       const node = await ownerOf(disk).catch(() => false as const);
       if (!node) return warning(phrase("finding.labels-offline"));
       const owner = nodes.find(({ name }) => name === node);
@@ -63,7 +65,10 @@ async function labelDisks(
       return run
         .job(owner, "selinux.label-disk", { resource, dataType }, { key: `${resource} ${dataType}` })
         .then(
-          (result): Finding => ({ state: "succeeded", finding: phrase("finding.labelled", result) }),
+          (result): Finding =>
+            dataType && result.type !== dataType
+              ? warning(phrase("finding.labels-differ", { ...result, wanted: dataType }))
+              : { state: "succeeded", finding: phrase("finding.labelled", result) },
           // Not the message, which may name users' files.
           (thrown) => warning(phrase("finding.labels-failed", { code: toProblem(thrown).code })),
         );
