@@ -198,6 +198,10 @@ export const databasePhrases = {
     "{engine} is not installed on {node}. Let the set-up install it, or install version {version} or newer yourself.",
   "replication.not-initialised":
     "{engine} on {node} has no database in {detail}. If its data is on a disk, mount that disk. Otherwise let the set-up create an empty database.",
+  "replication.not-mounted":
+    "{detail} is in /etc/fstab of {node}, but is not mounted, so no database was created there. Mount it first.",
+  "replication.empty-source":
+    "{source} has no database, but {node} has one. Choose {node} as the first primary, or mount the data of {source}.",
   "replication.unit-options":
     "The service {detail} on {node} passes options to {engine}, and the cluster would start it without them. Move them to postgresql.conf.",
   "replication.not-offered":

@@ -186,6 +186,10 @@ const databasePhrases: typeof en.databasePhrases = {
   "replication.missing": "{node} 上未安装 {engine}。请让向导安装，或自行安装 {version} 及以上版本。",
   "replication.not-initialised":
     "{node} 上的 {engine} 在 {detail} 中没有数据库。如果数据在某个磁盘上，请先挂载该磁盘；否则请让向导创建空数据库。",
+  "replication.not-mounted":
+    "{detail} 列在 {node} 的 `/etc/fstab` 中但尚未挂载，因此未在其中创建数据库。请先挂载。",
+  "replication.empty-source":
+    "{source} 上没有数据库，而 {node} 上有。请选择 {node} 作为初始主库，或挂载 {source} 的数据。",
   "replication.unit-options":
     "{node} 上的服务 {detail} 向 {engine} 传递了启动选项，而群集启动时不会使用这些选项。请将它们移到 `postgresql.conf`。",
   "replication.not-offered":

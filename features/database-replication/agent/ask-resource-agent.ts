@@ -19,6 +19,7 @@ const refusalSchema = z.object({
     "left-over",
     "not-installed",
     "not-initialised",
+    "not-mounted",
     "unit-options",
     "starts-at-boot",
     "port-taken",

@@ -1,6 +1,10 @@
 import { expect, it } from "vitest";
 import type { Inspection } from "@/features/database-replication/protocol";
-import { requireCopyable, requireNewestKnown } from "@/features/database-replication/server/database-checks";
+import {
+  requireCopyable,
+  requireNewestKnown,
+  requireSuitableStandby,
+} from "@/features/database-replication/server/database-checks";
 import { dataCopy, type Standing } from "@/protocol/application";
 
 const empty: Inspection = {
@@ -56,4 +60,11 @@ it("refuses a deletion while a node that may have the newest data is away (L3)",
     });
   expect(deleting("unknown")).toThrow("bravo is not up");
   expect(deleting("newest")).not.toThrow();
+});
+
+it("an empty first primary is refused while another node may have data, even with consent to set it aside", () => {
+  const source = { node: "alpha", version: "15", lacks: "data" as const, contents: [] };
+  const stopped = { node: "bravo", version: "15" };
+  expect(() => requireSuitableStandby(stopped, source, true)).toThrow("Choose bravo");
+  expect(() => requireSuitableStandby({ ...stopped, contents: [] }, source)).not.toThrow();
 });

@@ -125,6 +125,12 @@ function requireSamePlatform(server: Server, source: Server): void {
 export function requireSuitableStandby(server: Server, source: Server, setAside = false): void {
   requireSamePlatform(server, source);
   requireSameVersion(server, source);
+  // An empty primary must not replace the only data (L3). A stopped server's contents are unknown.
+  if (source.lacks && server.version && server.contents?.length !== 0)
+    throw problemError({
+      code: "replication.empty-source",
+      params: { node: server.node, source: source.node },
+    });
   // Only a running source tells whether the standby is a former copy of it.
   if (!setAside && source.contents) requireNoOwnData(server, source);
 }

@@ -91,7 +91,10 @@ def relabel(*paths: Path) -> None:
 
 
 def make_folder(folder: Path, owner: str, mode: str) -> None:
-    run("install", "-d", f"-m{mode}", f"-o{owner}", f"-g{owner}", folder)
+    """install follows links, so root does not run it where the owner can make one."""
+    with rights_for(folder):
+        is_in_own_folder = os.geteuid() == pwd.getpwnam(owner).pw_uid
+    run("install", "-d", f"-m{mode}", f"-o{owner}", f"-g{owner}", folder, user=owner if is_in_own_folder else None)
     relabel(folder)
 
 

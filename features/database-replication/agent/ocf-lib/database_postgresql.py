@@ -484,6 +484,7 @@ class PostgreSQL:
         return self.size(primary)
 
     def copy(self, primary: str, progress: Record, _primary_sends: bool) -> None:
+        had_no_settings = self.has_lost("postgresql.conf")
         # The folder that was set aside keeps its tablespaces where they are.
         targets = {old: home_of(old) / (stamped("copy") if any(home_of(old).iterdir()) else "")
                    for old in self.tablespaces(primary)}
@@ -495,6 +496,10 @@ class PostgreSQL:
                   "--slot", self.slot(self.settings["node"]), *mappings, timeout=None)
         (self.own / "understudy.tablespaces").unlink()
         self.settle_folder()
+        if had_no_settings:
+            # It has the primary's now. Their keys have a new owner, and their TLS may have been ours.
+            run("chmod", "--recursive", "go=", self.data, user="postgres", timeout=None)
+            self.install()
 
     def leave_folder(self) -> None:
         """Before the data folder is set aside."""

@@ -13,7 +13,7 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Generator
 
-from database_host import RUNTIME, make_folder, read, relabel
+from database_host import RUNTIME, make_folder, read, relabel, rights_for
 from understudy.commands import run
 
 SUFFIXES = ("own-settings", "own-settings-new", "own-log")
@@ -86,7 +86,7 @@ class OwnFiles:
 
     def keep(self) -> None:
         """A folder that has lost its settings gets the primary's."""
-        if not self.are_in_data or self.kept.exists() or not all((self.etc / name).exists() for name in MAIN_FILES):
+        if not self.are_in_data or self.kept.exists() or not any((self.etc / name).exists() for name in MAIN_FILES):
             return
         with self.locked():
             shutil.rmtree(self.unfinished, ignore_errors=True)
@@ -103,7 +103,8 @@ class OwnFiles:
         for path in self.kept.iterdir():
             remove(self.etc / path.name)
         if (self.etc / "log").is_dir() and not self.kept_log.exists():
-            (self.etc / "log").rename(self.kept_log)
+            with rights_for(self.etc):
+                (self.etc / "log").rename(self.kept_log)
 
     def restore(self) -> None:
         if self.folder != self.kept:
@@ -113,7 +114,8 @@ class OwnFiles:
                 make_folder(self.etc, "postgres", "700")
             if self.kept_log.exists():
                 remove(self.etc / "log")
-                self.kept_log.rename(self.etc / "log")
+                with rights_for(self.etc):
+                    self.kept_log.rename(self.etc / "log")
             names = [Path(path.name) for path in self.kept.iterdir()]
             for name in names:
                 remove(self.etc / name)

@@ -74,8 +74,18 @@ def initialise(node: Node, request: Json) -> Json:
         engine = ENGINES[node.kind](found)
         if engine.data.is_mount() or engine.data.is_symlink():
             raise Refusal("layout", engine.data)
+        require_mounted(engine.data)
         engine.make_empty()
     return {}
+
+
+def require_mounted(folder: Path) -> None:
+    """The folder may be empty only because its disk is missing."""
+    listed, mounted = (set(run("findmnt", table, "--list", "--noheadings", "--output=TARGET", may_fail=True).splitlines())
+                       for table in ("--fstab", "--kernel"))
+    for place in set(map(Path, listed)) - set(map(Path, mounted)):
+        if folder.resolve().is_relative_to(place):
+            raise Refusal("not-mounted", place)
 
 
 def inspect(node: Node, request: Json) -> Json:
