@@ -1,7 +1,7 @@
 // Long test: the first run builds the stand-in.
 import { afterAll, beforeAll, expect, it } from "vitest";
+import { operateWithPorts } from "@/features/firewalls/testing/open-ports";
 import { farmIs, tcpFarm } from "@/features/load-balancing/testing/farm-lab";
-import { operateWithPorts } from "@/lab/stand/behind-firewalls";
 import { makeCluster, openStand, type Stand } from "@/lab/stand/stand";
 import { until } from "@/lab/stand/until";
 import { groupAddress } from "@/lab/stand/web-cluster";

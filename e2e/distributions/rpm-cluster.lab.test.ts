@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { openPorts } from "@/lab/stand/behind-firewalls";
+import { openPorts } from "@/features/firewalls/testing/open-ports";
 import { joinServers } from "@/lab/stand/join-servers";
 import { makeWebCluster, openStand, type Stand } from "@/lab/stand/stand";
 import { fetchPage, servedBy } from "@/lab/stand/web-page";

@@ -41,7 +41,7 @@ export const firewall = {
   list: {
     title: "Application Ports",
     intro:
-      "List all ports that clients use at this group's addresses. The console checks them on every node, and closes its rules for ports that you remove.",
+      "List all ports that clients use at this group's addresses. The console checks them on every node, and closes its rules for ports that you remove. An opened range stays open while one of its ports is needed.",
     group: "Group",
     ports: "Ports for clients",
     hint: "For example: 80, 443, 8000-8010, UDP 53. The port of the application's check always counts.",

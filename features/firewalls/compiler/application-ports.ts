@@ -37,7 +37,7 @@ export function applicationPorts(definition: Definition, hostOf: HostOf): Need[]
       .filter(({ address }) => ipAddressSchema.safeParse(address).success)
       .flatMap((endpoint) => {
         const listed = listedPorts(definition, endpoint.group);
-        const assumed = listed.length > 0 ? [] : usual;
+        const assumed = listed.length > 0 ? agentPorts(resources) : usual;
         const ports = [...[...known, ...assumed].flatMap(withBothProtocolsOfDns), ...listed];
         const code = assumed.length > 0 ? "firewall.for.clients-assumed" : "firewall.for.clients";
         return (ports.length > 0 ? ports : [null]).map((each) => ({

@@ -320,6 +320,10 @@ describe("a group's listed ports", () => {
     ]);
   });
 
+  it("never replace the console's port for agents", () => {
+    expect(added(listed(withApplication("systemd:understudy"), "3000")).join()).toContain("TCP 3443");
+  });
+
   it.each(["0", "65536", "90-80", "https", "80 443", "sctp 9"])("cannot be %j", (text) => {
     expect(parsePorts(text)).toBeNull();
   });
