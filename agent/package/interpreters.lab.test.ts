@@ -74,4 +74,13 @@ describe("servers like EL 8, with Python 3.6 and without a recent Node", { timeo
     await stand.client.operate({ type: "agents.update", serverIds: [serverId] }, { seconds: 300 });
     expect(await alpha.run(["sha256sum", paths.program])).toContain(digest);
   });
+
+  it("keep their Node when the removal of all packages is refused", async () => {
+    const resource = '<primitive id="Ask" class="ocf" provider="understudy" type="answer"/>';
+    await alpha.run(["cibadmin", "--create", "--scope=resources", `--xml-text=${resource}`]);
+    await until("the CIB is saved", 30, () => alpha.run(["grep", 'id="Ask"', `${paths.cib}/cib.xml`]));
+    const packages = ["understudy-agent", "understudy-resource-agents", "understudy-node"];
+    await expect(alpha.run(["rpm", "--erase", ...packages], slow)).rejects.toThrow("Evict this node");
+    expect(await alpha.run([paths.node, "--version"])).toMatch(/^v24/);
+  });
 });

@@ -1,7 +1,12 @@
 // Long test: the first run builds the stand-in.
+import { databaseJourney } from "@/e2e/distributions/database-journey";
 import { journey, SLOW } from "@/e2e/distributions/journey";
-import { expect, test } from "@/e2e/stand";
+import { updateAgentsWithRollback } from "@/e2e/distributions/update-agents";
+import { chooseCommand } from "@/e2e/menus";
+import { operationSucceeds } from "@/e2e/operation-succeeds";
+import { commitDangerous, expect, test, waitHealthy } from "@/e2e/stand";
 import { joinServers } from "@/lab/stand/join-servers";
+import { servedBy } from "@/lab/stand/web-page";
 import type { Edit } from "@/protocol/edit";
 
 test.use({ standName: "el", labOptions: { suite: "el", servers: 3, clusterPackages: false } });
@@ -10,7 +15,7 @@ test("stand-ins with dnf and firewalld become a cluster, fail over, are updated 
   signedIn: page,
   stand,
 }) => {
-  test.setTimeout(840_000);
+  test.setTimeout(1_500_000);
   const { lab, client } = stand;
   const { cluster, dialog, button, ...steps } = journey(page, stand);
   const change = async (edit: Edit) => {
@@ -34,8 +39,16 @@ test("stand-ins with dnf and firewalld become a cluster, fail over, are updated 
 
   await steps.createCluster();
   await steps.createWebApplication();
-  await steps.crashOwner();
+  await lab.host("charlie").resizeDisk(3 * 2 ** 30);
+  const database = databaseJourney(page, stand, cluster.id, "postgresql");
+  await database.installAndCreate();
+  await database.crashPrimary();
+  await servedBy(cluster.address, "bravo");
+  await waitHealthy(stand, cluster);
   await steps.installSecurityUpdate();
+  await updateAgentsWithRollback(page, stand, cluster);
+  expect((await database.application.takeLoss()).rows).toBe(0);
+  await database.remove();
 
   await test.step("a witness requires TLS, although its options are in another folder", async () => {
     const witness = lab.host("charlie");
@@ -52,12 +65,12 @@ test("stand-ins with dnf and firewalld become a cluster, fail over, are updated 
         ["alpha", "bravo"].map((name) => lab.host(name).run(["firewall-cmd", "--list-rich-rules"])),
       );
     for (const opened of await rules()) expect(opened).toContain('port="80"');
-    await client.operate({
-      type: "cluster.destroy",
-      clusterId: cluster.id,
-      confirmName: cluster.name,
-      reason: "test",
-    });
+    await page.goto(`${stand.console.url}/clusters/${cluster.id}`);
+    await chooseCommand(page, "Action", /Destroy Cluster/);
+    await dialog.getByLabel(/Type webpair/).fill(cluster.name);
+    await dialog.getByLabel(/^Why/).fill("test");
+    await commitDangerous(dialog, "Destroy", stand);
+    await operationSucceeds(dialog, SLOW.timeout);
     expect((await rules()).join("").trim()).toBe("");
   });
 });

@@ -95,6 +95,7 @@ export function journey(page: Page, stand: Stand) {
     async installSecurityUpdate(): Promise<void> {
       const host = lab.host("bravo");
       await offerRpmUpdates(host, { security: ["pacemaker"], other: ["nginx"] });
+      await openCluster();
       await chooseCommand(page, "Action", "Update Servers…");
       await dialog.locator("[data-updates-of=bravo] summary").click(SLOW);
       await expect(dialog.getByRole("cell", { name: /pacemaker/ })).toBeVisible();
