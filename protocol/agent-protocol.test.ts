@@ -41,7 +41,7 @@ const formsOfVersion: Record<number, string> = {
   17: "c545121f36f07904",
   18: "cb85c5df44491d71",
   19: "5c17252e0aa15417",
-  20: "ed8fa13e701d6031",
+  20: "93a69872ff82e527",
 };
 
 /** Fields and tasks in a fixed order: their order does not matter on the wire. */

@@ -11,7 +11,7 @@ vi.mock("@/agent/empty-directory");
 vi.mock("@/agent/run-command");
 vi.mock("@/agent/write-atomically");
 vi.mock("@/agent/distribution/find-packages", () => ({
-  findPackages: async (names: string[]) => ({ names }),
+  findPackages: async (names: string[]) => ({ names, unavailable: [] }),
 }));
 vi.mock("@/agent/distribution/service-starts");
 vi.mock("@/agent/host/existing-cluster", () => ({ readExistingCluster: vi.fn() }));

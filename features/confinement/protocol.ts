@@ -1,6 +1,6 @@
 import { z } from "zod";
 import type { FeatureProtocol } from "@/protocol/feature-protocol";
-import { idSchema, instantSchema } from "@/protocol/names";
+import { cibIdSchema, idSchema, instantSchema } from "@/protocol/names";
 import { phraseSchema } from "@/protocol/problem";
 
 /** The first agent protocol that labels disks and reports denials. */
@@ -47,7 +47,7 @@ const tasks = {
   /** Labels the files of a mounted cluster disk that have no label for a service. `dataType`: where the policy names none. */
   "selinux.label-disk": {
     isJob: true,
-    input: z.strictObject({ resource: z.string().max(200), dataType: dataTypeSchema.nullable() }),
+    input: z.strictObject({ resource: cibIdSchema, dataType: dataTypeSchema.nullable() }),
     /** The type of the disk's top folder. */
     result: z.strictObject({ type: word }),
   },

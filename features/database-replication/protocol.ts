@@ -286,7 +286,11 @@ const databaseOperations = [
 /** What must be equal on all nodes. Debian and Ubuntu report none. */
 const platformSchema = z.strictObject({
   layout: z.enum(["el", "suse", "pgdg"]).describe("whose packages; pgdg: the RPMs of postgresql.org"),
-  collation: shortText.nullable().describe("the library that sorts text; null: the engine's own"),
+  collation: z
+    .string()
+    .regex(/^glibc [0-9.]{1,20}$/)
+    .nullable()
+    .describe("the library that sorts text; null: the engine's own"),
 });
 
 export const inspectionSchema = z.strictObject({
