@@ -25,6 +25,7 @@ const withoutHosts = {
   maxWorkers: availableParallelism() + 1,
   // What counts is whether something comes, not how soon on a machine that does other work beside.
   testTimeout: 30_000,
+  hookTimeout: 30_000,
 };
 
 /** A file on real hosts needs root, a build and minutes. So it runs only if the command line has its whole name. */
