@@ -4,7 +4,7 @@ import { expect, it } from "vitest";
 /** Those that start a program at all; everything else asks them. */
 const starters = [
   "agent/helper-program.ts",
-  "agent/package/run-packer.ts",
+  "agent/package/formats/run-packer.ts",
   "agent/run-command.ts",
   "agent/while-locked.ts",
   "server/build/build.ts",
@@ -14,6 +14,7 @@ const starters = [
   "server/database/postgres-place.ts",
   "server/build/generate.mjs",
   "server/package/build.ts",
+  "server/package/build-node.ts",
   "server/package/runtime.ts",
   "server/start/start.ts",
 ];

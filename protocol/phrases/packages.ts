@@ -16,9 +16,6 @@ export const packages = {
     "No package source of this server offers {packages}, so nothing was installed. Enable the repository {repository} on the server, then try again.",
   "packages.not-offered":
     "No package source of this server offers {packages}, so nothing was installed. Add a repository that has them, then try again.",
-  /** From agents of protocol 19. */
-  "packages.not-ported":
-    "This server's agent cannot set up {packages} on {os}, so nothing was installed. Update the agent, then try again.",
   "packages.database-unreadable":
     "The package database of this server cannot be read. The details show the error. Repair the database, then try again.",
   "unit.no-options-file":

@@ -15,13 +15,6 @@ export const servers = {
     "Its /usr/bin/python3 is 3.6 by default. The programs on the nodes need 3.9 or newer.",
   "check.old-python.remedy":
     "Run `dnf install python3.12` on the server; before EL 8.10, install python39. The default Python can stay. If the agent differs from the console's, update it too.",
-  // These four are only in stored operations of earlier releases.
-  "check.features": "Features on {node}",
-  "check.features.found": "only clusters, groups, the witness server and updates",
-  "check.features.why":
-    "Application templates, replicated databases, storage, web farms, cluster time and the disk witness assume Debian's packages and paths.",
-  "check.features.remedy":
-    "Do not use them on this server. Build groups from resources, and let each server keep its own time settings.",
   "check.policies": "System settings of {node}",
   "check.policies.none": "SELinux, AppArmor, FIPS mode and NetworkManager are off",
   "check.policies.unknown":

@@ -65,7 +65,9 @@ it("names nodes without the engine or a database, and data that an empty source 
     "replication.missing",
     "replication.not-initialised",
   ]);
-  expect(await checked({ alpha: bare, beta: { ...shop, platform: el } })).toContain("replication.has-data");
+  expect(await checked({ alpha: bare, beta: { ...shop, platform: el } })).toContain(
+    "replication.empty-source",
+  );
 });
 
 it.each<[Preview["platform"], string]>([

@@ -15,8 +15,6 @@ export const packages: Record<keyof typeof english, string> = {
     "此服务器的软件源均未提供 {packages}，因此未安装任何软件包。请在服务器上启用软件源 {repository}，然后重试。",
   "packages.not-offered":
     "此服务器的软件源均未提供 {packages}，因此未安装任何软件包。请添加提供这些软件包的软件源后重试。",
-  "packages.not-ported":
-    "此服务器的代理无法在 {os} 上配置 {packages}，因此未安装任何软件包。请更新代理后重试。",
   "packages.database-unreadable":
     "无法读取此服务器的软件包数据库。详细信息中有具体错误。请修复数据库后重试。",
   "unit.no-options-file":

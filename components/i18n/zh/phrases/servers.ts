@@ -13,12 +13,6 @@ export const servers = {
   "check.old-python.why": "其默认的 `/usr/bin/python3` 为 3.6，而节点上的程序需要 3.9 或更高版本。",
   "check.old-python.remedy":
     "请在服务器上运行 `dnf install python3.12`；EL 8.10 之前的版本请安装 `python39`。无需更改默认的 Python。如果代理与控制台提供的不同，请同时更新代理。",
-  "check.features": "{node} 上可用的功能",
-  "check.features.found": "仅限群集、组、见证服务器和更新",
-  "check.features.why":
-    "应用模板、数据库复制、存储、Web 服务器场、群集时间和磁盘见证依赖 Debian 的软件包和路径。",
-  "check.features.remedy":
-    "请勿在此服务器上使用这些功能。请用资源自行创建组，并让各服务器保留自己的时间设置。",
   "check.policies": "{node} 的系统设置",
   "check.policies.none": "SELinux、AppArmor、FIPS 模式和 NetworkManager 均未启用",
   "check.policies.unknown":
