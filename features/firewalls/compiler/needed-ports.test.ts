@@ -109,6 +109,16 @@ describe("the needed ports", () => {
     expect(added(definition)).toContain("disk Data ?");
   });
 
+  it("of a node's first copy are those of the remaining copy, in both directions", () => {
+    const definition = withApplication("ocf:linbit:drbd", { drbd_resource: "Data" });
+    const withEvicted = drbdFile("Data", 0, 7790, copies).replace("198.51.100.12", "198.51.100.99");
+    const hostOf: HostOf = (id) => behind({ disks: id === ALPHA ? parseDiskPorts(withEvicted) : [] })(id);
+    const request = { id: ALPHA, clusterId: ALPHA, resource: "App-Server", node: "beta", device: "/dev/sdb" };
+    expect(
+      plannedPorts(definition, { ...request, type: "replicated-disk.replace" }, { ...context, hostOf }),
+    ).toMatchObject([{ ports: { port: 7790 }, flows: [{ to: "198.51.100.11" }, { to: "198.51.100.12" }] }]);
+  });
+
   it("have a farm's ports for clients and for HAProxy", () => {
     const settings = settingsSchema.parse({
       servers: ["alpha", "beta"],

@@ -11,7 +11,7 @@ import {
   portOf,
 } from "@/features/firewalls/compiler/need";
 import { HEARTBEAT_PORT, neededPorts, TIME_PORT } from "@/features/firewalls/compiler/needed-ports";
-import { siteFlows, siteInterfaces } from "@/features/firewalls/compiler/replication-ports";
+import { newCopyPorts, siteFlows, siteInterfaces } from "@/features/firewalls/compiler/replication-ports";
 import { TARGET_PORT } from "@/features/storage/iscsi-target/protocol";
 import type { Definition } from "@/protocol/definition";
 import type { OperationRequest, RequestOf } from "@/protocol/operation";
@@ -114,6 +114,8 @@ function portsAfter(definition: Definition, request: OperationRequest, context: 
         ),
       ];
     }
+    case "replicated-disk.replace":
+      return newCopyPorts(definition, hostOf, request);
     default:
       return [];
   }

@@ -67,6 +67,31 @@ function diskPorts({ nodes, networks }: Definition, hostOf: HostOf, name: string
   );
 }
 
+/** A node's first copy of a disk takes the port and the network of the remaining copy. */
+export function newCopyPorts(
+  definition: Definition,
+  hostOf: HostOf,
+  { resource, node }: { resource: string; node: string },
+): Need[] {
+  const { nodes, networks } = definition;
+  const name =
+    applicationsOf(definition)
+      .flatMap(({ claims }) => claims)
+      .find(({ data }) => data === resource)?.id ?? "";
+  const ends = nodes
+    .flatMap(({ serverId }) => hostOf(serverId)?.firewall?.disks ?? [])
+    .find((disk) => disk.resource === name)?.ends;
+  return (ends ?? []).flatMap(({ address, port }) =>
+    networks.flatMap((network) => {
+      const keeper = network.interfaces.find((each) => isSameAddress(each.address, address))?.node;
+      if (!keeper || keeper === node) return [];
+      const isOfPair = (each: { name: string } | null) => each?.name === keeper || each?.name === node;
+      const flows = between(nodes.filter(isOfPair), [network]).filter(({ peer }) => isOfPair(peer));
+      return need(phrase("firewall.for.disk", { name }), portOf("tcp", port), flows);
+    }),
+  );
+}
+
 /** A network for heartbeats alone does not reach another site. */
 export const siteInterfaces = ({ networks }: Definition) =>
   networks.filter(({ role }) => role !== "private").flatMap((each) => each.interfaces);

@@ -19,6 +19,7 @@ const NEED_PORTS = [
   "folder.synchronise",
   "database.create",
   "replicated-disk.create",
+  "replicated-disk.replace",
   "application.add",
   "application.create",
   "farm.create",
