@@ -10,6 +10,10 @@ it("the set-up installs the engines on Debian, but only on request", { timeout: 
   for (const node of scene.nodes) await node.resizeDisk(3 * 2 ** 30);
   scene.clusterId = (await makeCluster(stand, { name: "databases", hosts: ["alpha", "bravo"] })).id;
   await expect(scene.setUp()).rejects.toThrow(/is missing or too old on alpha/);
+  const bravo = stand.lab.host("bravo");
+  await bravo.writeFile("/etc/fstab", "/dev/sdz /var/lib/postgresql ext4 noauto\n");
+  await expect(scene.setUp({ install: true })).rejects.toThrow(/fstab of bravo, but is not mounted/);
+  await bravo.writeFile("/etc/fstab", "");
   await scene.setUp({ install: true });
   await scene.settled(scene.nodes[0]);
 });

@@ -126,7 +126,7 @@ export function requireSuitableStandby(server: Server, source: Server, setAside 
   requireSamePlatform(server, source);
   requireSameVersion(server, source);
   // An empty primary must not replace the only data (L3). A stopped server's contents are unknown.
-  if (source.lacks && server.version && server.contents?.length !== 0)
+  if (source.lacks && server.contents?.length !== 0)
     throw problemError({
       code: "replication.empty-source",
       params: { node: server.node, source: source.node },

@@ -94,6 +94,10 @@ def make_folder(folder: Path, owner: str, mode: str) -> None:
     """install follows links, so root does not run it where the owner can make one."""
     with rights_for(folder):
         is_in_own_folder = os.geteuid() == pwd.getpwnam(owner).pw_uid
+        # The owner cannot take over an empty folder of root, but can replace it.
+        with suppress(OSError):
+            if is_in_own_folder and folder.lstat().st_uid != os.geteuid():
+                folder.rmdir()
     run("install", "-d", f"-m{mode}", f"-o{owner}", f"-g{owner}", folder, user=owner if is_in_own_folder else None)
     relabel(folder)
 

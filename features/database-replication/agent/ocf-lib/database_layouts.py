@@ -26,6 +26,8 @@ DEBIAN_INSTANCES = Path("/etc/postgresql")
 DEBIAN_LOGS = Path("/var/log/postgresql")
 # Of the user postgres in all RPMs. SELinux lets the server read and write there.
 RPM_HOME = Path("/var/lib/pgsql")
+# An installation writes here.
+USUAL_FOLDERS = {"postgresql": Path("/var/lib/postgresql") if FAMILY == "debian" else RPM_HOME, "mariadb": Path("/var/lib/mysql")}
 
 
 def postgresql_layout(name: str, version: str) -> PostgreSQLLayout:

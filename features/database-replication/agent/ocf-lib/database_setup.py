@@ -10,6 +10,7 @@ from pathlib import Path
 from database_hazards import Survey, digests, hazard, met_needs
 from database_host import Json, Refusal, enabled_units, is_port_taken, size_of
 from database_instances import find_instance, lacks_data, platform_of
+from database_layouts import USUAL_FOLDERS
 from database_lifecycle import release
 from database_mariadb import MariaDB
 from database_node import ENGINES, Node, checks_of
@@ -41,6 +42,7 @@ def preview(node: Node, request: Json) -> Json:
     if node.settings or (node.memory and not request.get("isAdded")):
         return {}
     if not ENGINES[node.kind].instances():
+        require_mounted(USUAL_FOLDERS[node.kind])
         return {"lacks": "package", "contents": [], **platform_of(node.kind, {})}
     is_source = request["source"] == request["node"]
     if request.get("isAdded"):
