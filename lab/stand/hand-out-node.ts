@@ -7,7 +7,7 @@ const BUILDER = "server/package/build-node.ts";
 
 /** What `npm run package:node` writes to `dist`, in the lab's cache. The first use needs micromamba. */
 export async function buildNodePackages(): Promise<string> {
-  const sources = [BUILDER, "server/package/runtime.ts"];
+  const sources = [BUILDER, "server/package/runtime.ts", "server/package/files/node-prerm"];
   const recipe = await Promise.all(sources.map((file) => readFile(file, "utf8")));
   return stage("node", recipe, console.log, async (folder) => {
     await buildStep([process.execPath, "--import", "tsx", BUILDER, folder]);
