@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import { mkdir, readdir, readFile, rm } from "node:fs/promises";
+import { mkdir, readdir, readFile, rename, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { paths } from "@/agent/paths";
 import { runCommand } from "@/agent/run-command";
@@ -15,7 +15,8 @@ export const makeKey = (file: string): Promise<string> =>
   whileLocked("@ssh-keys", async () => {
     const type = await readKeyType();
     const present = await readFile(`${file}.pub`, "utf8").catch(ifMissing(""));
-    if (type !== "ed25519" && present.startsWith("ssh-ed25519")) await rm(file, { force: true });
+    if (type !== "ed25519" && present.startsWith("ssh-ed25519"))
+      await rename(file, `${file}.ed25519`).catch(ifMissing(null));
     if (!existsSync(file)) {
       await mkdir(dirname(file), { recursive: true, mode: 0o700 });
       await runCommand("ssh-keygen", ["-q", "-t", type, "-N", "", "-C", "", "-f", file]);

@@ -55,8 +55,10 @@ const discover: Executor<"iscsi.discover"> = async (input) => {
 const logIn: Executor<"iscsi.log-in"> = async ({ target, chap, portals }) => {
   const wanted = portals.map(portalText);
   const sessions = await sessionsWith(target);
-  if (wanted.every((portal) => sessions.some((session) => session.portal === portal && session.loggedIn)))
+  if (wanted.every((portal) => sessions.some((session) => session.portal === portal && session.loggedIn))) {
+    await startAtBoot();
     return { isNew: false };
+  }
   if (sessions[0])
     throw problemError({ code: "iscsi.has-session", params: { target, portal: sessions[0].portal } });
   const node = ["--mode", "node", "--targetname", target];

@@ -15,7 +15,8 @@ const SQLITE_SMALLEST_PAGE = 512;
 
 export const checkFolder: Executor<"folder.check"> = async (tree) => {
   const path = tree.directory;
-  requireOrdinaryFolder(path);
+  // It is also asked for existing folders. The console checks new ones strictly.
+  requireOrdinaryFolder(path, { isSetUp: true });
   let nearest = path;
   while (!existsSync(nearest)) nearest = dirname(nearest);
   const real = await realpath(nearest);
