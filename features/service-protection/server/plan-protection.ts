@@ -3,6 +3,7 @@ import { dangersOfChange } from "@/compiler/safety/check-safety";
 import { DISCOVERY_SECONDS, type FoundService } from "@/features/service-discovery/protocol";
 import { serviceResources, withResources } from "@/features/service-protection/compiler/service-resources";
 import { outermost, usedFirst } from "@/features/service-protection/model/related-services";
+import { partsOf } from "@/features/service-protection/model/service-parts";
 import { lackOfSpace } from "@/features/service-protection/model/space";
 import {
   type Choice,
@@ -120,25 +121,6 @@ async function findServices(
   const service = ids.find((id) => !all.some((each) => each.id === id));
   if (service) throw problemError({ code: "protection.not-running", params: { service, node } });
   return { all, chosen: usedFirst(all.filter(({ id }) => ids.includes(id))) };
-}
-
-function partsOf(services: readonly FoundService[]) {
-  const jobs = services.flatMap((each) => each.jobs);
-  const timers = jobs.filter((job) => job.kind === "timer");
-  const own = services.flatMap(({ unit, startedBy }) => [
-    ...startedBy.filter((each) => /\.(socket|path)$/.test(each)),
-    ...(unit ? [unit] : []),
-  ]);
-  // Clients use the service that starts last.
-  const ports = services.toReversed().flatMap(({ needs }) => needs.ports);
-  return {
-    units: [...new Set([...own, ...timers.map(({ unit }) => unit)])],
-    jobUnits: [...new Set(timers.map(({ activates }) => activates))].filter((unit) => !own.includes(unit)),
-    cron: jobs
-      .filter((job) => job.kind === "cron")
-      .map(({ file, lineDigest, user }) => ({ file, lineDigest, user })),
-    port: ports.find(({ protocol, address }) => protocol === "tcp" && address === null)?.port ?? null,
-  };
 }
 
 /** The copy measures all folders again before it begins. */
