@@ -17,6 +17,7 @@ const recordSchema = z.object({
   uml: z
     .object({ kernel: z.string(), disk: z.string(), security: z.enum(["selinux", "apparmor"]).optional() })
     .optional(),
+  hasSpareDisk: z.boolean().optional(),
   hosts: z.array(
     z.object({ name: z.string(), clusterPackages: z.boolean(), sharesKernel: z.boolean().optional() }),
   ),

@@ -32,6 +32,8 @@ export interface LabOptions {
   kernel?: Kernel;
   /** For hosts with their own kernel: the security module that confines their services. */
   security?: UmlCache["security"];
+  /** For hosts with their own kernel. false: they have only their root disk, ext4 with about 6 GB free. */
+  hasSpareDisk?: boolean;
   /** Which hosts have the cluster's packages: all (true, the default), none, or the named ones. */
   clusterPackages?: boolean | string[];
   /** "cluster": does not wait for the packages that hosts can install; see {@link debianCache}. */
@@ -100,6 +102,7 @@ async function build(
     powerSwitch: null,
     cache,
     uml,
+    hasSpareDisk: options.hasSpareDisk,
     hosts: hostNames.slice(0, servers).map((host) => ({
       name: host,
       clusterPackages: Array.isArray(having) ? having.includes(host) : having,

@@ -16,11 +16,16 @@ export async function makeOwnDisk(folder: string): Promise<void> {
 }
 
 /** Flags of the kernel's: s, what it wrote is in the file; c, the file is not for this kernel alone. */
-export const diskArguments = (folder: string, first: string, sharedDisks: string[]): string[] => [
+export const diskArguments = (
+  folder: string,
+  first: string,
+  sharedDisks: string[],
+  hasSpareDisk: boolean,
+): string[] => [
   `ubd0=${join(folder, "root.cow")},${first}`,
   "root=/dev/ubda",
   "rw",
-  `ubd1s=${ownDiskOf(folder)}`,
+  ...(hasSpareDisk ? [`ubd1s=${ownDiskOf(folder)}`] : []),
   ...sharedDisks.map((file, disk) => `ubd${2 + disk}sc=${file}`),
 ];
 

@@ -74,7 +74,7 @@ export class UmlHost extends LabHost {
 
   protected override async powerOn(): Promise<void> {
     if (await this.running()) return;
-    const { sharedDisks, unplugged } = await this.record();
+    const { sharedDisks, unplugged, hasSpareDisk = true } = await this.record();
     const cut = unplugged.filter((cable) => cable.host === this.name).map((cable) => cable.network);
     await this.powerOff(); // what is left of it when it switched itself off
     await this.prepareDisk();
@@ -112,7 +112,7 @@ export class UmlHost extends LabHost {
         ...keepOpen(this.#channel),
         "--",
         ...[`umid=${this.name}`, `uml_dir=${this.folder}`, `hostfs=${guest}`],
-        ...diskArguments(this.folder, this.uml.disk, shared),
+        ...diskArguments(this.folder, this.uml.disk, shared, hasSpareDisk),
         ...kernelArguments,
         ...always,
         ...(this.uml.security ? [`security=${this.uml.security}`] : []),

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { deviceOrPlace, spaceMibSchema } from "@/features/storage/replicated-disks/protocol-space";
 import { devicePathSchema, mountPointSchema, newDiskFields } from "@/protocol/disk-paths";
 import { fileSystemSchema } from "@/protocol/file-system";
 import { idSchema, ipAddressSchema, nodeNameSchema, objectNameSchema } from "@/protocol/names";
@@ -15,14 +16,15 @@ export const SAFE_SET_UP_SINCE = 14;
 export const peerSecretSchema = z.string().regex(/^[0-9a-f]{32,62}$/);
 
 export const newDiskOperations = [
-  /** Makes a replicated disk out of a disk of each node, and a group that mounts it. */
+  /** Makes a replicated disk out of a disk or free space of each node, and a group that mounts it. */
   operationEntry({
     request: z.strictObject({
       id: idSchema,
       clusterId: idSchema,
       type: z.literal("replicated-disk.create"),
       ...newDiskFields,
-      disks: z.array(z.strictObject({ node: nodeNameSchema, device: devicePathSchema })).length(COPIES),
+      disks: z.array(z.strictObject({ node: nodeNameSchema, ...deviceOrPlace })).length(COPIES),
+      sizeMib: spaceMibSchema.optional().describe("of each volume or file that is made"),
       network: objectNameSchema.describe("the network over which DRBD copies"),
       source: nodeNameSchema
         .nullable()
@@ -111,7 +113,7 @@ export const newDiskTasks = {
   },
   /** Makes the mount point and stops DRBD's resource, which Pacemaker starts from then on. */
   "drbd.hand-over": { input: z.strictObject({ ...named, mountPoint: mountPointSchema }), result: nothing },
-  /** Undoes `drbd.make-copy`: the disk is empty again. */
+  /** Undoes `drbd.make-copy`: the disk is empty again, and a volume or file that was made for it is gone. */
   "drbd.remove-copy": {
     input: z.strictObject({ ...named, ...undoFields, device: devicePathSchema }),
     result: nothing,

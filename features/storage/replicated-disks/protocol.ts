@@ -4,6 +4,7 @@ import {
   newDiskPackages,
   newDiskTasks,
 } from "@/features/storage/replicated-disks/protocol-new-disk";
+import { spaceTasks } from "@/features/storage/replicated-disks/protocol-space";
 import {
   copySetupSchema,
   roomSchema,
@@ -15,6 +16,13 @@ import type { FeatureProtocol } from "@/protocol/feature-protocol";
 import { cibIdSchema, idSchema, nodeNameSchema, textSchema } from "@/protocol/names";
 import { newestFilesSchema } from "@/protocol/newest-files";
 import { operationEntry } from "@/protocol/operation-entry";
+
+export {
+  DISK_SPACE_SINCE,
+  type FreeSpace,
+  type SpacePlace,
+  spacePlaceSchema,
+} from "@/features/storage/replicated-disks/protocol-space";
 
 /** Its resource agent in the cluster. */
 export const DRBD_AGENT = "ocf:linbit:drbd";
@@ -268,7 +276,7 @@ const replicatedDiskTasks = {
 export const replicatedDiskProtocol = {
   api: replicatedDiskApi,
   operations: [...replicatedDiskOperations, ...newDiskOperations, ...upkeepOperations],
-  tasks: { ...replicatedDiskTasks, ...newDiskTasks, ...upkeepTasks },
+  tasks: { ...replicatedDiskTasks, ...newDiskTasks, ...upkeepTasks, ...spaceTasks },
   packages: newDiskPackages,
   report: drbdReport,
   state: { replicatedDisks: z.array(replicatedDiskSchema).default([]) },

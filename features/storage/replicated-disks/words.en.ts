@@ -188,6 +188,33 @@ export const replicatedDiskPhrases = {
     "The console has not been tested with DRBD 9. Try a failover before you rely on this disk.",
   "cancelled.new-disk":
     "{user} cancelled this. No disk was created. An existing file system keeps its data, but may have shrunk a little.",
+  "step.make-space-volume": "Make a volume in {place} on {node}",
+  "step.make-space-file": "Allocate a file in {place} on {node}",
+  "space.file-system":
+    "{folder} is on {type}, where allocating a file does not guarantee its space. Nothing was changed. Choose a volume group, or a folder on ext4 or XFS.",
+  "space.not-local":
+    "{place} is on a cluster disk, or on network, thin or temporary storage. Nothing was changed. Choose space on this server's own disks.",
+  "space.not-at-boot":
+    "{folder} is read-only, or is not mounted as /etc/fstab mounts it at boot. Nothing was changed. Choose another place.",
+  "space.not-private":
+    "{folder} is a link, or other users than root can change it. Nothing was changed. Choose another place.",
+  "space.unknown":
+    "This server offers no space in {place}. Nothing was changed. Choose one of the places that it offers.",
+  "space.group-unfit":
+    "The volume group {group} is read-only, incomplete, shared or not activated at boot. Nothing was changed. Choose another place.",
+  "space.no-room-volume":
+    "The volume group {place} on {node} has {free} MiB free, but {needed} MiB are needed. Nothing was changed.",
+  "space.no-room-file":
+    "{place} on {node} has {free} MiB free after the reserve for the system, but {needed} MiB are needed. Nothing was changed.",
+  "space.no-direct-io":
+    "The file system of {folder} does not allow direct I/O. The file was removed again. Choose another place.",
+  "space.has-snapshot":
+    "{device} was not deleted, because it has the LVM snapshot {snapshot}. Delete the snapshot first.",
+  "space.not-made-here": "{device} is not a volume or file that the console made. Nothing was changed.",
+  "field.space.device-or-place": "name either a device or a place",
+  "field.space.no-data": "a new volume or file has no data to keep",
+  "field.space.covered": "would hide the disk's own file",
+  "field.space.size": "needed with a place, and only then",
   "step.shrink": "Check and shrink the file system of {device} on {node}",
   "step.set-secret": "Set a new secret on both nodes",
   "step.extend-volume": "Enlarge the volume on {node}",

@@ -180,6 +180,27 @@ const replicatedDiskPhrases: Record<keyof typeof enPhrases, string> = {
     "两个节点上 {disk} 的密钥不一致，节点之间将无法重新连接。请在“复制设置”中设置新密钥。",
   "finding.drbd-untested": "控制台未经 DRBD 9 测试。投入使用前请先测试故障转移。",
   "cancelled.new-disk": "{user} 已取消此操作，未创建磁盘。现有文件系统的数据保持不变，但可能已略微缩小。",
+  "step.make-space-volume": "在 {node} 的卷组 {place} 中创建逻辑卷",
+  "step.make-space-file": "在 {node} 的 {place} 中预分配文件",
+  "space.file-system":
+    "{folder} 位于 {type} 文件系统上，预分配无法保证其空间。未做任何更改。请选择卷组，或 ext4、XFS 上的目录。",
+  "space.not-local":
+    "{place} 位于群集磁盘、网络存储、精简配置存储或临时存储上。未做任何更改。请选择此服务器本地磁盘上的空间。",
+  "space.not-at-boot":
+    "{folder} 为只读，或其当前挂载与 /etc/fstab 的开机挂载不一致。未做任何更改。请选择其他位置。",
+  "space.not-private": "{folder} 是链接，或可被 root 以外的用户修改。未做任何更改。请选择其他位置。",
+  "space.unknown": "此服务器未在 {place} 中提供空间。未做任何更改。请从其提供的位置中选择。",
+  "space.group-unfit": "卷组 {group} 为只读、不完整、共享或开机时不会激活。未做任何更改。请选择其他位置。",
+  "space.no-room-volume": "{node} 上的卷组 {place} 可用 {free} MiB，但需要 {needed} MiB。未做任何更改。",
+  "space.no-room-file":
+    "扣除系统预留后，{node} 上的 {place} 可用 {free} MiB，但需要 {needed} MiB。未做任何更改。",
+  "space.no-direct-io": "{folder} 所在的文件系统不支持直接 I/O。文件已删除。请选择其他位置。",
+  "space.has-snapshot": "{device} 有 LVM 快照 {snapshot}，因此未删除。请先删除该快照。",
+  "space.not-made-here": "{device} 不是控制台创建的逻辑卷或文件。未做任何更改。",
+  "field.space.device-or-place": "请指定设备或位置中的一项",
+  "field.space.no-data": "新建的逻辑卷或文件没有可保留的数据",
+  "field.space.covered": "会遮盖该磁盘自身的文件",
+  "field.space.size": "仅在指定位置时需要，且必须填写",
   "step.shrink": "检查并缩小 {node} 上 {device} 的文件系统",
   "step.set-secret": "在两个节点上设置新密钥",
   "step.extend-volume": "扩大 {node} 上的卷",

@@ -19,13 +19,7 @@ export const checkDisk: Executor<"drbd.check-disk"> = async ({
   fileSystem,
   hasData,
 }) => {
-  const version = await requireDrbd();
-  if (version === 9) {
-    // The handler's wrapper translates names only for version 8.4.
-    const node = await ownNodeName();
-    if (node !== os.hostname())
-      throw problemError({ code: "disk.names-differ", params: { node, hostname: os.hostname() } });
-  }
+  const version = await requireDrbdForNewDisk();
   const disk: HostDisk & { uuid?: string } = await (hasData ? requireTakeover : requireEmpty)(device);
   const { size: bytes, path, sectorBytes, uuid } = disk;
   requireRoomFor(fileSystem, device, bytes);
@@ -44,6 +38,17 @@ export const checkDisk: Executor<"drbd.check-disk"> = async ({
   };
 };
 
+export async function requireDrbdForNewDisk(): Promise<8 | 9> {
+  const version = await requireDrbd();
+  if (version === 9) {
+    // The handler's wrapper translates names only for version 8.4.
+    const node = await ownNodeName();
+    if (node !== os.hostname())
+      throw problemError({ code: "disk.names-differ", params: { node, hostname: os.hostname() } });
+  }
+  return version;
+}
+
 /** Fails if DRBD's configuration has an error. Names, device numbers and ports in use are unknown then. */
 const readConfigured = async () => usedByDrbd((await drbdadm(["dump", "all"])).stdout);
 
@@ -58,13 +63,13 @@ export async function requireFreeName(drbd: string): Promise<{ minors: number[];
 
 /** A resource that is down does not hold its disk, and with external metadata it leaves no signature on it. */
 export async function requireNotConfigured(device: string, except?: string): Promise<void> {
-  const path = await realpath(device);
+  const path = await realpath(device).catch(() => device);
   for (const drbd of (await readConfigured()).names.filter((name) => name !== except))
     for (const question of ["sh-ll-dev", "sh-md-dev"]) {
       // It fails for a resource of other hosts.
       const { stdout } = await drbdadm([question, drbd], { accept: "any" });
       for (const named of stdout.split("\n").filter((line) => line.startsWith("/")))
-        if ((await realpath(named).catch(() => null)) === path)
+        if ((await realpath(named).catch(() => named)) === path)
           throw problemError({ code: "disk.of-other-drbd", params: { device, drbd } });
     }
 }

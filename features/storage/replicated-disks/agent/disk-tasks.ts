@@ -30,6 +30,7 @@ import {
   requireTakeover,
 } from "@/features/storage/replicated-disks/agent/existing-data";
 import { writeHandler, writeOwnFile } from "@/features/storage/replicated-disks/agent/own-file";
+import { removeSpace } from "@/features/storage/replicated-disks/agent/space/remove-space";
 import { isConnected, volumesOf } from "@/features/storage/replicated-disks/agent/volumes";
 import { drbdFile } from "@/features/storage/replicated-disks/compiler/drbd-file";
 import {
@@ -121,6 +122,7 @@ const releaseCopy: Executor<"drbd.release-copy"> = async ({ drbd, data, device: 
   await forgetUnfinished(drbd);
   if (data === "erase" && !isErased)
     throw problemError({ code: "disk.not-erased", params: { device: device ?? drbd } });
+  if (isErased) await removeSpace(own);
   return {};
 };
 
@@ -137,6 +139,7 @@ const removeCopy: Executor<"drbd.remove-copy"> = async ({ drbd, device, isLate }
     }
     await forgetDisk(drbd);
   }
+  if (record?.device === device && !(await hasMetadata(device))) await removeSpace(device);
   await forgetUnfinished(drbd);
   return {};
 };

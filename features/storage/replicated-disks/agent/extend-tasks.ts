@@ -3,8 +3,11 @@ import { z } from "zod";
 import { readDisks } from "@/agent/host/disks";
 import { runCommand } from "@/agent/run-command";
 import type { Executor } from "@/agent/tasks/task-context";
+import { ifMissing } from "@/common/if-missing";
 import { growableOn } from "@/features/storage/replicated-disks/agent/grow-file-system";
 import { requireOwnFile, setupIn } from "@/features/storage/replicated-disks/agent/own-file";
+import { fileBelow, growDiskFile } from "@/features/storage/replicated-disks/agent/space/disk-files";
+import { freeForFiles } from "@/features/storage/replicated-disks/agent/space/file-places";
 import { requireIdle } from "@/features/storage/replicated-disks/agent/volumes";
 import { requireRoom } from "@/features/storage/replicated-disks/model/growth";
 import type { Room } from "@/features/storage/replicated-disks/protocol-upkeep";
@@ -26,7 +29,8 @@ const reportSchema = z.object({ report: z.tuple([z.object({ lv: z.array(rowSchem
 
 interface Backing {
   room: Room;
-  /** Missing: the console cannot enlarge the device. */
+  /** Both are missing if the console cannot enlarge the device. */
+  file?: { device: string; path: string };
   lvm?: { group: string; volume: string; pool: string; freeBytes: number };
 }
 
@@ -35,6 +39,11 @@ async function readBacking(drbd: string): Promise<Backing> {
   const [disk] = await readDisks(device);
   if (!disk) throw problemError({ code: "disk.missing", params: { device } });
   const fixed = { room: { deviceBytes: disk.size, largestBytes: disk.size, snapshots: [] } };
+  const path = await fileBelow(device);
+  if (path) {
+    const freeBytes = await freeForFiles(path).catch(ifMissing(0));
+    return { room: { ...fixed.room, largestBytes: disk.size + freeBytes }, file: { device, path } };
+  }
   const named = volumeOf(disk);
   if (!named) return fixed;
   const columns = Object.keys(rowSchema.shape).join();
@@ -80,9 +89,11 @@ const readRoom: Executor<"drbd.read-room"> = async ({ drbd, mustBeReady }) => {
 
 const extend: Executor<"drbd.extend"> = async ({ drbd, bytes, snapshots }) => {
   await requireIdle(drbd);
-  const { room, lvm } = await readBacking(drbd);
-  if (bytes > room.deviceBytes) requireRoom(os.hostname(), room, bytes, snapshots);
-  if (bytes <= room.deviceBytes || !lvm) return {};
+  const { room, lvm, file } = await readBacking(drbd);
+  if (bytes <= room.deviceBytes) return {};
+  requireRoom(os.hostname(), room, bytes, snapshots);
+  if (file) await growDiskFile(file.device, file.path, bytes);
+  if (!lvm) return {};
   const { group, volume, pool, freeBytes } = lvm;
   for (const { name } of room.snapshots) await runCommand("lvremove", ["--yes", `${group}/${name}`], SLOW);
   // The pool grows along, so that its snapshots keep their room.
@@ -92,5 +103,5 @@ const extend: Executor<"drbd.extend"> = async ({ drbd, bytes, snapshots }) => {
   return {};
 };
 
-/** Executors of the tasks that enlarge the LVM volume below a copy. */
+/** Executors of the tasks that enlarge the LVM volume or file below a copy. */
 export const extendExecutors = { "drbd.read-room": readRoom, "drbd.extend": extend } as const;

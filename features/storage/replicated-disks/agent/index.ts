@@ -6,10 +6,11 @@ import { replicatedDiskFollower } from "@/features/storage/replicated-disks/agen
 import { guardCommand } from "@/features/storage/replicated-disks/agent/guard-command";
 import { readDrbdCopies } from "@/features/storage/replicated-disks/agent/read-copies";
 import { drbdService, readDrbd } from "@/features/storage/replicated-disks/agent/read-drbd";
+import { spaceExecutors } from "@/features/storage/replicated-disks/agent/space/space-tasks";
 import { upkeepExecutors } from "@/features/storage/replicated-disks/agent/upkeep-tasks";
 
 export const replicatedDiskAgent = {
-  executors: { ...replicatedDiskExecutors, ...newDiskExecutors, ...upkeepExecutors },
+  executors: { ...replicatedDiskExecutors, ...newDiskExecutors, ...upkeepExecutors, ...spaceExecutors },
   readers: { drbd: { units: [], read: readDrbd }, drbdCopies: { units: [], read: readDrbdCopies } },
   followers: { "replicated-disk": replicatedDiskFollower },
   commands: [guardCommand, compareCommand],

@@ -1,7 +1,11 @@
+import { problemsOf, requireNone } from "@/compiler/field-problems";
 import { requireSafe } from "@/compiler/safety/check-safety";
 import { withReplicatedDisk } from "@/features/storage/replicated-disks/compiler/with-replicated-disk";
 import { objectsOf } from "@/features/storage/replicated-disks/model/disk-objects";
+import { MIB } from "@/features/storage/replicated-disks/model/growth";
+import { placeName } from "@/features/storage/replicated-disks/model/space-names";
 import { type Copy, SAFE_SET_UP_SINCE } from "@/features/storage/replicated-disks/protocol-new-disk";
+import { type Backing, planBacking } from "@/features/storage/replicated-disks/server/new-space";
 import { FOLLOWS_SINCE } from "@/protocol/agent-protocol";
 import type { TaskResult } from "@/protocol/agent-task";
 import type { Definition } from "@/protocol/definition";
@@ -20,12 +24,25 @@ import { requireFreeNames } from "@/server/operations/steps/member-steps";
 type Request = RequestOf<"replicated-disk.create">;
 export type ReportOf = (serverId: string) => HostReport | null;
 /** A copy, with the node that has it. */
-type NodeCopy = Copy & { node: Participant };
+type NodeCopy = Copy & Backing & { node: Participant };
 export type CheckedCopy = NodeCopy & Omit<TaskResult<"drbd.check-disk">, "device"> & { hasData: boolean };
 
 const LAST_MINOR = 255;
 /** Disks whose sizes differ by more are probably not those that were meant. */
 const LARGEST_DIFFERENCE = 0.01;
+
+export const checkFields = ({ disks, sizeMib, source, mountPoint }: Request): void =>
+  requireNone(
+    problemsOf((report) => {
+      for (const [index, { node, device, place }] of disks.entries()) {
+        if (!device === !place) report(`disks.${index}.device`, "space.device-or-place");
+        if (place && node === source) report("source", "space.no-data");
+        if (place?.kind === "file" && `${place.folder}/`.startsWith(`${mountPoint}/`))
+          report("mountPoint", "space.covered");
+      }
+      if (disks.some(({ place }) => place) !== (sizeMib !== undefined)) report("sizeMib", "space.size");
+    }),
+  );
 
 /** Checks what needs no agent, and returns the copies. */
 export async function checkRequest(
@@ -38,7 +55,7 @@ export async function checkRequest(
   requireFreeNames(definition, [group, ...Object.values(objectsOf(group))]);
   for (const node of [source, owner]) if (node) requireNode(definition, node);
   requireFencingForNewDisk(definition);
-  const copies = copiesOf(request, definition, parts);
+  const copies = copiesOf(run, request, definition, parts);
   // DRBD's device number is not known yet, so any free one stands in.
   requireSafe(
     definition,
@@ -56,7 +73,8 @@ export async function checkRequest(
 
 /** @throws ProblemError `disk.two-nodes` | `disk.one-per-node` | `disk.no-address` */
 function copiesOf(
-  { disks, network: networkName }: Request,
+  run: OperationRun,
+  { name, disks, sizeMib, network: networkName }: Request,
   definition: Definition,
   parts: ExecutorParts,
 ): NodeCopy[] {
@@ -64,12 +82,17 @@ function copiesOf(
   if (new Set(disks.map(({ node }) => node)).size < disks.length)
     throw problemError({ code: "disk.one-per-node" });
   const network = definition.networks.find((each) => each.name === networkName);
-  return disks.map(({ node: nodeName, device }) => {
+  return disks.map(({ node: nodeName, ...disk }) => {
     const node = requireNode(definition, nodeName);
     const address = network?.interfaces.find((each) => each.node === nodeName)?.address;
     if (!address)
       throw problemError({ code: "disk.no-address", params: { node: nodeName, network: networkName } });
-    return { node, device, address, hostname: parts.hostnameOf(node.serverId) };
+    return {
+      node,
+      ...planBacking(run, node, name, { ...disk, sizeMib }),
+      address,
+      hostname: parts.hostnameOf(node.serverId),
+    };
   });
 }
 
@@ -92,14 +115,25 @@ export async function checkDisks(
   { name: drbd, mountPoint, fileSystem, source }: Request,
   copies: readonly NodeCopy[],
 ): Promise<CheckedCopy[]> {
-  const found = await settleAll(
+  const answers = await settleAll(
     copies.map((copy) => {
-      const { node, device } = copy;
+      const { node, device, space } = copy;
       const hasData = node.name === source;
       return run.step(
-        phrase("step.check-disk", { device, node: node.name }),
+        phrase("step.check-disk", { device: space ? placeName(space.place) : device, node: node.name }),
         { node: node.name },
-        async () => {
+        async (): Promise<CheckedCopy> => {
+          if (space) {
+            const { place, sizeMib } = space;
+            const facts = await run.task(node, "disk-space.check", {
+              drbd,
+              place,
+              sizeMib,
+              mountPoint,
+              fileSystem,
+            });
+            return { ...copy, ...facts, bytes: sizeMib * MIB, hasData };
+          }
           const facts = await run.task(node, "drbd.check-disk", {
             drbd,
             device,
@@ -111,6 +145,11 @@ export async function checkDisks(
         },
       );
     }),
+  );
+  // A file can have larger sectors than the disk below it.
+  const largestSector = Math.max(...answers.map(({ sectorBytes = 0 }) => sectorBytes));
+  const found = answers.map((copy) =>
+    copy.space?.place.kind === "file" ? { ...copy, sectorBytes: largestSector } : copy,
   );
   const [first, second] = found.map(({ sectorBytes }) => sectorBytes);
   if (first && second && first !== second)

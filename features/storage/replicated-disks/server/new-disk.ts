@@ -2,16 +2,24 @@ import { randomUUID } from "node:crypto";
 import type { RequireUnusedDisks } from "@/features/storage/disks/server/require-unused-disks";
 import {
   groupOf,
+  type NewDisk,
   withReplicatedDisk,
 } from "@/features/storage/replicated-disks/compiler/with-replicated-disk";
 import { newDiskPackages, SAFE_SET_UP_SINCE } from "@/features/storage/replicated-disks/protocol-new-disk";
 import {
   type CheckedCopy,
   checkDisks,
+  checkFields,
   checkRequest,
   requireDifferentDisks,
 } from "@/features/storage/replicated-disks/server/check-new-disk";
+import { makeSpace, SPACE_TASK_S } from "@/features/storage/replicated-disks/server/new-space";
 import { newSecret } from "@/features/storage/replicated-disks/server/peer-secret";
+import {
+  findHandedOver,
+  undoCopy,
+  undoEarlierAttempt,
+} from "@/features/storage/replicated-disks/server/resume-new-disk";
 import { fileSystemPackages } from "@/protocol/file-system";
 import type { RequestOf } from "@/protocol/operation";
 import { phrase, problemError } from "@/protocol/phrase";
@@ -38,17 +46,20 @@ export const newDiskOperations = (
   "replicated-disk.create": {
     subject: ({ name }) => name,
     isResumable: true,
+    check: checkFields,
     async execute(run, given, parts) {
       const request: Request = given.source ? { ...given, fileSystem: "ext4" } : given;
       const wanted = await run.once("request", () => checkRequest(run, request, parts));
       const check = async (copies: typeof wanted) => {
         const checked = await checkDisks(run, request, copies);
         requireDifferentDisks(checked, (serverId) => clusters.report(serverId).host);
-        const disks = checked.map(({ node, device, path, hasData }) => ({
-          node: node.name,
-          device: path ?? device,
-          hasData,
-        }));
+        const disks = checked
+          .filter(({ space }) => !space)
+          .map(({ node, device, path, hasData }) => ({
+            node: node.name,
+            device: path ?? device,
+            hasData,
+          }));
         await requireUnused(run, parts, request.clusterId, disks);
         return checked;
       };
@@ -58,6 +69,7 @@ export const newDiskOperations = (
           wanted.map(({ node }) => node),
           [...newDiskPackages, fileSystemPackages[request.fileSystem]],
         );
+        for (const { node, space } of wanted) if (space) await undoEarlierAttempt(run, node, request.name);
         return check(wanted);
       });
       const source = copies.find(({ hasData }) => hasData);
@@ -67,12 +79,28 @@ export const newDiskOperations = (
           // Hours may have passed.
           return check(copies);
         });
-      // The remaining steps cannot be repeated. After a restart of the console, Undo Set-Up takes them back.
+      const { clusterId, name: group, mountPoint, fileSystem, owner, failoverLimit } = request;
+      const minor = firstFree(
+        0,
+        copies.flatMap(({ minors }) => minors),
+      );
+      const disk = { group, minor, mountPoint, fileSystem, owner, failoverLimit };
       const attempt = randomUUID();
-      if ((await run.once("set-up", async () => attempt)) !== attempt)
-        throw problemError({ code: "disk.set-up-interrupted", params: { disk: request.name } });
-      run.mayEnd(cancelled);
-      await run.complete(() => createDisk(run, request, parts, copies));
+      const isResumed = (await run.once("set-up", async () => attempt)) !== attempt;
+      // Only a person may undo what was written to an existing disk.
+      if (isResumed && copies.some(({ space }) => !space))
+        throw problemError({ code: "disk.set-up-interrupted", params: { disk: group } });
+      const handedOver = isResumed ? await findHandedOver(run, parts, clusterId, disk) : null;
+      if (!handedOver) {
+        if (isResumed)
+          for (const { node, device } of copies) await undoCopy(run, node, { drbd: group, device });
+        run.mayEnd(cancelled);
+      }
+      await run.complete(async () => {
+        const { stored, on } = handedOver ?? (await createDisk(run, request, parts, copies, disk));
+        const resources = groupOf(disk).resources.map(({ name }) => name);
+        await waitOnline(run, on, resources, { name: group, stored, stateOf: parts.stateOf });
+      });
     },
   },
 });
@@ -88,17 +116,15 @@ async function createDisk(
   request: Request,
   parts: ExecutorParts,
   copies: readonly CheckedCopy[],
-): Promise<void> {
-  const { clusterId, name: group, mountPoint, fileSystem, source, owner, failoverLimit } = request;
+  disk: NewDisk,
+): ReturnType<typeof changeDefinition> {
+  const { clusterId, name: group, mountPoint, fileSystem, source } = request;
+  const { minor } = disk;
   if (copies.some(({ version }) => version === 9))
     await run.check(phrase("step.check-replicated-disk", { disk: group }), {}, async () => ({
       state: "warning",
       finding: phrase("finding.drbd-untested"),
     }));
-  const minor = firstFree(
-    0,
-    copies.flatMap(({ minors }) => minors),
-  );
   const port = firstFree(
     FIRST_PORT,
     copies.flatMap(({ ports }) => ports),
@@ -111,12 +137,13 @@ async function createDisk(
   const rollback = new Rollback();
   try {
     // In turn: if two nodes have one disk without a unique name, the second then finds it used.
-    for (const { node, device, hasData } of copies) {
+    for (const { node, device, hasData, space, sectorBytes } of copies) {
       rollback.add(() =>
         hasData
           ? run.task(node, "drbd.release-copy", { drbd: group }, 90)
-          : run.task(node, "drbd.remove-copy", { drbd: group, device }, 90),
+          : run.task(node, "drbd.remove-copy", { drbd: group, device }, SPACE_TASK_S),
       );
+      if (space) await makeSpace(run, node, { drbd: group, ...space, sectorBytes, isSetUp: true });
       const title = phrase("step.make-copy", { device, node: node.name });
       await run.step(title, { node: node.name }, () =>
         run.task(
@@ -141,19 +168,10 @@ async function createDisk(
           ),
       );
     await onEach(copies, ({ node }) => run.task(node, "drbd.hand-over", { drbd: group, mountPoint }, 90));
-    const disk = { group, minor, mountPoint, fileSystem, owner, failoverLimit };
-    const { stored, on } = await changeDefinition(
-      ...([
-        run,
-        parts,
-        clusterId,
-        revisionReason("revised.replicated-disk-created", { name: group }),
-      ] as const),
-      (before) => withReplicatedDisk(before, disk),
+    const reason = revisionReason("revised.replicated-disk-created", { name: group });
+    return await changeDefinition(run, parts, clusterId, reason, (before) =>
+      withReplicatedDisk(before, disk),
     );
-    rollback.clear();
-    const resources = groupOf(disk).resources.map(({ name }) => name);
-    await waitOnline(run, on, resources, { name: group, stored, stateOf: parts.stateOf });
   } catch (thrown) {
     throw await rollback.after(thrown);
   }

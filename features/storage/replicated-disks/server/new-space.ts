@@ -1,0 +1,36 @@
+import { randomBytes } from "node:crypto";
+import { placeName, spaceDevice } from "@/features/storage/replicated-disks/model/space-names";
+import { DISK_SPACE_SINCE, type SpacePlace } from "@/features/storage/replicated-disks/protocol-space";
+import type { TaskInput } from "@/protocol/agent-task";
+import { phrase, problemError } from "@/protocol/phrase";
+import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
+
+export const SPACE_TASK_S = 400;
+
+/** What a copy lies on. `space`: the device must be made first. */
+export interface Backing {
+  device: string;
+  space?: { place: SpacePlace; sizeMib: number; id: string };
+}
+
+/** For a request that has passed its `check`. */
+export function planBacking(
+  run: OperationRun,
+  node: Participant,
+  drbd: string,
+  { device, place, sizeMib }: { device?: string; place?: SpacePlace; sizeMib?: number },
+): Backing {
+  if (device) return { device };
+  if (!place || !sizeMib) throw new Error("a checked request names a device, or a place and a size");
+  if (run.isOlderThan(node, DISK_SPACE_SINCE))
+    throw problemError({ code: "disk.agent-too-old", params: { node: node.name } });
+  const id = randomBytes(4).toString("hex");
+  return { device: spaceDevice(place, drbd, id), space: { place, sizeMib, id } };
+}
+
+export const makeSpace = (run: OperationRun, node: Participant, input: TaskInput<"disk-space.make">) =>
+  run.step(
+    phrase(`step.make-space-${input.place.kind}`, { place: placeName(input.place), node: node.name }),
+    { node: node.name },
+    () => run.task(node, "disk-space.make", input, SPACE_TASK_S),
+  );
