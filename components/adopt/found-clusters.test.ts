@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { foundClusters } from "@/components/adopt/found-clusters";
 import { exampleState } from "@/components/console/testing/example-state";
-import { chosenServer } from "@/components/wizard/testing/chosen-server";
 import type { ConsoleState } from "@/protocol/console-state";
+import { chosenServer } from "@/protocol/testing/chosen-server";
 
 /** `cluster`: which cluster the console found on the server; null: none, or one that it manages. */
 function stateWith(servers: [hostname: string, cluster: string | null, name: string | null][]): ConsoleState {

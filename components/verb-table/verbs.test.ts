@@ -7,10 +7,10 @@ import { addressOf, type Place, placeOf } from "@/components/place/place";
 import { verbTable } from "@/components/verb-table/verbs";
 import { whyNot } from "@/components/verbs/verb";
 import { targetOf } from "@/components/verbs/verb-target";
-import { chosenServer } from "@/components/wizard/testing/chosen-server";
 import { featureWords as enFeatures } from "@/features/words.en";
 import { featureWords as zhFeatures } from "@/features/words.zh";
 import type { ConsoleState, NodeState, ServerState } from "@/protocol/console-state";
+import { chosenServer } from "@/protocol/testing/chosen-server";
 
 const clusterId = Object.keys(exampleState.clusters)[0] ?? "";
 const web: Place = { kind: "group", clusterId, name: "Web" };

@@ -12,9 +12,9 @@ import {
   toPlan,
   withServers,
 } from "@/components/wizard/draft";
-import { chosenServer } from "@/components/wizard/testing/chosen-server";
 import { FENCE_DEVICE } from "@/components/wizard/wizard-hosting";
 import { clusterPlanSchema } from "@/protocol/cluster-plan";
+import { chosenServer } from "@/protocol/testing/chosen-server";
 
 const alpha = chosenServer("alpha", 1, { eth0: ["192.0.2.11/24"], eth1: ["198.51.100.11/24"] });
 const bravo = chosenServer("bravo", 2, { eth0: ["192.0.2.12/24"], eth1: ["198.51.100.12/24"] });

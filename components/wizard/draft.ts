@@ -1,7 +1,6 @@
 import { z } from "zod";
 import { devicesOf } from "@/components/fencing/fencing-answers";
 import { type FeatureAnswers, featureQuestions } from "@/components/wizard/feature-questions";
-import { findNetworks } from "@/components/wizard/find-networks";
 import {
   emptyHostingDraft,
   FENCE_DEVICE,
@@ -12,6 +11,7 @@ import type { ClusterPlanInput } from "@/protocol/cluster-plan";
 import type { ServerState } from "@/protocol/console-state";
 import type { Secrets } from "@/protocol/definition";
 import { networkRoleSchema } from "@/protocol/definition";
+import { findNetworks } from "@/protocol/find-networks";
 import { objectNameSchema } from "@/protocol/names";
 import { routedNetwork } from "@/protocol/routed-network";
 import { profileTiming } from "@/protocol/timing-profile";

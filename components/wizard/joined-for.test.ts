@@ -4,7 +4,7 @@ import { verbTable } from "@/components/verb-table/verbs";
 import { whyNot } from "@/components/verbs/verb";
 import { targetOf } from "@/components/verbs/verb-target";
 import { whyNotNode } from "@/components/wizard/servers-page";
-import { chosenServer } from "@/components/wizard/testing/chosen-server";
+import { chosenServer } from "@/protocol/testing/chosen-server";
 import { witnessServers } from "@/protocol/witness-servers";
 
 const [cluster] = Object.values(exampleState.clusters);

@@ -19,7 +19,6 @@ import { heartbeatNetworks, nameIsValid, toPlan, withServers } from "@/component
 import { featureQuestions, hosting } from "@/components/wizard/feature-questions";
 import { FencingPage, fencingIsComplete } from "@/components/wizard/fencing-page";
 import { FencingTestView, useFencingTest } from "@/components/wizard/fencing-test";
-import { findNetworks } from "@/components/wizard/find-networks";
 import { NetworksPage, PriorityPage } from "@/components/wizard/networks-page";
 import { ReviewPage, useCompiled } from "@/components/wizard/review-page";
 import { ServersPage, whyNotNode } from "@/components/wizard/servers-page";
@@ -28,6 +27,7 @@ import { WizardFrame, type WizardPage } from "@/components/wizard/wizard-frame";
 import { HOSTED } from "@/components/wizard/wizard-hosting";
 import { HostingNote } from "@/features/ui-forms";
 import type { Secrets } from "@/protocol/definition";
+import { findNetworks } from "@/protocol/find-networks";
 import { objectNameSchema } from "@/protocol/names";
 
 /** From joined servers to a cluster, one question per page. */

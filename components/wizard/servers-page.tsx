@@ -13,19 +13,21 @@ interface Props {
   /** Radio instead of check boxes. */
   single?: boolean;
   chosen: string[];
+  /** The id of a server that is not listed. */
+  except?: string;
   /** The cluster that they are for; null: one that is still to be made. */
   clusterId?: string | null;
   onChange: (serverIds: string[]) => void;
 }
 
 /** The joined servers to choose from; those that cannot be chosen say why. One more can be joined right here. */
-export function ServersPage({ single, chosen, clusterId = null, onChange }: Props) {
+export function ServersPage({ single, chosen, except, clusterId = null, onChange }: Props) {
   const t = useTranslations("wizard");
   const phrase = usePhrase();
   const [joining, setJoining] = useState(false);
-  const servers = Object.values(useConsole((state) => state.servers) ?? {}).sort((a, b) =>
-    a.hostname.localeCompare(b.hostname),
-  );
+  const servers = Object.values(useConsole((state) => state.servers) ?? {})
+    .filter(({ id }) => id !== except)
+    .sort((a, b) => a.hostname.localeCompare(b.hostname));
   const toggle = (id: string) => {
     if (single) return onChange([id]);
     onChange(chosen.includes(id) ? chosen.filter((each) => each !== id) : [...chosen, id]);

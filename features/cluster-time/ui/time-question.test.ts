@@ -1,8 +1,8 @@
 import { createTranslator } from "use-intl/core";
 import { expect, test } from "vitest";
 import { en } from "@/components/i18n/en/messages";
-import { chosenServer } from "@/components/wizard/testing/chosen-server";
 import { timeQuestion } from "@/features/cluster-time/ui/time-question";
+import { chosenServer } from "@/protocol/testing/chosen-server";
 
 const t = createTranslator({ locale: "en", messages: en }) as Parameters<typeof timeQuestion.title>[0];
 const servers = [chosenServer("alpha", 1, {}), chosenServer("bravo", 2, {})];
