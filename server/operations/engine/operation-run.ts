@@ -38,6 +38,8 @@ export class OperationRun {
   section: string | null = null;
   /** The user who cancelled the operation. */
   cancelledBy: string | null = null;
+  /** The console has restarted since it began. */
+  readonly isResumed: boolean;
   #stopping = new AbortController();
   /** The cancellation has ended the work once. The rollback that follows must not be cancelled again. */
   #heeded = false;
@@ -52,6 +54,7 @@ export class OperationRun {
     resumption?: Resumption,
   ) {
     const earlier = resumption?.earlier;
+    this.isResumed = Boolean(earlier);
     this.#record = new RunRecord(this, resumption);
     this.steps.push(...(earlier?.steps.filter(({ endedAt }) => endedAt !== null) ?? []));
     this.cancelledBy = earlier?.cancelledBy ?? null;
@@ -69,11 +72,12 @@ export class OperationRun {
 
   /** Work that must not end halfway: a cancellation takes effect after it. */
   async complete<T>(work: () => Promise<T>): Promise<T> {
+    const wasCompleting = this.#isCompleting;
     this.#isCompleting = true;
     try {
       return await work();
     } finally {
-      this.#isCompleting = false;
+      this.#isCompleting = wasCompleting;
     }
   }
 
@@ -98,6 +102,11 @@ export class OperationRun {
   /** Work that a resumed operation must not repeat. Its result must be JSON, and its name unique in the operation. */
   once<T>(name: string, work: () => Promise<T>): Promise<T> {
     return this.#record.once(name, work);
+  }
+
+  /** Like `once`, for work with names of its own. Parts cannot run side by side. */
+  part(name: string, work: () => Promise<void>): Promise<void> {
+    return this.once(name, () => this.#record.within(name, work));
   }
 
   /**

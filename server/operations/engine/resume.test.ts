@@ -37,7 +37,7 @@ async function start() {
   const password = await run.once("password", async () => randomUUID());
   const rollBack = vi.fn();
   const end = run.job(on, "packages.install", { packages: ["corosync"] }).catch(rollBack);
-  return { journals, password, rollBack, end, ...(await vi.waitUntil(() => sent[0], 10_000)) };
+  return { run, journals, password, rollBack, end, ...(await vi.waitUntil(() => sent[0], 10_000)) };
 }
 
 it("L6: a restarted console finds the same job and earlier results, which are not stored in clear text", async () => {
@@ -65,4 +65,15 @@ it("a failure during the console's shutdown rolls nothing back, and the operatio
   fail();
   expect((await start()).job?.isResumed).toBe(true);
   expect(rollBack).not.toHaveBeenCalled();
+});
+
+it("a finished part is not repeated, and its names do not hide work of the next part", async () => {
+  const work = vi.fn(async () => {});
+  const perform = (run: OperationRun, name: string) => run.part(name, () => run.once("work", work));
+  await perform((await start()).run, "first");
+  const { run } = await start();
+  await perform(run, "first");
+  expect(work).toHaveBeenCalledTimes(1);
+  await perform(run, "second");
+  expect(work).toHaveBeenCalledTimes(2);
 });

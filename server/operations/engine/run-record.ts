@@ -17,6 +17,7 @@ export class RunRecord {
   readonly #values: Saved["values"];
   readonly #servers: Set<string>;
   #savedAt = 0;
+  #prefix = "";
 
   constructor(
     private readonly run: Pick<Saved, "steps" | "cancelledBy">,
@@ -27,15 +28,26 @@ export class RunRecord {
   }
 
   wasDone(name: string): boolean {
-    return this.resumption?.earlier?.values[name] !== undefined;
+    return this.resumption?.earlier?.values[this.#prefix + name] !== undefined;
   }
 
   async once<T>(name: string, work: () => Promise<T>): Promise<T> {
-    if (this.wasDone(name)) return this.#values[name]?.value as T;
+    const key = this.#prefix + name;
+    if (this.wasDone(name)) return this.#values[key]?.value as T;
     const value = await work();
-    this.#values[name] = { value };
+    this.#values[key] = { value };
     await this.save();
     return value;
+  }
+
+  async within(name: string, work: () => Promise<void>): Promise<void> {
+    const outer = this.#prefix;
+    this.#prefix += `${name}/`;
+    try {
+      await work();
+    } finally {
+      this.#prefix = outer;
+    }
   }
 
   jobBegins(serverId: string): void {

@@ -26,6 +26,7 @@ const conf = compile(sampleDefinition, {}).corosyncConf;
 /** What the agent is given to apply and what is recorded, in their order. */
 interface Options {
   cibRefused?: boolean;
+  isResumed?: boolean;
   movedOn?: number;
   saveFails?: boolean;
   restoreFails?: boolean;
@@ -111,7 +112,14 @@ function scene(options: Options = {}) {
       revision: async () => stored.definition,
     },
   };
-  const run = new OperationRun(ALPHA, "root", hub, () => {});
+  const earlier = options.isResumed
+    ? { values: {}, servers: [], savedAt: 0, steps: [], cancelledBy: null }
+    : null;
+  const run = new OperationRun(ALPHA, "root", hub, () => {}, {
+    earlier,
+    save: async () => {},
+    forget: async () => {},
+  });
   const take = (change: (before: Definition) => Definition) =>
     changeDefinition(run, parts, ALPHA, "test", change);
   return { done, take };
@@ -149,6 +157,22 @@ describe("changeDefinition", () => {
     expect(unread.done).toEqual([]);
     for (const confUnread of ["corosync-conf.missing", "agent.lost"])
       expect((await scene({ confUnread }).take(offline)).stored.revision).toBe(5);
+  });
+
+  it("stores a change that it had applied before the console restarted, and takes any other for drift", async () => {
+    const cibOf = (definition: Definition) => `<cib>${compile(definition, {}).configuration}</cib>`;
+    const deletion = (before: Definition) => withoutResource(before, "Address");
+    const drifted = { problem: { code: "cluster.drifted" } };
+    for (const halfway of [deletion(sampleDefinition), withOnline(sampleDefinition, "Address", false)]) {
+      const { done, take } = scene({ cib: cibOf(halfway), isResumed: true });
+      await expect(take(offline)).rejects.toMatchObject(drifted);
+      await take(deletion);
+      expect(done.filter((each) => each !== "offline")).toEqual([
+        "cib.apply: Address gone, guard 0.7",
+        "recorded",
+      ]);
+      await expect(scene({ cib: cibOf(halfway) }).take(deletion)).rejects.toMatchObject(drifted);
+    }
   });
 
   it("applies with the live epoch as guard, then records", async () => {

@@ -18,6 +18,7 @@ import { type ClusterParts, commander, participantsOf } from "@/server/operation
 import type { StoredDefinition } from "@/server/operations/engine/definition-book";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
 import { isLeftInMaintenance, Rollback } from "@/server/operations/engine/rollback";
+import { appliedSoFar } from "@/server/operations/steps/applied-so-far";
 import { applyGuarded } from "@/server/operations/steps/apply-guarded";
 import { changeConf } from "@/server/operations/steps/change-conf";
 import {
@@ -75,19 +76,19 @@ export async function changeDefinition(
   );
   if (usesDelayWrapper(definition) && !usesDelayWrapper(before.definition))
     await requireDelayWrapper(run, participantsOf(definition));
-  const epoch = await requireNoDrift(run, before, on);
+  const { live, epoch } = await appliedSoFar(run, before, { definition, secrets }, on);
   const changing = { clusterId, before: before.definition, after: definition };
   const followChange = await prepareForChange(run, parts, changing, { eraseData, managed });
   const { configuration: old } = compile(before.definition, before.secrets);
   const { configuration } = compile(definition, secrets);
-  const gone = goneResources(before.definition, definition);
+  const gone = goneResources(live.definition, definition);
   const { held, guard } =
     gone.length > 0
-      ? await stopFirst(run, on, before, gone, guardOf(epoch))
-      : { held: before, guard: guardOf(epoch) };
+      ? await stopFirst(run, on, live, gone, guardOf(epoch))
+      : { held: live, guard: guardOf(epoch) };
   const rollback = new Rollback();
   // Resources that were stopped for this change start again if it fails.
-  let isCibChanged = gone.length > 0;
+  let isCibChanged = gone.length > 0 || live !== before;
   let stored: StoredDefinition;
   try {
     rollback.add(await changeConf(run, parts, held, definition, on));

@@ -20,6 +20,9 @@ export function goneResources(before: Definition, after: Definition): string[] {
     .map(({ id }) => id);
 }
 
+export const withStopped = (definition: Definition, resources: readonly string[]): Definition =>
+  resources.reduce((all, id) => withOnline(all, id, false), definition);
+
 /**
  * Stops what a change is about to take out of the configuration, in the order that still holds there. Otherwise
  * Pacemaker would stop it in no order, and at the same time as a renamed one is started under its new name: what an
@@ -35,7 +38,7 @@ export async function stopFirst(
 ): Promise<{ held: StoredDefinition; guard: string }> {
   const { definition, secrets } = stored;
   const old = compile(definition, secrets).configuration;
-  const stopped = gone.reduce((all, id) => withOnline(all, id, false), definition);
+  const stopped = withStopped(definition, gone);
   const { configuration } = compile(stopped, secrets);
   let epoch = guard;
   if (configuration !== old) {
