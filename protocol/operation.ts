@@ -317,3 +317,6 @@ export const operationStateSchema = z.enum(
 );
 export type OperationState = Operation["state"];
 export type WaitingOperation = Extract<Operation, { state: "waiting" }>;
+
+type WithoutId<T> = T extends unknown ? Omit<T, "id"> : never;
+export type RequestDraft = WithoutId<OperationRequestInput>;

@@ -91,6 +91,7 @@ export function executorParts(
     keepFenceCheck: clusters.keepFenceCheck,
     forgetFenceTest: (clusterId, device) => clusters.forgetFenceTest(clusterId, device),
     clusterMade() {},
+    perform: () => Promise.reject(new Error("only a running operation has parts")),
     ...others,
   };
 }

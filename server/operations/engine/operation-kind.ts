@@ -1,6 +1,6 @@
 import type { NodeState } from "@/protocol/console-state";
 import type { Definition, Secrets } from "@/protocol/definition";
-import type { FeatureOperationType, OperationType, RequestOf } from "@/protocol/operation";
+import type { FeatureOperationType, OperationType, RequestDraft, RequestOf } from "@/protocol/operation";
 import type { Surroundings } from "@/protocol/surroundings";
 import type { Clusters } from "@/server/clusters/clusters";
 import type { LiveState } from "@/server/live/live-state";
@@ -21,6 +21,8 @@ export type ExecutorParts = ClusterParts &
   ApprovalParts &
   ReplaceParts & {
     clusterMade(clusterId: string): void;
+    /** Checks and executes another operation as a part of this one, whose rights must cover it. `name`: unique in this one. */
+    perform(name: string, request: RequestDraft): Promise<void>;
     around(definition: Definition): Surroundings;
     /** What the console calls its clusters. */
     clusterNames(): string[];

@@ -1,7 +1,14 @@
+import { randomUUID } from "node:crypto";
 import { cancellations } from "@/protocol/cancellation";
 import { OPERATIONS_AT_HAND } from "@/protocol/console-state";
 import type { Emergency } from "@/protocol/danger";
-import type { Operation, OperationRequest, OperationType, WaitingOperation } from "@/protocol/operation";
+import {
+  type Operation,
+  type OperationRequest,
+  type OperationType,
+  operationRequestSchema,
+  type WaitingOperation,
+} from "@/protocol/operation";
 import { type Problem, ProblemError, toProblem } from "@/protocol/problem";
 import { type AgentHub, forOperations } from "@/server/agents/agent-hub";
 import { awaitLateAgents } from "@/server/agents/late-agents";
@@ -96,7 +103,7 @@ export async function createOperations(parts: {
   const targetsOf = (request: OperationRequest): string[] => {
     if (isParallel(request.type)) return [];
     const { targets } = kindOf(request.type);
-    if (targets) return targets(request, live);
+    if (targets) return [...targets(request, live)];
     return "clusterId" in request && request.clusterId ? [request.clusterId] : [];
   };
   const serversOf = (clusterId: string): string[] =>
@@ -172,9 +179,20 @@ export async function createOperations(parts: {
       ...executorParts,
       clusterMade(clusterId) {
         operation = { ...operation, clusterId };
+        if (!targets.includes(clusterId)) targets.push(clusterId);
+        busy.set(clusterId, operation);
         publish(operation);
         executorParts.clusterMade(clusterId);
       },
+      perform: (name, draft) =>
+        operationRun.part(name, async () => {
+          const part = await operationRun.once("accepted", async () => {
+            const parsed = operationRequestSchema.parse({ ...draft, id: randomUUID() });
+            await refuse(parsed);
+            return parsed;
+          });
+          await kindOf(part.type).execute(operationRun, part, parts);
+        }),
     };
     try {
       if (earlier) await awaitReports(hub, live, earlier);

@@ -11,6 +11,10 @@ export const isLeftInMaintenance = (thrown: unknown): boolean =>
 export class Rollback {
   readonly #undo: (() => Promise<unknown>)[] = [];
 
+  get isEmpty(): boolean {
+    return this.#undo.length === 0;
+  }
+
   add(undo: () => Promise<unknown>): void {
     this.#undo.push(undo);
   }
