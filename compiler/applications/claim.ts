@@ -13,6 +13,8 @@ export interface Claim {
   data?: string;
   /** The resources that mount its data set. */
   mounts?: string[];
+  /** Resources whose data may still lie outside all data sets. */
+  otherMounts?: string[];
   product?: string;
   /** The port of its groups' addresses. */
   port?: number;

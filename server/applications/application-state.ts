@@ -31,7 +31,8 @@ export const applicationStates = (
       const otherMounts = application.groups
         .flatMap((group) => disksByGroup(definition).get(group) ?? [])
         .map(({ resource }) => resource)
-        .filter((resource) => !claims.some(({ mounts }) => mounts?.includes(resource)));
+        .filter((resource) => !claims.some(({ mounts }) => mounts?.includes(resource)))
+        .concat(claims.flatMap((claim) => claim.otherMounts ?? []));
       return [application.name, { ...application, dataSets, ...(otherMounts.length > 0 && { otherMounts }) }];
     }),
   );

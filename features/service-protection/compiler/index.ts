@@ -8,6 +8,7 @@ const serviceClaims: FindClaims = (definition) =>
     id: service.id,
     groups: [group],
     essentials: { ...unitResources, disk, folders: resource },
+    otherMounts: isFinished ? [] : [resource],
     facts: JSON.stringify([service, isFinished]),
     reserved: ["create", "delete"],
   }));
