@@ -11,7 +11,7 @@ import type { TriedRequest } from "@/protocol/testing/bad-fields";
  */
 export interface FeatureCases {
   /** Bad values of its operations, without `id` and `type` (server/testing/bad-requests.ts). */
-  requests?(clusterId: string): Partial<Record<OperationType, TriedRequest>>;
+  requests?(clusterId: string, freeServerIds: string[]): Partial<Record<OperationType, TriedRequest>>;
   /** Bad values of its edits (compiler/editing/bad-edits.test.ts). */
   edits?: Partial<Record<Edit["type"], TriedRequest>>;
   /** Dialogs that e2e/dialogs.e2e.ts opens, by the name of the test's step. */

@@ -43,6 +43,7 @@ const availability = availabilityServer({
   ...retentionServer.provides,
 });
 const failoverCost = failoverCostServer(replicatedDiskServer.provides);
+const firewalls = firewallServer({ ...applicationServer.provides, ...farmServer.provides });
 const drills = drillServer(failoverCost.provides);
 
 /**
@@ -79,12 +80,12 @@ export const serverFeatures = [
   farmServer,
   standbyServer,
   nameServer,
-  firewallServer({ ...applicationServer.provides, ...farmServer.provides }),
+  firewalls,
   confinementServer,
   discoveryServer,
   cloudServer,
   applicationServer,
-  protectionServer(standbyServer.provides),
+  protectionServer({ ...standbyServer.provides, ...watchdogServer.provides, ...firewalls.provides }),
 ] as const;
 
 export const featureConclusions: FeatureConclusions = {

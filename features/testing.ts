@@ -67,8 +67,8 @@ const featureCases = [
   folderCases,
 ] as const;
 
-export const featureBadRequests = (clusterId: string) =>
-  merged(partsOf(featureCases, "requests").map((requests) => requests(clusterId)));
+export const featureBadRequests = (clusterId: string, freeServerIds: string[]) =>
+  merged(partsOf(featureCases, "requests").map((requests) => requests(clusterId, freeServerIds)));
 export const featureBadEdits = mergedParts(featureCases, "edits");
 export const featureDialogs = mergedParts(featureCases, "dialogs");
 export const featureDialogsElsewhere = mergedParts(featureCases, "dialogsElsewhere");

@@ -1,4 +1,4 @@
-import { type ClusterState, type ConsoleState, serverName } from "@/protocol/console-state";
+import { type ConsoleState, serverName } from "@/protocol/console-state";
 import { subnetOf } from "@/protocol/subnet";
 
 /** A joined server that is no node of the cluster and may serve it, with the addresses at which it may be reached, best first. */
@@ -8,12 +8,18 @@ export interface WitnessServer {
   addresses: string[];
 }
 
-type Cluster = Pick<ClusterState, "id" | "nodes" | "networks">;
+/** A cluster's state or, without an id, its plan. */
+export interface Witnessed {
+  id?: string;
+  nodes: Listed<{ name: string; serverId: string }>;
+  networks: Listed<{ subnet: string }>;
+}
+type Listed<T> = Record<string, T> | T[];
 
 /** An address on a network that the nodes are on too comes first: no router is between them. */
 export function witnessServers(
   { servers }: Pick<ConsoleState, "servers">,
-  { id: clusterId, nodes, networks }: Cluster,
+  { id: clusterId, nodes, networks }: Witnessed,
 ): WitnessServer[] {
   const members = Object.values(nodes).map(({ serverId }) => serverId);
   const subnets = Object.values(networks).map(({ subnet }) => subnet);

@@ -1,6 +1,8 @@
 // Long test: it crashes a node, its agent and the console in the middle of hand-overs.
+
 import { randomUUID } from "node:crypto";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { outcomeOf } from "@/features/service-protection/testing/outcome";
 import { Writer } from "@/features/service-protection/testing/writer";
 import type { LabHost } from "@/lab/lab";
 import { setUpTickets, ticketsLedger } from "@/lab/plain-server/tickets";
@@ -68,20 +70,14 @@ async function request(fields: object): Promise<string> {
   return (await stand.client.call("requestOperation", { body: body as never })).id;
 }
 
-/** Null while it runs. */
-async function outcomeOf(id: string): Promise<string | null> {
-  const operation = await stand.client.call("getOperation", { params: { id } });
-  if ("problem" in operation) return JSON.stringify(operation.problem);
-  return operation.state === "succeeded" ? operation.state : null;
-}
-const ended = (id: string) => until("the operation ends", 500, () => outcomeOf(id));
+const ended = (id: string) => until("the operation ends", 500, () => outcomeOf(stand, id));
 
 const close = (...gates: Gate[]) => alpha.run(["touch", ...gates.map((gate) => `/run/gate-${gate}`)]);
 const open = (gate: Gate) => alpha.run(["rm", `/run/gate-${gate}`, `/run/at-${gate}`]);
 async function reaches(id: string, gate: Gate): Promise<void> {
   const isThere = async () => (await alpha.exec(["test", "-e", `/run/at-${gate}`])).code === 0;
   expect(
-    await until(`the gate ${gate} is reached`, 400, async () => (await outcomeOf(id)) ?? isThere()),
+    await until(`the gate ${gate} is reached`, 400, async () => (await outcomeOf(stand, id)) ?? isThere()),
   ).toBe(true);
 }
 

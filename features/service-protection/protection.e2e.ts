@@ -1,21 +1,24 @@
 // Long test: it installs a web shop twice, and crashes its owner.
 // Runs alone: hosts with their own kernel time out beside another lab.
+import { writeFile } from "node:fs/promises";
 import { seen } from "@/e2e/seen";
 import { commitDangerous, expect, test } from "@/e2e/stand";
 import { Writer } from "@/features/service-protection/testing/writer";
+import { plainPair, setUpPlainPair } from "@/lab/plain-server/plain-pair";
 import { setUpShop, shopLedger } from "@/lab/plain-server/shop";
-import { makeDiskCluster, makeReplicatedDisk, waitProtected } from "@/lab/stand/disk-cluster";
+import { setUpTickets, ticketsLedger } from "@/lab/plain-server/tickets";
+import { waitProtected } from "@/lab/stand/disk-cluster";
 import { groupAddress } from "@/lab/stand/web-cluster";
 
-test.use({ standName: "protection", labOptions: { servers: 2, kernel: "uml" } });
+test.use({ standName: "protection", labOptions: plainPair });
 
 const SLOW = { timeout: 180_000 };
 
-test("a shop that is in use is protected, survives a crash, and is given back", async ({
+test("a shop on one plain server is protected, survives a crash, and is given back", async ({
   signedIn: page,
   stand,
 }) => {
-  test.setTimeout(1_500_000);
+  test.setTimeout(2_400_000);
   const { lab, client } = stand;
   const [alpha, bravo] = [lab.host("alpha"), lab.host("bravo")];
   const address = groupAddress(lab);
@@ -31,28 +34,53 @@ test("a shop that is in use is protected, survives a crash, and is given back", 
   const startsAndJobs = () =>
     alpha.run(["sh", "-c", "systemctl is-enabled nginx mariadb; systemctl cat nginx; tail /etc/cron.d/*"]);
 
-  await setUpShop(alpha);
-  const clusterId = await makeDiskCluster(stand, "pair");
-  await makeReplicatedDisk(stand, { clusterId, name: "Shop", device: "/dev/own0", mountPoint: "/srv/shop" });
-  const base = `${stand.console.url}/clusters/${clusterId}`;
-  const before = await startsAndJobs();
-  const writer = new Writer(shopLedger, alpha.addresses.public);
-  page.once("close", () => writer.stop());
-
-  await test.step("the wizard refuses a system folder and a taken address", async () => {
-    const serverId = (await client.state()).clusters[clusterId]?.nodes.alpha?.serverId;
+  async function openWizard(service: string): Promise<void> {
     await page.goto(`${stand.console.url}/servers/${serverId}`);
     await page.getByRole("tab", { name: "What runs here" }).click();
     await page
-      .locator('[data-service="nginx.service"]')
+      .locator(`[data-service="${service}"]`)
       .getByRole("button", { name: "Protect This Service" })
       .click(SLOW);
+  }
+  async function protect(name: string, client: Writer, at: string): Promise<void> {
+    await expect(dialog).toContainText("Expected pause", SLOW);
+    await seen(page, `${name}-plan`);
+    client.longestPauseMs = 0;
+    await press("Protect");
+    await succeeds();
+    await seen(page, `${name}-done`);
+    await expect(dialog.locator("[data-verb=start-drill]")).toBeEnabled();
+    expect(await client.lostAt(at)).toEqual([]);
+    await dialog.getByLabel(/^Show all/).check();
+    await writeFile(test.info().outputPath(`${name}-steps.txt`), await dialog.ariaSnapshot());
+    console.log(`${name}: the client paused for ${Math.round(client.longestPauseMs)} ms`);
+  }
+  const clusterId = async () => Object.keys((await client.state()).clusters)[0] ?? "";
+
+  const { serverId } = await setUpPlainPair(stand, [setUpShop, setUpTickets]);
+  const others = [{ service: "tickets.service", ledger: ticketsLedger }].map(
+    ({ service, ledger }, index) => ({
+      service,
+      address: address.replace(/\d+$/, `${150 + index}`),
+      writer: new Writer(ledger, alpha.addresses.public),
+    }),
+  );
+  const before = await startsAndJobs();
+  const writer = new Writer(shopLedger, alpha.addresses.public);
+  const all = [{ writer, address }, ...others];
+  for (const each of all) page.once("close", () => each.writer.stop());
+
+  await test.step("the wizard refuses a system folder and a taken address", async () => {
+    await openWizard("nginx.service");
     for (const proposed of [/mariadb\.service/, /fpm\.service/, /var\/lib\/mysql/, /shop\/uploads/])
       await expect(dialog.getByLabel(proposed)).toBeChecked(SLOW);
     await dialog.getByLabel("More data folders").fill("/var/");
     await expect(dialog.getByRole("alert")).toContainText("/var cannot be moved");
     await seen(page, "protection-selection");
     await dialog.getByLabel("More data folders").clear();
+    await press("Next");
+    await dialog.getByRole("radio", { name: "bravo" }).check();
+    await seen(page, "protection-standby");
     await press("Next");
     await dialog.getByLabel("Address for clients").fill(lab.gateway);
     await press("Next");
@@ -68,28 +96,34 @@ test("a shop that is in use is protected, survives a crash, and is given back", 
     await dialog.getByLabel("Address for clients").fill(address);
     await seen(page, "protection-destination");
     await press("Next");
-    await expect(dialog).toContainText("Expected pause", SLOW);
-    await seen(page, "protection-plan");
-    writer.longestPauseMs = 0;
-    await press("Protect");
-    await succeeds();
-    await seen(page, "protection-done");
-    await expect(dialog.locator("[data-verb=start-drill]")).toBeEnabled();
-    expect(await writer.lostAt(address)).toEqual([]);
-    console.log(`the client paused for ${Math.round(writer.longestPauseMs)} ms`);
+    await protect("shop", writer, address);
     expect(await alpha.run(["findmnt", "--output=SOURCE", "/var/lib/mysql"])).toContain("/dev/drbd");
-    await page.goto(`${base}/groups/Shop`);
+  });
+
+  for (const other of others)
+    await test.step(`${other.service} joins it with one answer`, async () => {
+      await openWizard(other.service);
+      await press("Next");
+      await dialog.getByLabel("Address for clients").fill(other.address);
+      await press("Next");
+      await protect(other.service.replace(/\W/, "-"), other.writer, other.address);
+    });
+
+  await test.step("the shop's page names its address and its original data", async () => {
+    await page.goto(`${stand.console.url}/clusters/${await clusterId()}/groups/Nginx`);
     await expect(page.getByRole("region", { name: "Data folders" })).toContainText("alpha", SLOW);
     await expect(page.getByRole("main")).toContainText(`${address}:80`);
     await seen(page, "protection-application");
   });
 
   await test.step("after a crash, the standby has every order and runs the cron job", async () => {
-    await waitProtected(stand, clusterId);
+    await waitProtected(stand, await clusterId());
     await alpha.crash();
-    expect(await writer.lostAt(address)).toEqual([]);
+    for (const each of all) expect(await each.writer.lostAt(each.address)).toEqual([]);
+    console.log(`the crash cost the shop ${Math.round(writer.longestPauseMs)} ms`);
+    await alpha.start();
     await expect.poll(() => bravo.run(["cat", "/var/www/shop/uploads/reports.txt"]), SLOW).toContain("bravo");
-    await waitProtected(stand, clusterId);
+    await waitProtected(stand, await clusterId());
     await alpha.run(["systemctl", "start", "mariadb"]);
     expect((await alpha.exec(["systemctl", "is-active", "mariadb", "nginx"])).stdout).toBe(
       "inactive\ninactive\n",
@@ -102,13 +136,13 @@ test("a shop that is in use is protected, survives a crash, and is given back", 
       "/original/",
     );
     await page.getByRole("button", { name: "Release Original Data" }).click();
-    await dialog.getByRole("radio").check();
+    await dialog.getByRole("radio", { name: /mariadb|mysql/ }).check();
     await dialog.getByLabel(/^Why/).fill("the failover was proven");
     await seen(page, "protection-release");
     await commitDangerous(dialog, "Delete", stand);
     await succeeds();
     await page.keyboard.press("Escape");
-    expect(await alpha.run(["ls", "/var/lib"])).not.toContain("understudy-kept");
+    expect(await alpha.run(["find", "/var/lib/understudy-kept", "-name", "orders.ibd"])).toBe("");
   });
 
   await test.step("Stop Protecting leaves the shop running as before", async () => {

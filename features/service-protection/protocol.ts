@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { serviceIdSchema } from "@/features/service-discovery/protocol";
+import { newDiskFields } from "@/protocol/disk-paths";
 import type { FeatureProtocol } from "@/protocol/feature-protocol";
 import { cibIdSchema, idSchema, ipAddressSchema, nodeNameSchema, textSchema } from "@/protocol/names";
 import { operationEntry } from "@/protocol/operation-entry";
@@ -10,6 +11,9 @@ import { serverPathSchema, unitNameSchema } from "@/protocol/service-needs";
 export const DATA_AGENT = "ocf:understudy:service-data";
 /** The first agent protocol that protects a running service. */
 export const PROTECTS_SINCE = 22;
+/** The first that does so without a cluster disk. */
+export const MAKES_DISK_SINCE = 23;
+export const SIZE_MIB = { min: 128, max: 16_000_000 };
 export const DEFAULT_LAST_COPY_SECONDS = 10;
 export const MOST_LAST_COPY_SECONDS = 86_400;
 
@@ -45,14 +49,36 @@ const cronLinesSchema = z
   .max(200);
 export type CronLine = z.infer<typeof cronLinesSchema>[number];
 
-const choiceSchema = z.strictObject({
-  node: nodeNameSchema.describe("where the services run now"),
+const wishesSchema = z.strictObject({
   services: z.array(serviceIdSchema).min(1).max(20),
   folders: foldersSchema.describe("their data, which moves to the cluster disk"),
-  disk: cibIdSchema.describe("the resource that mounts a cluster disk, alone in its group"),
   address: ipAddressSchema.nullable().describe("moves with the services"),
+  name: newDiskFields.name
+    .optional()
+    .describe("of a new disk and its group; missing: after the first service"),
+  sizeMib: z
+    .number()
+    .int()
+    .min(SIZE_MIB.min)
+    .max(SIZE_MIB.max)
+    .optional()
+    .describe("of a new disk; missing: by the size of the data"),
+});
+
+const choiceSchema = wishesSchema.extend({
+  node: nodeNameSchema.describe("where the services run now"),
+  disk: cibIdSchema
+    .nullable()
+    .describe("the resource that mounts a cluster disk, alone in its group; null: a new disk"),
 });
 export type Choice = z.infer<typeof choiceSchema>;
+
+const pairChoiceSchema = wishesSchema.extend({
+  serverId: idSchema.describe("where the services run now"),
+  standbyServerId: idSchema,
+  witnessServerId: idSchema.optional().describe("missing: the console's machine"),
+});
+export type PairChoice = z.infer<typeof pairChoiceSchema>;
 
 const planSchema = z.strictObject({
   refusals: z.array(phraseSchema),
@@ -82,6 +108,17 @@ const operations = [
       ...ofCluster,
       type: z.literal("service.protect"),
       ...choiceSchema.shape,
+      lastCopySeconds,
+    }),
+    cancellation: "possible",
+    commands: "commands.none-service-data",
+  }),
+  /** The same for a server in no cluster: first makes a cluster of it and a standby, with watchdog fencing. */
+  operationEntry({
+    request: z.strictObject({
+      id: idSchema,
+      type: z.literal("service.protect-on-new-pair"),
+      ...pairChoiceSchema.shape,
       lastCopySeconds,
     }),
     cancellation: "possible",
@@ -123,7 +160,7 @@ const tasks = {
       folders: foldersSchema,
       units: unitsSchema,
       cron: cronLinesSchema,
-      disk: cibIdSchema,
+      disk: cibIdSchema.nullable(),
       isSource: z.boolean(),
     }),
     result: z.strictObject({
@@ -186,6 +223,16 @@ export const protectionProtocol = {
       params: z.strictObject({ id: idSchema }),
       query: none,
       body: choiceSchema,
+      answer: planSchema,
+    },
+    /** The same for `service.protect-on-new-pair`. */
+    planProtectedPair: {
+      method: "post",
+      path: "/api/v1/protection-plans",
+      audit: "run.read",
+      params: none,
+      query: none,
+      body: pairChoiceSchema,
       answer: planSchema,
     },
   },

@@ -6,9 +6,12 @@ export const serviceProtection = {
   },
   title: "Protect This Service",
   action: "Protect",
-  needsCluster: "First make a cluster of this server and a second one. The service keeps running meanwhile.",
-  needsDisk:
-    "The service needs a cluster disk that nothing else uses. Create one with the name that the application should have, then come back here.",
+  allSteps: "Show all {count} steps",
+  standby: {
+    title: "Second server",
+    intro: "It takes over when {node} fails. It needs the same system, and may be blank.",
+    blocked: "Choose the second server.",
+  },
   selection: {
     title: "Services and data",
     intro: "The ticked services of {node} will fail over together, with their data.",
@@ -26,11 +29,16 @@ export const serviceProtection = {
   destination: {
     title: "Address and disk",
     intro: "The address of {node} does not fail over, so clients need a new one.",
-    blocked: "Enter an IP address and the seconds.",
+    blocked: "Enter an IP address, and correct the marked fields.",
     address: "Address for clients",
     addressHint: "A free address in {subnets}.",
     noAddress: "The service needs no address",
     disk: "Cluster disk",
+    newDisk: "A new replicated disk",
+    name: "Name of the application",
+    ownSize: "Choose the size of the disk myself",
+    size: "Size of the disk (MiB)",
+    sizeError: "Enter a number from {min} to {max}.",
     replicated:
       "A replicated disk. While it is synchronous and protected, a crash loses nothing that the service has flushed to disk.",
     shared: "A shared disk. It survives the loss of a node, but not of its storage.",
@@ -39,6 +47,7 @@ export const serviceProtection = {
     title: "Plan",
     intro: "The service on {node} has not been changed yet.",
     blocked: "All checks must pass first.",
+    goesOn: "Closing this window does not stop the work.",
     again: "Check Again",
     pause:
       "Expected pause: one restart (the last start took {start} s), and up to {copy} s for the last changes.",
@@ -138,6 +147,41 @@ export const phrases = {
     "Copy {folder} to the disk {group} while the service runs. Its path stays the same.",
   "protection.will-hand-over": "Restart these units and hand them to the cluster: {units}.",
   "protection.will-move-cron": "Run the service's jobs from {file} on the owner only.",
+  "protection.analysis-failed":
+    "These servers cannot form a cluster yet. The failed checks say why. The service runs as before.",
+  "protection.disk-in-file":
+    "A disk in a file takes small synchronous writes at about half the speed. DRBD's maker LINBIT advises against it, because it may hang when memory runs out. A spare disk or a volume group with free space avoids both.",
+  "protection.disk-too-small": "The data needs a disk of at least {neededMib} MiB.",
+  "protection.needs-disk":
+    "A replicated disk needs exactly two nodes on one network. Create a shared disk, and choose it here.",
+  "protection.needs-fencing":
+    "Data cannot fail over safely without fencing. Switch on watchdog fencing, or add a fence device.",
+  "protection.no-drbd":
+    "The kernel of {node} has no DRBD module, so it cannot replicate a disk. Install a kernel or a package that has it.",
+  "protection.no-room-for-disk":
+    "The disk needs {sizeMib} MiB, but {node} can spare only {freeMib} MiB. Make room, or enlarge the server's disk.",
+  "protection.no-shared-network":
+    "The two servers share no IPv4 subnet, so no address can move between them. Use New Cluster first.",
+  "protection.pair-stays": "The cluster {cluster} stays, because it still has the service's disk.",
+  "protection.ports-closed":
+    "The firewall of {node} blocks {ports}, and the console changes only firewalld and ufw. Allow these ports for the other servers.",
+  "protection.same-name": "Both servers are called {node}. Give the standby another host name.",
+  "protection.server-silent": "The agent of {node} does not answer. Start it, or choose another server.",
+  "protection.size-unknown":
+    "{folder} is too large to be measured here. Go back, and enter the size of the disk.",
+  "protection.watchdog-limits":
+    "A server resets itself when it reaches neither its partner nor {witness}. Never pause one of the virtual machines: its watchdog pauses too.",
+  "protection.will-make-disk":
+    "Make the replicated disk {group} of {sizeMib} MiB. A crash then loses nothing that the service has flushed to disk.",
+  "protection.will-make-pair":
+    "Make the cluster {cluster} of {node} and {standby}, with watchdog fencing and the witness {witness}.",
+  "protection.will-open": "Open {ports} in the firewall of {node}, only for the other servers.",
+  "protection.will-use-file": "Keep the disk's copy on {node} in a file in {folder}.",
+  "protection.will-use-volume": "Keep the disk's copy on {node} in a new volume of the volume group {group}.",
+  "section.new-pair": "New cluster",
+  "section.service": "Service",
+  "section.standby": "Standby",
+  "step.wait-for-servers": "Wait until the servers answer",
   "revised.protection-begun": "Protection of {group} begun",
   "revised.protection-finished": "Service of {group} handed to the cluster",
   "revised.protection-ending": "Service of {group} taken from the cluster",
@@ -155,6 +199,7 @@ export const phrases = {
 
 export const operations = {
   "service/protect": "Protect service",
+  "service/protect-on-new-pair": "Protect service on a new pair",
   "service/stop-protecting": "Stop protecting",
   "service/release-original": "Release original data",
 };

@@ -8,8 +8,12 @@ const serviceProtection: typeof en.serviceProtection = {
   },
   title: "保护此服务",
   action: "保护",
-  needsCluster: "请先用此服务器和另一台服务器创建群集。在此期间服务继续运行。",
-  needsDisk: "服务需要一块专用的群集磁盘。请用应用程序的名称创建一块，然后回到此处。",
+  allSteps: "显示全部 {count} 个步骤",
+  standby: {
+    title: "第二台服务器",
+    intro: "{node} 故障时由它接管。它的操作系统必须相同，可以是空白服务器。",
+    blocked: "请选择第二台服务器。",
+  },
   selection: {
     title: "服务和数据",
     intro: "{node} 上选中的服务将连同数据一起故障转移。",
@@ -26,11 +30,16 @@ const serviceProtection: typeof en.serviceProtection = {
   destination: {
     title: "地址和磁盘",
     intro: "{node} 自身的地址不会故障转移，因此客户端需要一个新地址。",
-    blocked: "请输入 IP 地址和秒数。",
+    blocked: "请输入 IP 地址，并更正标出的字段。",
     address: "客户端访问地址",
     addressHint: "{subnets} 中的空闲地址。",
     noAddress: "该服务不需要地址",
     disk: "群集磁盘",
+    newDisk: "新的复制磁盘",
+    name: "应用程序名称",
+    ownSize: "自行指定磁盘大小",
+    size: "磁盘大小（MiB）",
+    sizeError: "请输入 {min} 到 {max} 之间的数字。",
     replicated: "复制磁盘。处于同步模式且受保护时，节点崩溃不会丢失服务已落盘的数据。",
     shared: "共享磁盘。可承受节点故障，但不能承受存储故障。",
   },
@@ -38,6 +47,7 @@ const serviceProtection: typeof en.serviceProtection = {
     title: "计划",
     intro: "{node} 上的服务尚未做任何更改。",
     blocked: "必须先通过所有检查。",
+    goesOn: "关闭此窗口不会中止操作。",
     again: "重新检查",
     pause: "预计中断：重启一次（上次启动用时 {start} 秒），另加最多 {copy} 秒用于复制最后的更改。",
     preparation: "准备 {node}：{count} 项更改",
@@ -119,6 +129,36 @@ const phrases: Record<keyof typeof en.phrases, string> = {
   "protection.will-copy": "在服务运行期间将 {folder} 复制到磁盘 {group}。其路径保持不变。",
   "protection.will-hand-over": "重启以下单元并交由群集管理：{units}。",
   "protection.will-move-cron": "仅在所有者节点上运行 {file} 中属于该服务的任务。",
+  "protection.analysis-failed": "这些服务器还不能组成群集，原因见未通过的检查。服务照常运行。",
+  "protection.disk-in-file":
+    "基于文件的磁盘处理小块同步写入的速度约为一半。DRBD 的开发商 LINBIT 不建议这样做，因为内存耗尽时可能挂起。使用空闲磁盘或有剩余空间的卷组可避免这两点。",
+  "protection.disk-too-small": "这些数据至少需要 {neededMib} MiB 的磁盘。",
+  "protection.needs-disk": "复制磁盘要求恰好两个节点且位于同一网络。请创建共享磁盘，然后在此处选择它。",
+  "protection.needs-fencing": "没有隔离，数据就无法安全地故障转移。请启用看门狗隔离或添加隔离设备。",
+  "protection.no-drbd": "{node} 的内核没有 DRBD 模块，无法复制磁盘。请安装带有该模块的内核或软件包。",
+  "protection.no-room-for-disk":
+    "磁盘需要 {sizeMib} MiB，但 {node} 只能提供 {freeMib} MiB。请腾出空间或扩容服务器的磁盘。",
+  "protection.no-shared-network":
+    "两台服务器没有共同的 IPv4 子网，地址无法在它们之间移动。请先使用“新建群集”。",
+  "protection.pair-stays": "群集 {cluster} 中仍有该服务的磁盘，因此予以保留。",
+  "protection.ports-closed":
+    "{node} 的防火墙阻止了 {ports}，而控制台只能修改 firewalld 和 ufw。请对其他服务器放行这些端口。",
+  "protection.same-name": "两台服务器都叫 {node}。请更改备用服务器的主机名。",
+  "protection.server-silent": "{node} 的代理没有响应。请启动它，或选择其他服务器。",
+  "protection.size-unknown": "{folder} 太大，无法在此统计。请返回并输入磁盘大小。",
+  "protection.watchdog-limits":
+    "服务器与对端和 {witness} 都失去联系时会自行重启。切勿暂停其中的虚拟机：其看门狗也会随之暂停。",
+  "protection.will-make-disk":
+    "创建 {sizeMib} MiB 的复制磁盘 {group}。此后节点崩溃不会丢失服务已落盘的数据。",
+  "protection.will-make-pair":
+    "用 {node} 和 {standby} 创建群集 {cluster}，启用看门狗隔离，并以 {witness} 作为见证。",
+  "protection.will-open": "在 {node} 的防火墙中仅对其他服务器开放 {ports}。",
+  "protection.will-use-file": "{node} 上的磁盘副本存放在 {folder} 下的文件中。",
+  "protection.will-use-volume": "{node} 上的磁盘副本存放在卷组 {group} 的新逻辑卷中。",
+  "section.new-pair": "新群集",
+  "section.service": "服务",
+  "section.standby": "备用服务器",
+  "step.wait-for-servers": "等待服务器响应",
   "revised.protection-begun": "开始保护 {group}",
   "revised.protection-finished": "{group} 的服务已交由群集管理",
   "revised.protection-ending": "{group} 的服务已移出群集",
@@ -136,6 +176,7 @@ const phrases: Record<keyof typeof en.phrases, string> = {
 
 const operations: typeof en.operations = {
   "service/protect": "保护服务",
+  "service/protect-on-new-pair": "在新的双机群集上保护服务",
   "service/stop-protecting": "停止保护",
   "service/release-original": "释放原始数据",
 };

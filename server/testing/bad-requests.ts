@@ -227,7 +227,7 @@ export function badRequests(known: Known): Record<string, TriedRequest> {
   const tried: Record<string, TriedRequest> = {
     ...Object.fromEntries(aboutNode),
     // Before those of the platform: a test sends them in this order, and the last ones end the cluster.
-    ...featureBadRequests(clusterId),
+    ...featureBadRequests(clusterId, free),
     "configuration.analyse": {
       good: { clusterName: "Third", serverIds: free, clusterId: null, routed: false },
       bad: {

@@ -88,7 +88,7 @@ function firewallOf(host: HostReport | null): PortTable["servers"][number]["fire
 }
 
 /** The networks that the analysis probes. */
-function networksOf(servers: readonly Participant[], hostOf: HostOf) {
+export function networksOf(servers: readonly Participant[], hostOf: HostOf) {
   const reports = servers.flatMap(({ name, serverId }) =>
     [hostOf(serverId) ?? []].flat().map((report) => ({ name, report })),
   );

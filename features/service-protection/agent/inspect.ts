@@ -49,7 +49,7 @@ export const inspect: Executor<"service.inspect"> = async ({
   disk: resource,
   isSource,
 }) => {
-  const disk = await requireClusterDisk(resource);
+  const disk = resource === null ? null : await requireClusterDisk(resource);
   const mountPoints = await readMountPoints();
   const refusals = await Promise.all(folders.map((folder) => folderRefusal(folder, isSource, mountPoints)));
   // On the source, it may be a job that ends before the hand-over.
@@ -64,6 +64,6 @@ export const inspect: Executor<"service.inspect"> = async ({
     refusals: [...refusals.filter((each) => each !== null), ...(isSource ? await cronRefusals(cron) : [])],
     activeUnits: active.map(({ unit }) => unit),
     startSeconds: active.reduce((sum, { startSeconds }) => sum + startSeconds, 0),
-    freeBytes: (await isMounted(disk)) ? await readFreeBytes(disk.mountPoint) : null,
+    freeBytes: disk && (await isMounted(disk)) ? await readFreeBytes(disk.mountPoint) : null,
   };
 };

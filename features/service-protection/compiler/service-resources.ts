@@ -1,6 +1,7 @@
 import { resourceIds } from "@/compiler/editing/cluster-objects";
 import { withMember } from "@/compiler/editing/edit-groups";
 import { parametersOf, typeOfUnit } from "@/features/service-protection/model/data-resource";
+import { freeName } from "@/features/service-protection/model/names";
 import { DATA_AGENT, type ProtectedService } from "@/features/service-protection/protocol";
 import { addressResource } from "@/protocol/address-resource";
 import type { Definition, ResourceDefinition } from "@/protocol/definition";
@@ -63,11 +64,6 @@ export function serviceResources(
     };
     return { ...usual, ...member, name, dependsOn };
   });
-}
-
-function freeName(wanted: string, taken: readonly string[], number = 1): string {
-  const name = number === 1 ? wanted : `${wanted}-${number}`;
-  return taken.includes(name) ? freeName(wanted, taken, number + 1) : name;
 }
 
 /** Adds those that the definition lacks. */

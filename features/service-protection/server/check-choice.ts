@@ -13,7 +13,10 @@ import { requireGroup } from "@/server/operations/steps/member-steps";
 
 export function checkChoice(definition: Definition, { node, folders }: Choice): void {
   atField("node", "node.unknown", () => requireNode(definition, node));
-  const disks = clusterDisksOf(definition);
+  checkFolders(folders, clusterDisksOf(definition));
+}
+
+export function checkFolders(folders: readonly string[], disks: readonly ClusterDisk[]): void {
   const isOfCluster = (folder: string) =>
     disks.some(({ mountPoint }) => isInDirectory(folder, mountPoint) || isInDirectory(mountPoint, folder));
   requireNone(

@@ -4,15 +4,23 @@ import { DISCOVERY_SECONDS, type FoundService } from "@/features/service-discove
 import { serviceResources, withResources } from "@/features/service-protection/compiler/service-resources";
 import { outermost, usedFirst } from "@/features/service-protection/model/related-services";
 import { partsOf } from "@/features/service-protection/model/service-parts";
-import { lackOfSpace } from "@/features/service-protection/model/space";
 import {
   type Choice,
   type CronLine,
+  MAKES_DISK_SINCE,
   type Plan,
   PROTECTS_SINCE,
   type ProtectedService,
 } from "@/features/service-protection/protocol";
 import { checkChoice, requireFreeDisk } from "@/features/service-protection/server/check-choice";
+import { planPorts } from "@/features/service-protection/server/plan-ports";
+import {
+  type DataSize,
+  type NewDisk,
+  planNewDisk,
+  planOnDisk,
+} from "@/features/service-protection/server/plan-storage";
+import type { Destination, Openings, Planning } from "@/features/service-protection/server/planning";
 import { serviceFindings } from "@/features/service-protection/server/service-findings";
 import type { TaskInput } from "@/protocol/agent-task";
 import type { Definition } from "@/protocol/definition";
@@ -22,13 +30,10 @@ import { mergeNeeds } from "@/protocol/service-needs";
 import { isInSubnet } from "@/protocol/subnet";
 import { surroundingsOf } from "@/protocol/surroundings";
 import { isInDirectory } from "@/protocol/unmounted-data";
-import type { StandbyPreparation, StandbyRequest } from "@/server/applications/standby-preparation";
-import type { FeatureOperationParts } from "@/server/feature-parts";
+import type { StandbyRequest } from "@/server/applications/standby-preparation";
 import type { Participant } from "@/server/operations/engine/operation-run";
 import { requireNode } from "@/server/operations/executors/node-operations";
 import { requireAllNodes } from "@/server/operations/steps/on-all-nodes";
-
-export type Planning = Pick<FeatureOperationParts, "hub" | "live" | "clusters"> & StandbyPreparation;
 
 /** The plan for people, and what the operation needs to carry it out. */
 export interface Planned {
@@ -39,21 +44,25 @@ export interface Planned {
   standbys: StandbyRequest[];
   cron: CronLine[];
   port: number | null;
+  newDisk?: NewDisk;
+  openings?: Openings;
 }
 
 /** Asks all nodes, and changes nothing. `id`: of the new protection. */
 export async function planProtection(
   planning: Planning,
-  clusterId: string,
+  destination: Destination,
   choice: Choice,
   id: string,
 ): Promise<Planned> {
   const { hub, clusters } = planning;
-  const { definition } = clusters.require(clusterId);
+  const { definition } = destination;
   checkChoice(definition, choice);
-  const { group, resource: disk, mountPoint } = requireFreeDisk(definition, choice.disk);
+  const { disk, address } = choice;
+  if (disk) requireFreeDisk(definition, disk);
   const nodes = requireAllNodes(hub, definition);
-  const old = nodes.find(({ serverId }) => (hub.greetingOf(serverId)?.protocol ?? 0) < PROTECTS_SINCE);
+  const since = disk ? PROTECTS_SINCE : MAKES_DISK_SINCE;
+  const old = nodes.find(({ serverId }) => (hub.greetingOf(serverId)?.protocol ?? 0) < since);
   if (old) throw problemError({ code: "application.agent-too-old", params: { node: old.name } });
   const source = requireNode(definition, choice.node);
   const { all, chosen } = await findServices(planning, source, choice.services);
@@ -67,8 +76,19 @@ export async function planProtection(
   const [seen, prepared, takenAddress] = await Promise.all([
     inspectNodes(planning, nodes, source, { folders, units, cron, disk }),
     Promise.all(standbys.map((request) => planning.planStandby(planning, request))),
-    addressRefusals(planning, definition, source, choice.address),
+    addressRefusals(planning, definition, source, address),
   ]);
+  const size = dataSize(chosen, folders);
+  const storage = disk
+    ? planOnDisk(definition, disk, size, seen.freeBytes)
+    : await planNewDisk(planning, destination, choice, size);
+  const { group, mountPoint, newDisk, definition: withDisk } = storage;
+  const openings = planning.missingOpenings(
+    planning,
+    destination,
+    newDisk ? [{ ...newDisk, id, clusterId: id }] : [],
+  );
+  const ports = planPorts(planning.live.current, openings);
   const running = units.filter((unit) => unit.endsWith(".service") || seen.activeUnits.includes(unit));
   const service = {
     id,
@@ -77,34 +97,35 @@ export async function planProtection(
     units: running,
     jobUnits,
   };
-  const resources = serviceResources(definition, service, { group, disk, address: choice.address, port });
+  const resources = serviceResources(withDisk, service, { group, disk: storage.resource, address, port });
   const around = surroundingsOf(nodes.map(({ serverId }) => clusters.report(serverId).host));
   const { refusals, warnings } = serviceFindings(all, chosen, folders);
   if (refusals.length === 0)
     refusals.push(
-      ...dangersOfChange(definition, withResources(definition, group, resources), around).caused.map(
+      ...dangersOfChange(withDisk, withResources(withDisk, group, resources), around).caused.map(
         (each) => each.phrase,
       ),
     );
-  const lack = seen.freeBytes === null ? null : lackOfSpace(knownBytes(chosen, folders), seen.freeBytes);
-  if (lack) refusals.push(phrase("protection.no-space", { ...lack, place: mountPoint }));
-  if (seen.freeBytes === null) refusals.push(phrase("protection.disk-offline", { group }));
+  refusals.push(...storage.refusals, ...ports.refusals);
+  warnings.push(...storage.warnings);
   refusals.push(...seen.refusals, ...prepared.flatMap((each) => each.refusals), ...takenAddress);
   for (const { uncertain } of prepared) warnings.push(...uncertain);
   const steps = [
+    ...ports.steps,
+    ...storage.steps,
     ...folders.map((folder) => phrase("protection.will-copy", { folder, group })),
     phrase("protection.will-hand-over", { units: running.join(", ") }),
     ...[...new Set(cron.map(({ file }) => file))].map((file) =>
       phrase("protection.will-move-cron", { file }),
     ),
-    ...(choice.address ? [phrase("protection.will-add-address", { address: choice.address })] : []),
+    ...(address ? [phrase("protection.will-add-address", { address })] : []),
   ];
   const preparations = standbys.map(({ to }, index) => ({
     node: to.name,
     changes: prepared[index]?.changes ?? [],
   }));
   const plan = { refusals, warnings, preparations, steps, resources, startSeconds: seen.startSeconds };
-  return { plan, service, group, source, standbys, cron, port };
+  return { plan, service, group, source, standbys, cron, port, newDisk, openings };
 }
 
 async function findServices(
@@ -124,11 +145,15 @@ async function findServices(
 }
 
 /** The copy measures all folders again before it begins. */
-function knownBytes(services: readonly FoundService[], folders: readonly string[]): number {
+function dataSize(services: readonly FoundService[], folders: readonly string[]): DataSize {
   const sizes = new Map(services.flatMap(({ data }) => data).map(({ path, bytes }) => [path, bytes]));
-  return outermost([...sizes.keys()])
-    .filter((path) => folders.some((folder) => isInDirectory(path, folder)))
-    .reduce((sum, path) => sum + (sizes.get(path) ?? 0), 0);
+  const moved = outermost([...sizes.keys()]).filter((path) =>
+    folders.some((folder) => isInDirectory(path, folder)),
+  );
+  return {
+    bytes: moved.reduce((sum, path) => sum + (sizes.get(path) ?? 0), 0),
+    unmeasured: moved.filter((path) => sizes.get(path) === null),
+  };
 }
 
 async function inspectNodes(

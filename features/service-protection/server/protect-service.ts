@@ -1,113 +1,118 @@
-import { protectionsOf } from "@/features/service-protection/compiler/protections";
-import { withResources } from "@/features/service-protection/compiler/service-resources";
+import { poll } from "@/common/poll";
 import { checkChoice } from "@/features/service-protection/server/check-choice";
-import {
-  type Planned,
-  type Planning,
-  planProtection,
-} from "@/features/service-protection/server/plan-protection";
-import { protectionSteps } from "@/features/service-protection/server/protection-steps";
-import type { ResourceDefinition } from "@/protocol/definition";
+import { makeDisk } from "@/features/service-protection/server/make-disk";
+import { analysePair, makePair } from "@/features/service-protection/server/make-pair";
+import { checkPairChoice, planPair } from "@/features/service-protection/server/plan-pair";
+import { type Planned, planProtection } from "@/features/service-protection/server/plan-protection";
+import type { Planning } from "@/features/service-protection/server/planning";
+import { takeOver } from "@/features/service-protection/server/take-over";
 import type { RequestOf } from "@/protocol/operation";
 import { phrase } from "@/protocol/phrase";
 import { ProblemError } from "@/protocol/problem";
-import { FOLLOW_SECONDS, followInput } from "@/server/applications/follow-task";
-import type { ExecutorParts, OperationKind } from "@/server/operations/engine/operation-kind";
+import type { ExecutorParts, OperationKinds } from "@/server/operations/engine/operation-kind";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
 import { Rollback } from "@/server/operations/engine/rollback";
-import { settleAll } from "@/server/operations/engine/settle-all";
 import { installOn } from "@/server/operations/steps/on-all-nodes";
 
-type Request = RequestOf<"service.protect">;
+/** A server that restarts is back by then. */
+const RETURNS_WITHIN_MS = 180_000;
 
-export const protectService = (planning: Planning): OperationKind<"service.protect"> => ({
-  isResumable: true,
-  subject: ({ services }) => services.join(", "),
-  check: (request, _, { definition }) => checkChoice(definition, request),
-  async execute(run, request, parts) {
-    const planned = await run.once("plan", () =>
-      run.step(phrase("step.plan-protection"), {}, () => acceptedPlan(planning, request)),
-    );
-    await protect(run, request, parts, planning, planned);
+export const protectOperations = (
+  planning: Planning,
+): Pick<OperationKinds, "service.protect" | "service.protect-on-new-pair"> => ({
+  "service.protect": {
+    isResumable: true,
+    subject: ({ services }) => services.join(", "),
+    check: (request, _, { definition }) => checkChoice(definition, request),
+    async execute(run, request, parts) {
+      const { definition } = await parts.definitions.load(request.clusterId);
+      const planned = await acceptedPlan(run, () =>
+        planProtection(planning, { definition, isNew: false }, request, request.id),
+      );
+      await openPorts(parts, planned);
+      await protect(run, request, parts, planning, planned, async () => request.clusterId);
+    },
+  },
+  "service.protect-on-new-pair": {
+    isResumable: true,
+    subject: ({ services }) => services.join(", "),
+    targets: ({ serverId, standbyServerId }) => [serverId, standbyServerId],
+    check: (request) => checkPairChoice(planning.live.current, request),
+    async execute(run, request, parts) {
+      const planned = await acceptedPlan(run, () => planPair(planning, request, request.id));
+      await openPorts(parts, planned);
+      await analysePair(run, parts, planned.pair);
+      await protect(run, request, parts, planning, planned, (rollback) =>
+        makePair(run, parts, planning, planned.pair, rollback),
+      );
+    },
   },
 });
 
-async function acceptedPlan(planning: Planning, request: Request): Promise<Planned> {
-  const planned = await planProtection(planning, request.clusterId, request, request.id);
-  const [first, ...others] = planned.plan.refusals;
-  if (!first) return planned;
-  const text = others.map(({ fallback }) => fallback).join("\n");
-  throw new ProblemError({
-    code: first.code,
-    params: first.params,
-    message: first.fallback,
-    detail: text ? { text } : {},
-  });
+const acceptedPlan = <Result extends Planned>(
+  run: OperationRun,
+  plan: () => Promise<Result>,
+): Promise<Result> =>
+  run.once("plan", () =>
+    run.step(phrase("step.plan-protection"), {}, async () => {
+      const planned = await plan();
+      const [first, ...others] = planned.plan.refusals;
+      if (!first) return planned;
+      const text = others.map(({ fallback }) => fallback).join("\n");
+      throw new ProblemError({
+        code: first.code,
+        params: first.params,
+        message: first.fallback,
+        detail: text ? { text } : {},
+      });
+    }),
+  );
+
+/** They close by themselves unless a cluster needs them. */
+async function openPorts({ perform }: ExecutorParts, { openings = [] }: Planned): Promise<void> {
+  if (openings.length > 0) await perform("ports", { type: "firewall.prepare", openings });
 }
 
 async function protect(
   run: OperationRun,
-  { clusterId, address, lastCopySeconds }: Request,
+  request: RequestOf<"service.protect" | "service.protect-on-new-pair">,
   parts: ExecutorParts,
   planning: Planning,
-  { plan, service, group, source, standbys, cron, port }: Planned,
+  planned: Planned,
+  provideCluster: (rollback: Rollback) => Promise<string>,
 ): Promise<void> {
-  const steps = protectionSteps(run, parts, { clusterId, group, service });
-  const others = standbys.map(({ to }) => to);
-  const add = (reason: Parameters<typeof steps.change>[0], resources: ResourceDefinition[]) =>
-    steps.change(
-      reason,
-      (before) => withResources(before, group, resources),
-      resources.map(({ name }) => name),
-    );
-
+  const { source, standbys, newDisk } = planned;
+  const servers = [source, ...standbys.map(({ to }) => to)];
   const rollback = new Rollback();
-  let isHandingOver = false;
   try {
-    await installOn(run, [source, ...others], ["rsync", "psmisc"]);
+    run.section = "section.standby";
+    await installOn(run, servers, ["rsync", "psmisc"]);
+    // Before the cluster's packages, whose accounts could take the ids of the service's.
     for (const standby of standbys) await planning.prepareStandby(planning, run, standby, rollback);
-    await steps.moveTo(source);
-    rollback.add(async () => {
-      const { definition } = await parts.definitions.load(clusterId);
-      const begun = protectionsOf(definition).find((each) => each.service.id === service.id);
-      if (isHandingOver) await steps.handBack(source);
-      if (begun) await steps.end(begun.resource);
-      else
-        for (const node of [source, ...others])
-          await run.task(node, "cluster.follow", followInput(definition, node.name), FOLLOW_SECONDS);
-    });
-    await settleAll([steps.setMode(source, "own"), ...others.map((node) => steps.setMode(node, "waiting"))]);
-    await add("revised.protection-begun", plan.resources.slice(0, 1));
-    await steps.copy(source, "cluster", lastCopySeconds);
-    await run.once("last chance to cancel", async () => run.mayEnd({ leaves: "cancelled.service-runs" }));
-    isHandingOver = true;
-    const { pauseMs } = await run.step(phrase("step.hand-over"), { node: source.name }, () =>
-      run.job(source, "service.hand-over", { service, cron }),
-    );
-    if (pauseMs !== null)
-      await run.step(
-        phrase("step.service-paused", { seconds: (pauseMs / 1000).toFixed(1) }),
-        {},
-        async () => {},
-      );
+    const clusterId = await provideCluster(rollback);
+    run.section = "section.storage";
+    if (newDisk) await makeDisk(parts, clusterId, newDisk, rollback);
+    run.section = "section.service";
+    await takeOver(run, { ...request, clusterId }, parts, planned, rollback);
   } catch (thrown) {
-    // Unless the node says so, the newest data may be on the cluster disk (L3).
-    const mode = (await steps.read(source).catch(() => null))?.mode;
-    throw mode === "own" || mode === null ? await run.complete(() => rollback.after(thrown)) : thrown;
+    if (rollback.isEmpty) throw thrown;
+    run.section = "section.undo";
+    await run.step(phrase("step.wait-for-servers"), {}, () =>
+      poll(() => servers.every((server) => isBack(planning, server)), {
+        withinMs: RETURNS_WITHIN_MS,
+        everyMs: 500,
+        ref: false,
+      }),
+    );
+    throw await run.complete(() => rollback.after(thrown));
   }
-  await run.complete(async () => {
-    // A node that is off follows when its agent connects.
-    const present = others.filter((node) => run.isConnected(node));
-    await settleAll(present.map((node) => steps.setMode(node, "cluster")));
-    await add("revised.protection-finished", plan.resources);
-    if (address && port) for (const node of present) await connectFrom(run, node, address, port);
-  });
 }
 
-const connectFrom = (run: OperationRun, from: Participant, address: string, port: number) =>
-  run.check(phrase("step.connect-as-client", { address, port }), { node: from.name }, async () => {
-    const { outcome } = await run.task(from, "firewall.probe", { to: address, port });
-    return outcome === "connected"
-      ? { state: "succeeded", finding: null }
-      : { state: "warning", finding: phrase("protection.not-reached") };
-  });
+function isBack({ hub, clusters }: Planning, { serverId, name }: Participant): boolean {
+  const cluster = clusters.ofServer(serverId);
+  const isNode = cluster && !cluster.creationOperationId;
+  return (
+    hub.isConnected(serverId) &&
+    (!isNode || ["up", "paused"].includes(clusters.state(cluster.id)?.nodes[name]?.state ?? ""))
+  );
+}

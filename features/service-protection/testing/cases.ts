@@ -6,6 +6,7 @@ import {
   notAddresses,
   notIds,
   notLists,
+  notNames,
   notNodes,
   notNull,
   notUuids,
@@ -17,37 +18,52 @@ const journey = "features/service-protection/protection.e2e.ts";
 const onNode = { ...badCluster, node: [...notNodes, MISSING, unknownName] };
 const lastCopySeconds = notWholeNumbers(1, 86_400);
 
+const wishes = {
+  services: ["shop.service"],
+  folders: ["/srv/商店"],
+  address: null,
+  name: "Shop",
+  sizeMib: 1024,
+  lastCopySeconds: 10,
+};
+const badWishes = {
+  services: [...notLists, MISSING, []],
+  "services.*": ["", 1],
+  folders: [...notLists, MISSING],
+  "folders.*": [
+    "",
+    "/",
+    "data",
+    "/srv/../etc",
+    "/etc/shop",
+    "/var",
+    "/var/lib/pacemaker",
+    "/srv/a:b",
+    "/srv/a\nb",
+  ],
+  address: [...notNull(notAddresses), MISSING],
+  name: notNames,
+  sizeMib: notWholeNumbers(128, 16_000_000),
+  lastCopySeconds,
+};
+
 export const protectionCases = {
-  requests: (clusterId) => ({
+  requests: (clusterId, [serverId, standbyServerId]) => ({
     "service.protect": {
-      good: {
-        clusterId,
-        node: "alpha",
-        services: ["shop.service"],
-        folders: ["/srv/商店"],
-        disk: "Files",
-        address: null,
-        lastCopySeconds: 10,
-      },
+      good: { ...wishes, clusterId, node: "alpha", disk: "Files" },
       bad: {
         ...onNode,
-        services: [...notLists, MISSING, []],
-        "services.*": ["", 1],
-        folders: [...notLists, MISSING],
-        "folders.*": [
-          "",
-          "/",
-          "data",
-          "/srv/../etc",
-          "/etc/shop",
-          "/var",
-          "/var/lib/pacemaker",
-          "/srv/a:b",
-          "/srv/a\nb",
-        ],
-        disk: [...notIds, MISSING],
-        address: [...notNull(notAddresses), MISSING],
-        lastCopySeconds,
+        ...badWishes,
+        disk: [...notNull(notIds), MISSING],
+      },
+    },
+    "service.protect-on-new-pair": {
+      good: { ...wishes, serverId, standbyServerId },
+      bad: {
+        ...badWishes,
+        serverId: [...notUuids, MISSING, nobody],
+        standbyServerId: [...notUuids, MISSING, nobody, serverId],
+        witnessServerId: [...notUuids, nobody, serverId],
       },
     },
     "service.stop-protecting": {
@@ -65,9 +81,10 @@ export const protectionCases = {
     "release-original": `${journey} › the original data stays until it is released`,
   },
   secondMonth: {
+    "service.protect-on-new-pair": excuses.notYet,
     "service.protect": excuses.notYet,
     "service.stop-protecting": excuses.notYet,
     "service.release-original": excuses.notYet,
   },
-  excusedEndpoints: { "they return what only real nodes can tell": ["planProtection"] },
+  excusedEndpoints: { "they return what only real nodes can tell": ["planProtection", "planProtectedPair"] },
 } satisfies FeatureCases;

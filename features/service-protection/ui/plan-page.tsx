@@ -1,13 +1,15 @@
 "use client";
 import { useTranslations } from "use-intl";
 import { usePhrase } from "@/components/i18n/use-phrase";
+import { VerbButton } from "@/components/verbs/verb-button";
 import type { Plan } from "@/features/service-protection/protocol";
 import { Prerequisites } from "@/features/ui-forms";
 import type { Phrase } from "@/protocol/problem";
 
 interface Props {
   plan: Plan;
-  clusterId: string;
+  /** Null: the cluster is a part of the plan. */
+  clusterId: string | null;
   group: string;
   node: string;
   lastCopySeconds: number;
@@ -19,6 +21,9 @@ export function PlanPage({ plan, clusterId, group, node, lastCopySeconds }: Prop
     return (
       <div role="alert" className="text-bad">
         <Sentences phrases={plan.refusals} />
+        {clusterId && plan.refusals.some(({ code }) => code === "protection.needs-fencing") ? (
+          <VerbButton id="watchdog-on" on={{ kind: "cluster", clusterId }} />
+        ) : null}
       </div>
     );
   return (
@@ -33,7 +38,7 @@ export function PlanPage({ plan, clusterId, group, node, lastCopySeconds }: Prop
       ) : null}
       <Sentences phrases={plan.steps} />
       {plan.preparations.map((standby) => (
-        <details key={standby.node} open>
+        <details key={standby.node}>
           <summary className="cursor-pointer">
             {t("preparation", { node: standby.node, count: standby.changes.length })}
           </summary>
@@ -41,10 +46,12 @@ export function PlanPage({ plan, clusterId, group, node, lastCopySeconds }: Prop
         </details>
       ))}
       <p className="text-ink-soft">{t("wayBack", { node })}</p>
-      <Prerequisites
-        clusterId={clusterId}
-        draft={{ type: "application.add", clusterId, group, resources: plan.resources }}
-      />
+      {clusterId ? (
+        <Prerequisites
+          clusterId={clusterId}
+          draft={{ type: "application.add", clusterId, group, resources: plan.resources }}
+        />
+      ) : null}
     </>
   );
 }

@@ -3,39 +3,51 @@ import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import { useTranslations } from "use-intl";
 import { callApi } from "@/components/console/api-client";
+import { useCluster, useConsole } from "@/components/console/use-console";
 import { useRequestOperation } from "@/components/console/use-request-operation";
-import { OperationProgress } from "@/components/operation/operation-progress";
 import { ProblemView } from "@/components/operation/problem-view";
+import { JoinLine } from "@/components/servers/join-line";
 import { Button } from "@/components/ui/button";
 import { Spinner } from "@/components/ui/spinner";
 import { closeDialog } from "@/components/verbs/dialog-request";
 import { VerbButton } from "@/components/verbs/verb-button";
 import { WizardFrame, type WizardPage } from "@/components/wizard/wizard-frame";
 import type { FoundService } from "@/features/service-discovery/protocol";
+import { proposedName } from "@/features/service-protection/model/names";
 import { relatedServices } from "@/features/service-protection/model/related-services";
 import { foldersOf, isBadFolder, type Selection } from "@/features/service-protection/model/selection";
 import { DEFAULT_LAST_COPY_SECONDS } from "@/features/service-protection/protocol";
-import { type Destination, DestinationPage } from "@/features/service-protection/ui/destination-page";
+import {
+  type Destination,
+  DestinationPage,
+  freeDisks,
+  isComplete,
+  takenNames,
+} from "@/features/service-protection/ui/destination-page";
 import { PlanPage } from "@/features/service-protection/ui/plan-page";
+import { ProtectionProgress } from "@/features/service-protection/ui/protection-progress";
 import { SelectionPage } from "@/features/service-protection/ui/selection-page";
-import type { ClusterState } from "@/protocol/console-state";
-import { ipAddressSchema } from "@/protocol/names";
+import { type PairServers, StandbyPage } from "@/features/service-protection/ui/standby-page";
 import { toProblem } from "@/protocol/problem";
 
-const PLAN_PAGE = 2;
-
 interface Props {
-  cluster: ClusterState;
-  node: string;
-  /** The resources that mount free cluster disks. */
-  disks: readonly string[];
+  serverId: string;
   found: readonly FoundService[];
   serviceId: string;
 }
 
-export function ProtectionWizard({ cluster, node, disks, found, serviceId }: Props) {
+export function ProtectionWizard({ serverId, found, serviceId }: Props) {
   const t = useTranslations("serviceProtection");
   const dialogs = useTranslations("dialogs");
+  const server = useConsole((state) => state.servers[serverId]);
+  // The pages stay as they are while the operation makes a cluster.
+  const [clusterId, setClusterId] = useState(server?.clusterId ?? null);
+  const cluster = useCluster(clusterId ?? "");
+  const node =
+    Object.values(cluster?.nodes ?? {}).find((each) => each.serverId === serverId)?.name ??
+    server?.hostname ??
+    "";
+  const [pair, setPair] = useState<PairServers>({ serverId, standbyServerId: "" });
   const [at, go] = useState(0);
   const [selection, select] = useState<Selection>({
     services: relatedServices(found, serviceId).map(({ id }) => id),
@@ -43,20 +55,33 @@ export function ProtectionWizard({ cluster, node, disks, found, serviceId }: Pro
     added: "",
   });
   const [destination, setDestination] = useState<Destination>({
-    disk: disks[0] ?? "",
+    disk: freeDisks(cluster)[0] ?? null,
+    name: proposedName(serviceId, takenNames(cluster)),
     address: "",
     lastCopySeconds: DEFAULT_LAST_COPY_SECONDS,
   });
   const { request, reset, operation, problem, sending } = useRequestOperation();
 
-  const clusterId = cluster.id;
-  const { disk, address, lastCopySeconds } = destination;
-  const group = cluster.resources[disk]?.group ?? "";
-  const choice = { node, disk, address, services: selection.services, folders: foldersOf(found, selection) };
+  const { disk, name, address, sizeMib, lastCopySeconds } = destination;
+  const group = cluster?.resources[disk ?? ""]?.group ?? name;
+  const wishes = {
+    address,
+    services: selection.services,
+    folders: foldersOf(found, selection),
+    ...(disk === null && { name, sizeMib }),
+  };
+  const onCluster = { ...wishes, node, disk };
+  const onPair = { ...wishes, ...pair };
+  const draft = clusterId
+    ? ({ type: "service.protect", clusterId, ...onCluster } as const)
+    : ({ type: "service.protect-on-new-pair", ...onPair } as const);
   const plan = useQuery({
-    queryKey: ["protection-plan", clusterId, choice],
-    queryFn: ({ signal }) => callApi("planProtection", { params: { id: clusterId }, body: choice, signal }),
-    enabled: at === PLAN_PAGE && !operation,
+    queryKey: ["protection-plan", draft],
+    queryFn: ({ signal }) =>
+      clusterId
+        ? callApi("planProtection", { params: { id: clusterId }, body: onCluster, signal })
+        : callApi("planProtectedPair", { body: onPair, signal }),
+    enabled: at === (clusterId ? 2 : 3) && !operation,
     retry: false,
     gcTime: 0,
     refetchOnWindowFocus: false,
@@ -66,34 +91,43 @@ export function ProtectionWizard({ cluster, node, disks, found, serviceId }: Pro
   const shownProblem = problem ?? (plan.error && toProblem(plan.error));
 
   const page = (
-    id: "selection" | "destination" | "plan",
+    id: "selection" | "standby" | "destination" | "plan",
     content: ReactNode,
-    isComplete: boolean,
+    isAnswered: boolean,
   ): WizardPage => ({
     id,
     content,
     title: t(`${id}.title`),
-    intro: t(`${id}.intro`, { node }),
-    blocked: isComplete ? null : t(`${id}.blocked`),
+    intro: operation ? t("plan.goesOn") : t(`${id}.intro`, { node }),
+    blocked: isAnswered ? null : t(`${id}.blocked`),
   });
   const pages = [
     page(
       "selection",
       <SelectionPage found={found} selection={selection} onChange={select} />,
-      choice.services.length > 0 && !choice.folders.some(isBadFolder),
+      wishes.services.length > 0 && !wishes.folders.some(isBadFolder),
     ),
+    ...(clusterId
+      ? []
+      : [page("standby", <StandbyPage pair={pair} onChange={setPair} />, pair.standbyServerId !== "")]),
     page(
       "destination",
-      <DestinationPage cluster={cluster} disks={disks} destination={destination} onChange={setDestination} />,
-      ipAddressSchema.nullable().safeParse(address).success && !Number.isNaN(lastCopySeconds),
+      <DestinationPage
+        cluster={cluster}
+        serverIds={[serverId, pair.standbyServerId]}
+        destination={destination}
+        onChange={setDestination}
+      />,
+      isComplete(destination, cluster),
     ),
     page(
       "plan",
       operation ? (
-        <OperationProgress operation={operation} />
+        <ProtectionProgress operation={operation} />
       ) : (
         <>
           {shownProblem ? <ProblemView problem={shownProblem} /> : null}
+          {shownProblem?.code === "watchdog.console-not-joined" ? <JoinLine /> : null}
           {planned ? (
             <PlanPage
               plan={planned}
@@ -114,11 +148,20 @@ export function ProtectionWizard({ cluster, node, disks, found, serviceId }: Pro
       isAccepted && !sending && !operation,
     ),
   ];
+  function startAgain(): void {
+    reset();
+    setClusterId(server?.clusterId ?? null);
+    go(0);
+  }
   const closing = operation && (
     <>
-      {operation.state === "failed" ? <Button onClick={reset}>{dialogs("back")}</Button> : null}
-      {operation.state === "succeeded" ? (
-        <VerbButton id="start-drill" on={{ kind: "group", clusterId, name: group }} look="primary" />
+      {operation.state === "failed" ? <Button onClick={startAgain}>{dialogs("back")}</Button> : null}
+      {operation.state === "succeeded" && operation.clusterId ? (
+        <VerbButton
+          id="start-drill"
+          on={{ kind: "group", clusterId: operation.clusterId, name: group }}
+          look="primary"
+        />
       ) : null}
       <Button onClick={closeDialog}>{dialogs("close")}</Button>
     </>
@@ -130,7 +173,7 @@ export function ProtectionWizard({ cluster, node, disks, found, serviceId }: Pro
       at={at}
       onGo={go}
       finish={t("action")}
-      onFinish={() => request({ type: "service.protect", clusterId, ...choice, lastCopySeconds })}
+      onFinish={() => request({ ...draft, lastCopySeconds })}
       closing={closing ?? undefined}
     />
   );

@@ -1,10 +1,10 @@
 import { readFile } from "node:fs/promises";
 import { ifMissing } from "@/common/if-missing";
 import { atField } from "@/compiler/field-problems";
-import type { ClusterState, ConsoleState } from "@/protocol/console-state";
+import type { ConsoleState } from "@/protocol/console-state";
 import type { Witness } from "@/protocol/definition";
 import { problemError } from "@/protocol/phrase";
-import { witnessServers } from "@/protocol/witness-servers";
+import { type Witnessed, witnessServers } from "@/protocol/witness-servers";
 
 type Servers = Pick<ConsoleState, "servers">;
 
@@ -13,11 +13,7 @@ export const readConsoleBootId = async (): Promise<string | null> =>
   (await readFile("/proc/sys/kernel/random/boot_id", "utf8").catch(ifMissing(null)))?.trim() ?? null;
 
 /** The id of the joined server that the console runs on. @throws ProblemError if there is none, or it is a node */
-export function consoleServerId(
-  { servers }: Servers,
-  { nodes }: ClusterState,
-  bootId: string | null,
-): string {
+export function consoleServerId({ servers }: Servers, { nodes }: Witnessed, bootId: string | null): string {
   const here = Object.values(servers).filter(({ report }) => bootId !== null && report?.bootId === bootId);
   const node = Object.values(nodes).find(({ serverId }) => here.some(({ id }) => id === serverId));
   if (node) throw problemError({ code: "watchdog.console-is-node", params: { node: node.name } });
@@ -27,9 +23,17 @@ export function consoleServerId(
 }
 
 /** The server as a witness, at its address that is nearest to the nodes. */
-export const witnessOn = (state: Servers, cluster: ClusterState, serverId: string): Witness =>
+export const witnessOn = (state: Servers, cluster: Witnessed, serverId: string): Witness =>
   atField("witnessServerId", "server.unknown", () => {
     const address = witnessServers(state, cluster).find((each) => each.serverId === serverId)?.addresses[0];
     if (!address) throw problemError({ code: "watchdog.witness-unfit" });
     return { serverId, address };
   });
+
+/** Without an id, the console's machine. @throws ProblemError if it cannot be the witness */
+export const chooseWitness = async (
+  state: Servers,
+  cluster: Witnessed,
+  serverId?: string,
+): Promise<Witness> =>
+  witnessOn(state, cluster, serverId ?? consoleServerId(state, cluster, await readConsoleBootId()));

@@ -1,0 +1,128 @@
+// Long test: it makes and undoes a cluster several times, while console, agent and a node die.
+import { randomUUID } from "node:crypto";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { outcomeOf } from "@/features/service-protection/testing/outcome";
+import { Writer } from "@/features/service-protection/testing/writer";
+import type { LabHost } from "@/lab/lab";
+import { plainPair, setUpPlainPair } from "@/lab/plain-server/plain-pair";
+import { setUpTickets, ticketsLedger } from "@/lab/plain-server/tickets";
+import { waitProtected } from "@/lab/stand/disk-cluster";
+import { openStand, type Stand } from "@/lab/stand/stand";
+import { until } from "@/lab/stand/until";
+import { groupAddress } from "@/lab/stand/web-cluster";
+import type { PhraseCode } from "@/protocol/phrase";
+
+let stand: Stand;
+let alpha: LabHost;
+let bravo: LabHost;
+let servers: { serverId: string; standbyServerId: string };
+let writer: Writer;
+let firstProcess: string;
+
+const processOfService = () => alpha.run(["systemctl", "show", "--property=InvocationID", "tickets"]);
+
+beforeAll(async () => {
+  stand = await openStand({ name: `new-pair-${process.pid}`, ...plainPair });
+  [alpha, bravo] = [stand.lab.host("alpha"), stand.lab.host("bravo")];
+  servers = await setUpPlainPair(stand, [setUpTickets]);
+  firstProcess = await processOfService();
+  writer = new Writer(ticketsLedger, alpha.addresses.public);
+}, 900_000);
+
+afterAll(async () => {
+  writer?.stop();
+  await stand?.close();
+}, 120_000);
+
+async function protect(changes: object = {}): Promise<string> {
+  const body = {
+    id: randomUUID(),
+    type: "service.protect-on-new-pair" as const,
+    services: ["tickets.service"],
+    folders: ["/opt/tickets/data"],
+    address: groupAddress(stand.lab),
+    sizeMib: 200,
+    lastCopySeconds: 60,
+    ...servers,
+    ...changes,
+  };
+  return (await stand.client.call("requestOperation", { body })).id;
+}
+
+const ended = (id: string) => until("the operation ends", 600, () => outcomeOf(stand, id));
+
+async function reaches(id: string, step: PhraseCode): Promise<void> {
+  const hasBegun = async () =>
+    (await stand.client.call("getOperation", { params: { id } })).steps.some(
+      ({ title }) => title.code === step,
+    );
+  expect(await until(`${step} begins`, 600, async () => (await outcomeOf(stand, id)) ?? hasBegun())).toBe(
+    true,
+  );
+}
+
+async function isUndone(id: string): Promise<void> {
+  expect(await ended(id)).not.toMatch(/^succeeded|Not rolled back/);
+  expect((await stand.client.state()).clusters).toEqual({});
+  for (const host of [alpha, bravo]) {
+    expect((await host.exec(["systemctl", "is-active", "corosync", "sbd"])).stdout).not.toMatch(/^active/m);
+    expect(await host.run(["losetup", "--all"])).toBe("");
+  }
+  expect((await bravo.exec(["test", "-e", "/etc/tickets.env"])).code).toBe(1);
+  expect(await writer.lostAt(alpha.addresses.public)).toEqual([]);
+  expect(await processOfService()).toBe(firstProcess);
+}
+
+describe("Protect This Service, on two servers without a cluster", { timeout: 1_200_000 }, () => {
+  it.each([
+    ["too little space", { sizeMib: 100_000 }, "can spare only"],
+    ["an address in another subnet", { address: "192.0.2.9" }, "192.0.2.9"],
+  ])("refuses %s", async (_, changes, sentence) => {
+    const id = await protect(changes);
+    expect(await ended(id)).toContain(sentence);
+    await isUndone(id);
+  });
+
+  it("undoes everything if the standby crashes while the cluster forms", async () => {
+    const id = await protect();
+    await reaches(id, "step.start-engine");
+    await bravo.crash();
+    await bravo.start();
+    await isUndone(id);
+  });
+
+  it("undoes everything if an agent dies while the watchdog is set up", async () => {
+    const id = await protect();
+    await reaches(id, "step.watchdog-configure");
+    await alpha.run(["systemctl", "stop", "understudy-agent"]);
+    await reaches(id, "step.wait-for-servers");
+    await alpha.run(["systemctl", "start", "understudy-agent"]);
+    await isUndone(id);
+  });
+
+  it("removes disk and cluster again if it is cancelled before the hand-over", async () => {
+    const id = await protect();
+    await reaches(id, "step.guard-units");
+    await stand.client.call("cancelOperation", { params: { id } });
+    await isUndone(id);
+  });
+
+  it("continues after the console has died in each part", async () => {
+    const id = await protect();
+    for (const step of [
+      "step.standby-copy",
+      "step.start-engine",
+      "step.watchdog-configure",
+      "step.format-disk",
+      "step.allow-units",
+    ] as const) {
+      await reaches(id, step);
+      await stand.console.stop("SIGKILL");
+      await stand.console.start();
+    }
+    expect(await ended(id)).toBe("succeeded");
+    await waitProtected(stand, Object.keys((await stand.client.state()).clusters)[0] ?? "");
+    await alpha.crash();
+    expect(await writer.lostAt(groupAddress(stand.lab))).toEqual([]);
+  });
+});

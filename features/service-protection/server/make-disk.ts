@@ -1,0 +1,31 @@
+import { applicationsOf } from "@/compiler/applications/applications";
+import type { NewDisk } from "@/features/service-protection/server/plan-storage";
+import { problemError } from "@/protocol/phrase";
+import type { ExecutorParts } from "@/server/operations/engine/operation-kind";
+import type { Rollback } from "@/server/operations/engine/rollback";
+
+/** The rollback erases the disk only after the service has left it, because until then it may have the newest data (L4). */
+export async function makeDisk(
+  { perform, definitions }: ExecutorParts,
+  clusterId: string,
+  disk: NewDisk,
+  rollback: Rollback,
+): Promise<void> {
+  const { name } = disk;
+  rollback.add(async () => {
+    const { definition } = await definitions.load(clusterId);
+    const made = applicationsOf(definition).find((each) => each.name === name);
+    if (!made) return;
+    if (made.kinds.includes("service"))
+      throw problemError({ code: "protection.stop-first", params: { group: name } });
+    await perform("undo disk", {
+      type: "application.delete",
+      clusterId,
+      application: name,
+      groups: made.groups,
+      data: "erase",
+      confirmName: name,
+    });
+  });
+  await perform("disk", { ...disk, clusterId });
+}

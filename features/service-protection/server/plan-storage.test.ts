@@ -1,0 +1,58 @@
+import { expect, it } from "vitest";
+import { MIB } from "@/features/service-protection/model/space";
+import { planNewDisk } from "@/features/service-protection/server/plan-storage";
+import type { AgentHub } from "@/server/agents/agent-hub";
+import { sampleDefinition } from "@/server/clusters/sample-reports";
+
+const volume = (mib: number) => ({ place: { kind: "volume", group: "system" }, freeBytes: mib * MIB });
+const file = (mib: number) => ({ place: { kind: "file", folder: "/var/lib" }, freeBytes: mib * MIB });
+
+function plan({
+  spaces = [file(9000)] as object[],
+  hasDrbd = true,
+  dataMib = 100,
+  unmeasured = [] as string[],
+  ...wishes
+}) {
+  const hub = { runTask: async () => ({ hasDrbd, spaces }) } as unknown as AgentHub;
+  const choice = {
+    node: "alpha",
+    services: ["shop.service"],
+    folders: [],
+    address: null,
+    disk: null,
+    ...wishes,
+  };
+  return planNewDisk({ hub }, { definition: sampleDefinition, isNew: true }, choice, {
+    bytes: dataMib * MIB,
+    unmeasured,
+  });
+}
+
+it("a volume group is taken before a file, unless it is too small, and only a file comes with a warning", async () => {
+  expect(await plan({ spaces: [volume(2000), file(9000)] })).toMatchObject({
+    newDisk: { disks: Array(2).fill({ place: { kind: "volume" } }) },
+    warnings: [],
+  });
+  expect(await plan({ spaces: [volume(20), file(9000)] })).toMatchObject({
+    newDisk: { disks: Array(2).fill({ place: { kind: "file" } }) },
+    warnings: [{ code: "protection.disk-in-file" }],
+  });
+});
+
+it.each([
+  [100, 1024],
+  [2000, 4000],
+  [3000, 4500],
+])("%i MiB of data get a disk of %i MiB where 9000 are free", async (dataMib, sizeMib) => {
+  expect(await plan({ dataMib })).toMatchObject({ refusals: [], newDisk: { sizeMib } });
+});
+
+it.each([
+  ["too little space", { dataMib: 8000 }, "alpha can spare only 9000 MiB"],
+  ["a size below that of the data", { dataMib: 1000, sizeMib: 1000 }, "needs a disk of at least"],
+  ["data of unknown size", { unmeasured: ["/srv/films"] }, "/srv/films is too large to be measured"],
+  ["a kernel without DRBD", { hasDrbd: false }, "has no DRBD module"],
+])("%s is refused", async (_, given, sentence) => {
+  expect((await plan(given)).refusals[0]?.fallback).toContain(sentence);
+});

@@ -1,0 +1,120 @@
+import { mountResource } from "@/compiler/editing/cluster-disks";
+import { isFencingEnabled, resourceIds } from "@/compiler/editing/cluster-objects";
+import { withGroup } from "@/compiler/editing/edit-groups";
+import { proposedName } from "@/features/service-protection/model/names";
+import {
+  lackOfSpace,
+  MIB,
+  proposedDiskMib,
+  smallestDiskMib,
+} from "@/features/service-protection/model/space";
+import type { Choice, Plan } from "@/features/service-protection/protocol";
+import { requireFreeDisk } from "@/features/service-protection/server/check-choice";
+import type { Destination, Planning } from "@/features/service-protection/server/planning";
+import { type Definition, groupDefinitionSchema } from "@/protocol/definition";
+import type { RequestOf } from "@/protocol/operation";
+import { phrase } from "@/protocol/phrase";
+import { isInDirectory } from "@/protocol/unmounted-data";
+import { requireFreeNames } from "@/server/operations/steps/member-steps";
+
+export type NewDisk = Omit<RequestOf<"replicated-disk.create">, "id" | "clusterId">;
+
+/** Where a service's data will lie. */
+export interface Storage extends Pick<Plan, "refusals" | "warnings" | "steps"> {
+  group: string;
+  /** The resource that mounts it. */
+  resource: string;
+  mountPoint: string;
+  /** The cluster with this group. */
+  definition: Definition;
+  newDisk?: NewDisk;
+}
+
+export interface DataSize {
+  bytes: number;
+  /** Folders that were too large to be measured. */
+  unmeasured: string[];
+}
+
+/** `freeBytes`: null if no node has mounted it. */
+export function planOnDisk(
+  definition: Definition,
+  disk: string,
+  { bytes }: DataSize,
+  freeBytes: number | null,
+): Storage {
+  const { group, resource, mountPoint } = requireFreeDisk(definition, disk);
+  const storage: Storage = { group, resource, mountPoint, definition, refusals: [], warnings: [], steps: [] };
+  const lack = freeBytes === null ? null : lackOfSpace(bytes, freeBytes);
+  if (lack) storage.refusals.push(phrase("protection.no-space", { ...lack, place: mountPoint }));
+  if (freeBytes === null) storage.refusals.push(phrase("protection.disk-offline", { group }));
+  return storage;
+}
+
+/** A replicated disk in the best free space of each node. */
+export async function planNewDisk(
+  { hub }: Pick<Planning, "hub">,
+  { definition, isNew }: Destination,
+  choice: Choice,
+  data: DataSize,
+): Promise<Storage> {
+  const storage = newStorage(definition, choice);
+  const { group, mountPoint, refusals, warnings, steps } = storage;
+  const network = replicationNetwork(definition);
+  if (definition.nodes.length !== 2 || !network)
+    return { ...storage, refusals: [phrase("protection.needs-disk")] };
+  if (!isNew && !isFencingEnabled(definition)) refusals.push(phrase("protection.needs-fencing"));
+  const offers = await Promise.all(
+    definition.nodes.map(async ({ name: node, serverId }) => {
+      const found = await hub.runTask(serverId, "disk-space.find", {});
+      // The data folders will be covered, and their originals deleted.
+      const spaces = found.spaces.filter(
+        ({ place }) =>
+          place.kind !== "file" || !choice.folders.some((each) => isInDirectory(place.folder, each)),
+      );
+      return { ...found, node, spaces, most: Math.max(0, ...spaces.map(({ freeBytes }) => freeBytes)) };
+    }),
+  );
+  const sizeMib = choice.sizeMib ?? proposedDiskMib(data.bytes, Math.min(...offers.map(({ most }) => most)));
+  const neededMib = smallestDiskMib(data.bytes);
+  if (sizeMib < neededMib) refusals.push(phrase("protection.disk-too-small", { neededMib }));
+  if (!choice.sizeMib)
+    refusals.push(...data.unmeasured.map((folder) => phrase("protection.size-unknown", { folder })));
+  const disks = offers.flatMap(({ node, hasDrbd, spaces, most }) => {
+    const place = spaces.find(({ freeBytes }) => freeBytes >= sizeMib * MIB)?.place;
+    if (!hasDrbd) refusals.push(phrase("protection.no-drbd", { node }));
+    if (!place)
+      refusals.push(
+        phrase("protection.no-room-for-disk", { node, sizeMib, freeMib: Math.floor(most / MIB) }),
+      );
+    return place ? [{ node, place }] : [];
+  });
+  steps.push(phrase("protection.will-make-disk", { group, sizeMib }));
+  for (const { node, place } of disks)
+    steps.push(
+      place.kind === "file"
+        ? phrase("protection.will-use-file", { node, folder: place.folder })
+        : phrase("protection.will-use-volume", { node, group: place.group }),
+    );
+  if (disks.some(({ place }) => place.kind === "file")) warnings.push(phrase("protection.disk-in-file"));
+  const empty = { type: "replicated-disk.create", fileSystem: "ext4", source: null } as const;
+  return {
+    ...storage,
+    newDisk: { ...empty, name: group, owner: choice.node, mountPoint, network, disks, sizeMib },
+  };
+}
+
+function newStorage(before: Definition, { name, services }: Choice): Storage {
+  const group = name ?? proposedName(services[0] ?? "", resourceIds(before));
+  const mountPoint = `/mnt/cluster-disks/${group}`;
+  // The device is not known yet.
+  const mount = mountResource(group, { device: `/dev/${group}`, mountPoint, fileSystem: "ext4" });
+  requireFreeNames(before, [group, mount.name]);
+  const definition = withGroup(before, groupDefinitionSchema.parse({ name: group, resources: [mount] }));
+  return { group, resource: mount.name, mountPoint, definition, refusals: [], warnings: [], steps: [] };
+}
+
+function replicationNetwork({ networks, nodes }: Definition): string | undefined {
+  const shared = networks.filter(({ enabled, interfaces }) => enabled && interfaces.length === nodes.length);
+  return (shared.find(({ role }) => role === "private") ?? shared[0])?.name;
+}
