@@ -4,11 +4,13 @@ import { parseArgs } from "node:util";
 import { debianCache } from "@/lab/debian-root";
 import { takeDemoLock } from "@/lab/demo/demo-lock";
 import { diskDemoHints, makeDiskDemo } from "@/lab/demo/disk-demo";
+import { makeShopDemo } from "@/lab/demo/shop-demo";
 import { makeWebDemo, webDemoHints } from "@/lab/demo/web-demo";
 import { missingForLab } from "@/lab/fitness";
 import { readPackageLists } from "@/lab/install-offered";
 import type { Lab } from "@/lab/lab";
 import { type LabOptions, openLab } from "@/lab/open-lab";
+import { plainPair } from "@/lab/plain-server/plain-pair";
 import { build } from "@/lab/stand/build";
 import { ConsoleProcess } from "@/lab/stand/console-process";
 import { type DebianSuite, defaultHostSuite, isStandIn, suiteNamed } from "@/lab/suite";
@@ -38,17 +40,20 @@ function end(code: number): Promise<void> {
   return ending;
 }
 
-/** `--suite trixie`: the Debian release of the servers. `--disks`: see disk-demo.ts. Refused before anything is made. */
+/** `--suite trixie`: the Debian release of the servers. `--disks`: see disk-demo.ts. `--protect`: see shop-demo.ts. */
 async function readOptions() {
-  const { values } = parseArgs({ options: { suite: { type: "string" }, disks: { type: "boolean" } } });
+  const { values } = parseArgs({
+    options: { suite: { type: "string" }, disks: { type: "boolean" }, protect: { type: "boolean" } },
+  });
+  if (values.disks && values.protect) throw new Error("choose either --disks or --protect");
   const suite = values.suite ? suiteNamed(values.suite) : await defaultHostSuite();
   if (isStandIn(suite))
     throw new Error(`the demo runs on Debian. For this stand-in use: npm run lab -- up --suite ${suite}`);
-  return { suite, disks: values.disks };
+  return { ...values, suite };
 }
 
 async function demo(): Promise<void> {
-  const { suite, disks } = await readOptions();
+  const { suite, disks, protect } = await readOptions();
   const release = await takeDemoLock("data/demo.lock", say);
   remains.push({ what: "the demo's lock", remove: release });
 
@@ -62,15 +67,18 @@ async function demo(): Promise<void> {
   const hosts: LabOptions = disks ? { servers: 2, kernel: "uml" } : { servers: 3 };
   const { lab, server } = await startLabAndConsole({
     name: "demo",
-    ...hosts,
+    ...(protect ? plainPair : { ...hosts, cachePart: "cluster" }),
     suite,
-    cachePart: "cluster",
     onProgress: say,
   });
+  const stand = { lab, client: await server.signIn() };
+  if (protect) {
+    say("servers: installing a shop on alpha, and joining with the line from the screen");
+    return tellReady(server, await makeShopDemo(stand));
+  }
   say(
     "servers: joining with the line from the screen; alpha and bravo become a cluster as the wizard makes it",
   );
-  const stand = { lab, client: await server.signIn() };
   const onStep = (sentence: string) => say(`cluster: ${sentence}`);
   if (disks) tellReady(server, diskDemoHints(await makeDiskDemo(stand, onStep)));
   else tellReady(server, webDemoHints(await makeWebDemo(stand, onStep), lab));
