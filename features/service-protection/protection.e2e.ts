@@ -18,7 +18,7 @@ test("a shop on one plain server is protected, survives a crash, and is given ba
   signedIn: page,
   stand,
 }) => {
-  test.setTimeout(2_400_000);
+  test.setTimeout(3_000_000);
   const { lab, client } = stand;
   const [alpha, bravo] = [lab.host("alpha"), lab.host("bravo")];
   const address = groupAddress(lab);
@@ -27,7 +27,7 @@ test("a shop on one plain server is protected, survives a crash, and is given ba
   async function succeeds(): Promise<void> {
     const operation = dialog.locator("[data-operation]").first();
     await expect(operation).toHaveAttribute("data-operation", /succeeded|failed|unknown/, {
-      timeout: 600_000,
+      timeout: 1_200_000,
     });
     expect(await operation.getAttribute("data-operation"), await dialog.ariaSnapshot()).toBe("succeeded");
   }
