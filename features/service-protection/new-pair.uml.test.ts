@@ -12,6 +12,8 @@ import { until } from "@/lab/stand/until";
 import { groupAddress } from "@/lab/stand/web-cluster";
 import type { PhraseCode } from "@/protocol/phrase";
 
+const WATCHDOG_DROP_IN = "/etc/systemd/system/corosync.service.d/watchdog-understudy.conf";
+
 let stand: Stand;
 let alpha: LabHost;
 let bravo: LabHost;
@@ -94,9 +96,12 @@ describe("Protect This Service, on two servers without a cluster", { timeout: 1_
   it("undoes everything if an agent dies while the watchdog is set up", async () => {
     const id = await protect();
     await reaches(id, "step.watchdog-configure");
-    await alpha.run(["systemctl", "stop", "understudy-agent"]);
-    await reaches(id, "step.wait-for-servers");
-    await alpha.run(["systemctl", "start", "understudy-agent"]);
+    await until(
+      "the agent is at work",
+      60,
+      async () => (await alpha.exec(["test", "-e", WATCHDOG_DROP_IN])).code === 0,
+    );
+    await alpha.run(["systemctl", "kill", "--signal=KILL", "understudy-agent"]);
     await isUndone(id);
   });
 

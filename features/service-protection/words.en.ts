@@ -162,13 +162,14 @@ export const phrases = {
     "The disk needs {sizeMib} MiB, but {node} can spare only {freeMib} MiB. Make room, or enlarge the server's disk.",
   "protection.no-shared-network":
     "The two servers share no IPv4 subnet, so no address can move between them. Use New Cluster first.",
-  "protection.pair-stays": "The cluster {cluster} stays, because it still has the service's disk.",
+  "protection.pair-stays":
+    "The cluster {cluster} stays, because a node does not answer or the service's disk is left. Run the wizard again, or destroy the cluster.",
+  "protection.not-back": "{node} has not come back",
   "protection.ports-closed":
     "The firewall of {node} blocks {ports}, and the console changes only firewalld and ufw. Allow these ports for the other servers.",
   "protection.same-name": "Both servers are called {node}. Give the standby another host name.",
   "protection.server-silent": "The agent of {node} does not answer. Start it, or choose another server.",
-  "protection.size-unknown":
-    "{folder} is too large to be measured here. Go back, and enter the size of the disk.",
+  "protection.size-unknown": "The size of {folder} is not known. Go back, and enter the size of the disk.",
   "protection.watchdog-limits":
     "A server resets itself when it reaches neither its partner nor {witness}. Never pause one of the virtual machines: its watchdog pauses too.",
   "protection.will-make-disk":

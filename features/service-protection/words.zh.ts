@@ -140,12 +140,14 @@ const phrases: Record<keyof typeof en.phrases, string> = {
     "磁盘需要 {sizeMib} MiB，但 {node} 只能提供 {freeMib} MiB。请腾出空间或扩容服务器的磁盘。",
   "protection.no-shared-network":
     "两台服务器没有共同的 IPv4 子网，地址无法在它们之间移动。请先使用“新建群集”。",
-  "protection.pair-stays": "群集 {cluster} 中仍有该服务的磁盘，因此予以保留。",
+  "protection.pair-stays":
+    "由于有节点没有响应或该服务的磁盘仍在，群集 {cluster} 予以保留。请重新运行向导，或销毁该群集。",
+  "protection.not-back": "{node} 尚未恢复",
   "protection.ports-closed":
     "{node} 的防火墙阻止了 {ports}，而控制台只能修改 firewalld 和 ufw。请对其他服务器放行这些端口。",
   "protection.same-name": "两台服务器都叫 {node}。请更改备用服务器的主机名。",
   "protection.server-silent": "{node} 的代理没有响应。请启动它，或选择其他服务器。",
-  "protection.size-unknown": "{folder} 太大，无法在此统计。请返回并输入磁盘大小。",
+  "protection.size-unknown": "{folder} 的大小未知。请返回并输入磁盘大小。",
   "protection.watchdog-limits":
     "服务器与对端和 {witness} 都失去联系时会自行重启。切勿暂停其中的虚拟机：其看门狗也会随之暂停。",
   "protection.will-make-disk":

@@ -1,6 +1,7 @@
 import { applicationsOf } from "@/compiler/applications/applications";
 import type { NewDisk } from "@/features/service-protection/server/plan-storage";
 import { problemError } from "@/protocol/phrase";
+import { toProblem } from "@/protocol/problem";
 import type { ExecutorParts } from "@/server/operations/engine/operation-kind";
 import type { Rollback } from "@/server/operations/engine/rollback";
 
@@ -15,7 +16,11 @@ export async function makeDisk(
   rollback.add(async () => {
     const { definition } = await definitions.load(clusterId);
     const made = applicationsOf(definition).find((each) => each.name === name);
-    if (!made) return;
+    // A node that was away could not remove its volume or file.
+    if (!made)
+      return perform("undo set-up", { type: "cluster-disk.undo", clusterId, name }).catch((thrown) => {
+        if (toProblem(thrown).code !== "disk.nothing-unfinished") throw thrown;
+      });
     if (made.kinds.includes("service"))
       throw problemError({ code: "protection.stop-first", params: { group: name } });
     await perform("undo disk", {

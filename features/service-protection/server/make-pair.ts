@@ -37,7 +37,8 @@ export async function makePair(
   rollback.add(async () => {
     const made = findMade();
     if (!made) return;
-    if (groupsOf(made.definition).length > 0)
+    // A node that is left out would keep its watchdog armed, in a cluster that the console has forgotten.
+    if (groupsOf(made.definition).length > 0 || !nodes.every((node) => run.isConnected(node)))
       throw problemError({ code: "protection.pair-stays", params: { cluster: name } });
     await perform(
       "undo cluster",

@@ -152,7 +152,7 @@ function dataSize(services: readonly FoundService[], folders: readonly string[])
   );
   return {
     bytes: moved.reduce((sum, path) => sum + (sizes.get(path) ?? 0), 0),
-    unmeasured: moved.filter((path) => sizes.get(path) === null),
+    unmeasured: folders.filter((folder) => typeof sizes.get(folder) !== "number"),
   };
 }
 

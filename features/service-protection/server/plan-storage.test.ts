@@ -51,7 +51,7 @@ it.each([
 it.each([
   ["too little space", { dataMib: 8000 }, "alpha can spare only 9000 MiB"],
   ["a size below that of the data", { dataMib: 1000, sizeMib: 1000 }, "needs a disk of at least"],
-  ["data of unknown size", { unmeasured: ["/srv/films"] }, "/srv/films is too large to be measured"],
+  ["data of unknown size", { unmeasured: ["/srv/films"] }, "size of /srv/films is not known"],
   ["a kernel without DRBD", { hasDrbd: false }, "has no DRBD module"],
 ])("%s is refused", async (_, given, sentence) => {
   expect((await plan(given)).refusals[0]?.fallback).toContain(sentence);

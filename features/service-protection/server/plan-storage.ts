@@ -32,7 +32,7 @@ export interface Storage extends Pick<Plan, "refusals" | "warnings" | "steps"> {
 
 export interface DataSize {
   bytes: number;
-  /** Folders that were too large to be measured. */
+  /** Folders that were added by hand, or too large to be measured. */
   unmeasured: string[];
 }
 

@@ -96,15 +96,19 @@ async function protect(
     await takeOver(run, { ...request, clusterId }, parts, planned, rollback);
   } catch (thrown) {
     if (rollback.isEmpty) throw thrown;
+    await run.stopResuming();
     run.section = "section.undo";
-    await run.step(phrase("step.wait-for-servers"), {}, () =>
-      poll(() => servers.every((server) => isBack(planning, server)), {
-        withinMs: RETURNS_WITHIN_MS,
-        everyMs: 500,
-        ref: false,
-      }),
+    await run.check(phrase("step.wait-for-servers"), {}, async () => {
+      const findAway = () => servers.find((server) => !isBack(planning, server))?.name;
+      await poll(() => !findAway(), { withinMs: RETURNS_WITHIN_MS, everyMs: 500, ref: false });
+      const node = findAway();
+      return node
+        ? { state: "warning", finding: phrase("protection.not-back", { node }) }
+        : { state: "succeeded", finding: null };
+    });
+    throw await run.complete(() =>
+      "clusterId" in request ? rollback.after(thrown) : rollback.afterPart(thrown),
     );
-    throw await run.complete(() => rollback.after(thrown));
   }
 }
 

@@ -2,6 +2,7 @@ import { withoutResource } from "@/compiler/editing/deletion";
 import type { Mode, ProtectedService } from "@/features/service-protection/protocol";
 import type { Definition } from "@/protocol/definition";
 import { phrase } from "@/protocol/phrase";
+import { toProblem } from "@/protocol/problem";
 import { revisionReason } from "@/protocol/revision-summary";
 import { participantsOf } from "@/server/operations/engine/commander";
 import type { ExecutorParts } from "@/server/operations/engine/operation-kind";
@@ -51,7 +52,13 @@ export function protectionSteps(
       run.step(
         phrase(mode === "cluster" ? "step.allow-units" : "step.guard-units", { node: on.name }),
         { node: on.name },
-        () => run.job(on, "service.set-mode", { service, mode }, { key: mode }),
+        () => {
+          const set = (key: string) => run.job(on, "service.set-mode", { service, mode }, { key });
+          // The console may have died before it submitted the job, which is safe to repeat.
+          return set(mode).catch((thrown) =>
+            toProblem(thrown).code === "job.unknown" ? set(`${mode} again`) : Promise.reject(thrown),
+          );
+        },
       ),
 
     copy: (on: Participant, to: "cluster" | "node", lastCopySeconds: number) =>

@@ -11,6 +11,9 @@ import { type Resumption, RunRecord } from "@/server/operations/engine/run-recor
 /** The longest deadline of agents that cannot run jobs. */
 const DEADLINE_WITHOUT_JOBS_S = 1800;
 
+/** Callers go on after these. If one does not, its step fails. */
+const EXPECTED_PROBLEMS = ["cib.changed", "corosync-conf.missing"];
+
 /** A server that takes part in an operation, under the name a person knows. */
 export interface Participant {
   name: string;
@@ -102,6 +105,11 @@ export class OperationRun {
   /** Work that a resumed operation must not repeat. Its result must be JSON, and its name unique in the operation. */
   once<T>(name: string, work: () => Promise<T>): Promise<T> {
     return this.#record.once(name, work);
+  }
+
+  /** Before a rollback with jobs, which would make the operation resumable again. */
+  stopResuming(): Promise<void> {
+    return this.#record.abandon();
   }
 
   /** Like `once`, for work with names of its own. Parts cannot run side by side. */
@@ -208,7 +216,7 @@ export class OperationRun {
       return await this.hub.runTask(on.serverId, type, input, options);
     } catch (thrown) {
       const problem = toProblem(thrown);
-      await this.#record.failed();
+      if (!EXPECTED_PROBLEMS.includes(problem.code)) await this.#record.failed();
       throw new ProblemError({ ...problem, detail: { node: on.name, ...problem.detail } }, { cause: thrown });
     }
   }

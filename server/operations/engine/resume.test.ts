@@ -77,3 +77,11 @@ it("a finished part is not repeated, and its names do not hide work of the next 
   await perform(run, "second");
   expect(work).toHaveBeenCalledTimes(2);
 });
+
+it("L4: a job of the rollback does not make the operation resumable again", async () => {
+  const { run, journals } = await start();
+  await run.stopResuming();
+  void run.job(on, "packages.install", { packages: ["pacemaker"] }, { key: "undo" });
+  await run.once("later", async () => {});
+  expect((await journals.all()).size).toBe(0);
+});

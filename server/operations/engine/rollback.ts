@@ -7,6 +7,8 @@ import { type Problem, ProblemError, toProblem } from "@/protocol/problem";
 export const isLeftInMaintenance = (thrown: unknown): boolean =>
   toProblem(thrown).code === "engine.left-in-maintenance";
 
+class NotRolledBack extends ProblemError {}
+
 /** The steps to undo if a change fails: in reverse order, each one even if another fails. */
 export class Rollback {
   readonly #undo: (() => Promise<unknown>)[] = [];
@@ -30,6 +32,13 @@ export class Rollback {
     return failed.length === 0 ? thrown : withFailures(toProblem(thrown), failed, thrown);
   }
 
+  /** Like `after`, if these steps also remove whatever the rollback of a failed part has left. */
+  afterPart(thrown: unknown): Promise<unknown> {
+    return thrown instanceof NotRolledBack && thrown.cause
+      ? this.afterPart(thrown.cause)
+      : this.after(thrown);
+  }
+
   /** Undoes everything, as a part of a larger rollback. @throws the first failure, with the others in its details */
   async run(): Promise<void> {
     const [first, ...others] = await this.#undoAll();
@@ -50,5 +59,5 @@ export class Rollback {
 function withFailures({ detail, ...problem }: Problem, failed: Problem[], cause?: unknown): ProblemError {
   const lines = failed.flatMap(({ message, detail: { text } }) => [`Not rolled back: ${message}`, text]);
   const text = [detail.text, ...lines].filter(Boolean).join("\n");
-  return new ProblemError({ ...problem, detail: { ...detail, ...(text && { text }) } }, { cause });
+  return new NotRolledBack({ ...problem, detail: { ...detail, ...(text && { text }) } }, { cause });
 }

@@ -18,6 +18,7 @@ export class RunRecord {
   readonly #servers: Set<string>;
   #savedAt = 0;
   #prefix = "";
+  #isAbandoned = false;
 
   constructor(
     private readonly run: Pick<Saved, "steps" | "cancelledBy">,
@@ -51,7 +52,7 @@ export class RunRecord {
   }
 
   jobBegins(serverId: string): void {
-    this.#servers.add(serverId);
+    if (!this.#isAbandoned) this.#servers.add(serverId);
   }
 
   async save(): Promise<void> {
@@ -70,6 +71,12 @@ export class RunRecord {
   /** An old record is not resumed. */
   keepFresh(): void {
     if (Date.now() - this.#savedAt > SAVED_EVERY_MS) this.save().catch(() => {});
+  }
+
+  /** Like `failed`, and no later job stores it again. */
+  async abandon(): Promise<void> {
+    this.#isAbandoned = true;
+    await this.failed();
   }
 
   /** A rollback may follow. A restarted console must not go forward from steps that were undone. */
