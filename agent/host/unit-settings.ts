@@ -10,9 +10,14 @@ const reloadUnits = () => runCommand("systemctl", ["daemon-reload"], { timeoutMs
 /** systemd runs a unit with these settings of ours besides its own (systemd.unit(5), "drop-in"). */
 export async function keepUnitSettings(file: string, settings: string): Promise<void> {
   if ((await readFile(file, "utf8").catch(() => null)) === settings) return;
+  await writeUnitSettings(file, settings);
+  await reloadUnits();
+}
+
+/** The same without a reload of systemd. */
+export async function writeUnitSettings(file: string, settings: string): Promise<void> {
   await mkdir(dirname(file), { recursive: true });
   await writeAtomically(file, settings, 0o644);
-  await reloadUnits();
 }
 
 /** The unit is as its package has it again. Answers whether it was not. */

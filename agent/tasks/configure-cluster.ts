@@ -3,6 +3,7 @@ import { access, mkdir, readFile, rm } from "node:fs/promises";
 import { removeWitnessKeys } from "@/agent/corosync/qdevice";
 import { emptyDirectory } from "@/agent/empty-directory";
 import { disableSbd } from "@/agent/fencing/sbd-service";
+import { endTwoNodeMode } from "@/agent/fencing/two-node-mode";
 import { leaveEndedEngine, restartEndedEngine } from "@/agent/host/engine-restarts";
 import { readExistingCluster } from "@/agent/host/existing-cluster";
 import { paths } from "@/agent/paths";
@@ -39,6 +40,7 @@ export const writeConfiguration: Executor<"cluster.write-configuration"> = async
   // A cluster that was made elsewhere keeps what it has.
   if (!existing.corosyncConf) await restartEndedEngine();
   await writeAtomically(paths.corosyncConf, input.corosyncConf, 0o644);
+  await endTwoNodeMode();
   return {};
 };
 

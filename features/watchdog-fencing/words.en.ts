@@ -30,8 +30,6 @@ export const watchdog = {
     takeoverAfter: "Begins about {seconds} s after a failure",
     limitQuorum:
       "A healthy node also resets if it loses quorum, for example when its partner and the witness both fail. Maintenance does not prevent this.",
-    limitRestart:
-      "With two nodes, stopping and starting the cluster service on one node can reset a node. Plan for an outage.",
     limitPause:
       "Never pause a node's virtual machine. Its watchdog pauses too, so it would briefly run beside the new owner when it resumes.",
     does: "Where needed, this installs sbd and restarts the cluster service on one node after another. Services keep running, but nothing fails over meanwhile.",

@@ -31,7 +31,6 @@ const watchdog: typeof en.watchdog = {
     takeover: "依靠看门狗接管",
     takeoverAfter: "故障后约 {seconds} 秒开始",
     limitQuorum: "正常的节点失去仲裁时也会重启，例如对端和见证都发生故障时。维护模式不能阻止重启。",
-    limitRestart: "双节点时，在一个节点上停止再启动群集服务，可能导致节点重启。请预留停机时间。",
     limitPause: "切勿暂停节点的虚拟机。看门狗会随之暂停，恢复后该节点会与新的所有者短暂地同时运行。",
     does: "将按需安装 sbd，并逐个节点重启群集服务。业务不会中断，但期间不会进行故障转移。",
   },

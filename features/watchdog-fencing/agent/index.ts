@@ -1,5 +1,6 @@
 import type { FeatureAgent } from "@/agent/feature-agent";
 import { restoreStartDelay } from "@/agent/fencing/start-delay";
+import { endTwoNodeMode } from "@/agent/fencing/two-node-mode";
 import { logReadFailure } from "@/agent/log-read-failure";
 import { watchdogExecutors } from "@/features/watchdog-fencing/agent/watchdog-tasks";
 import { removeWatchdogUnits } from "@/features/watchdog-fencing/agent/watchdog-units";
@@ -7,5 +8,9 @@ import { removeWatchdogUnits } from "@/features/watchdog-fencing/agent/watchdog-
 export const watchdogAgent = {
   executors: watchdogExecutors,
   leave: removeWatchdogUnits,
-  recover: () => restoreStartDelay().catch(logReadFailure("the delay of the start")),
+  async recover() {
+    await restoreStartDelay().catch(logReadFailure("the delay of the start"));
+    // An older agent may have left SBD in this mode.
+    await endTwoNodeMode().catch(logReadFailure("the two-node mode of SBD"));
+  },
 } as const satisfies FeatureAgent;

@@ -43,6 +43,7 @@ const isInUse = async ({ device }: Watchdog): Promise<boolean> =>
 const configure: Executor<"watchdog.configure"> = async ({ watchdogSeconds, startDelaySeconds }) => {
   const watchdog = await prepareWatchdog();
   await keepWatchdogUnits(watchdog, startDelaySeconds);
+  // This also reloads systemd.
   await enableSbd({
     SBD_WATCHDOG_DEV: watchdog.device,
     SBD_WATCHDOG_TIMEOUT: watchdogSeconds,

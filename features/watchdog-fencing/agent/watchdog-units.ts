@@ -2,7 +2,7 @@ import { rm } from "node:fs/promises";
 import { optionsFileOf } from "@/agent/distribution/system-paths";
 import { sbdUnit } from "@/agent/fencing/sbd-service";
 import { startDelaySettings } from "@/agent/fencing/start-delay";
-import { keepUnitSettings, removeUnitSettings } from "@/agent/host/unit-settings";
+import { removeUnitSettings, writeUnitSettings } from "@/agent/host/unit-settings";
 import { paths } from "@/agent/paths";
 import type { Watchdog } from "@/protocol/watchdog";
 
@@ -12,7 +12,7 @@ const units = ["corosync", "pacemaker", "sbd"] as const;
 /** Sorts after `understudy.conf`, whose restarts it overrides. */
 const fileOf = (unit: string) => `/etc/systemd/system/${unit}.service.d/watchdog-understudy.conf`;
 
-/** Makes sure that systemd does not rescue a node that the others will count as reset. */
+/** Makes sure that systemd does not rescue a node that the others will count as reset. Takes effect when systemd reloads. */
 export async function keepWatchdogUnits({ software }: Watchdog, startDelaySeconds: number): Promise<void> {
   // Not in modules-load.d, which skips a module that the distribution has blacklisted.
   const load = software ? `ExecStartPre=-/sbin/modprobe ${SOFTDOG.join(" ")}\n` : "";
@@ -23,7 +23,11 @@ Restart=no
 # A node must not return before the others count it as fenced.
 ${startDelaySettings(startDelaySeconds)}
 `,
-    pacemaker: `[Service]
+    pacemaker: `[Unit]
+# At shutdown, the last node needs the witness's vote until its services have stopped.
+After=corosync-qdevice.service
+
+[Service]
 # A restart would make SBD feed the watchdog again.
 Restart=no
 RestartForceExitStatus=
@@ -39,7 +43,7 @@ ${load}ExecStartPre=-/bin/cp ${await optionsFileOf(sbdUnit)} ${paths.sbdStartedW
 `,
   };
   for (const unit of units)
-    await keepUnitSettings(fileOf(unit), `# Written by Understudy for watchdog fencing.\n${settings[unit]}`);
+    await writeUnitSettings(fileOf(unit), `# Written by Understudy for watchdog fencing.\n${settings[unit]}`);
 }
 
 export async function removeWatchdogUnits(): Promise<void> {

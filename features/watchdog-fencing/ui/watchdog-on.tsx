@@ -80,7 +80,6 @@ export function WatchdogOn({ clusterId }: { clusterId: string }) {
       />
       <ul className="list-disc rounded border border-warn bg-warn-soft py-2 pr-3 pl-7">
         <li>{t("limitQuorum")}</li>
-        <li>{t("limitRestart")}</li>
         <li>{t("limitPause")}</li>
       </ul>
       <p className="text-ink-soft">{t("does")}</p>
