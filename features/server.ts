@@ -43,7 +43,11 @@ const availability = availabilityServer({
   ...retentionServer.provides,
 });
 const failoverCost = failoverCostServer(replicatedDiskServer.provides);
-const firewalls = firewallServer({ ...applicationServer.provides, ...farmServer.provides });
+const firewalls = firewallServer({
+  ...applicationServer.provides,
+  ...farmServer.provides,
+  ...watchdogServer.provides,
+});
 const drills = drillServer(failoverCost.provides);
 
 /**

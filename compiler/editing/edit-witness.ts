@@ -1,4 +1,5 @@
 import { engineNameOf } from "@/compiler/corosync-conf/engine-name";
+import { hasForeignWitness } from "@/compiler/corosync-conf/foreign-witness";
 import { isSection, readSections, sectionsNamed, writeSections } from "@/compiler/corosync-conf/sections";
 import { checkByFeatures } from "@/compiler/editing/feature-edits";
 import { problemsOf, requireNone } from "@/compiler/field-problems";
@@ -12,7 +13,7 @@ import { isSameAddress } from "@/protocol/subnet";
  * @throws ProblemError `definition.invalid` with the edit's own fields | `witness.made-elsewhere`
  */
 export function withWitness(definition: Definition, witness: Witness | null): Definition {
-  if (!definition.witness && hasDevice(definition)) throw madeElsewhere(definition.name);
+  if (hasForeignWitness(definition)) throw madeElsewhere(definition.name);
   requireNone(
     problemsOf((report) => {
       if (!witness) return;
@@ -48,12 +49,6 @@ function withoutDevice({ foreignCorosyncConf, nodes }: Definition): string | nul
   }
   return writeSections(conf);
 }
-
-const hasDevice = ({ foreignCorosyncConf }: Definition) =>
-  foreignCorosyncConf !== null &&
-  sectionsNamed(readSections(foreignCorosyncConf), "quorum").some(
-    (quorum) => sectionsNamed(quorum, "device").length > 0,
-  );
 
 const addressesOf = ({ networks }: Definition) =>
   networks.flatMap(({ interfaces }) => interfaces.map(({ address }) => address));

@@ -180,6 +180,11 @@ export const drillPhrases = {
   "drill.fencing-off": "Fencing is off. A node that is cut off would keep running its services.",
   "drill.cannot-be-fenced":
     "{node} has no fence device that is online and answered all nodes in its last test. Test its fence device first.",
+  "drill.watchdog-not-armed": "{node} does not report an armed watchdog. Repair Watchdog Fencing first.",
+  "drill.witness-silent":
+    "The witness does not vote for every node, so the surviving node could reset too. Bring the witness back first.",
+  "drill.note.watchdog-wait":
+    "The takeover begins {seconds} s after the cluster misses a node, because it waits for that node's watchdog.",
   "drill.none-to-spare": "The cluster would not survive the loss of a node now.",
   "drill.service-not-running": "{resource} is not running on any node.",
   "drill.already-there": "{group} is already on {node}.",

@@ -169,6 +169,9 @@ const drillPhrases: Record<keyof typeof phrases, string> = {
   "drill.fencing-off": "隔离未启用。与其他节点断开的节点会继续运行其服务。",
   "drill.cannot-be-fenced":
     "{node} 没有可用的隔离设备：设备须已联机，并在上次测试中应答所有节点。请先测试其隔离设备。",
+  "drill.watchdog-not-armed": "{node} 未报告看门狗已启用。请先修复看门狗隔离。",
+  "drill.witness-silent": "见证没有为每个节点投票，幸存的节点也可能重启。请先恢复见证。",
+  "drill.note.watchdog-wait": "群集发现节点失联后要等待其看门狗，{seconds} 秒后才开始接管。",
   "drill.none-to-spare": "群集目前无法承受再失去一个节点。",
   "drill.service-not-running": "{resource} 目前未在任何节点上运行。",
   "drill.already-there": "{group} 已经在 {node} 上。",

@@ -4,6 +4,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import {
   isSbdActive,
   printEngineLogs,
+  waitArmed,
   watchdogFilesOf,
 } from "@/features/watchdog-fencing/testing/node-facts";
 import { addConsoleMachine, bootIdOf } from "@/lab/stand/console-machine";
@@ -22,17 +23,7 @@ describe("watchdog fencing behind a power switch", { timeout: 600_000 }, () => {
   let address: string;
   const host = (name: string) => stand.lab.host(name);
   const boots = () => Promise.all(diskNodes.map(host).map(bootIdOf));
-  async function isArmed(): Promise<void> {
-    await waitSettled(stand, clusterId);
-    await stand.client.waitForState("all watchdogs are armed, and the witness votes", 120, ({ clusters }) => {
-      const { fencing, witness } = clusters[clusterId] ?? {};
-      return (
-        fencing?.watchdog?.unknown.length === 0 &&
-        fencing.watchdog.without.length === 0 &&
-        witness?.state === "up"
-      );
-    });
-  }
+  const isArmed = () => waitArmed(stand, clusterId);
 
   beforeAll(async () => {
     stand = await openStand({ name: `dog-${process.pid}`, servers: 2, kernel: "uml" });
@@ -113,6 +104,18 @@ describe("watchdog fencing behind a power switch", { timeout: 600_000 }, () => {
     await stand.client.operate({ type: "cluster.start-service", clusterId }, LONG);
     await isArmed();
     expect(await boots()).toEqual(before);
+  });
+
+  it("keeps the last node running while the other crashes and returns", async () => {
+    const before = await bootIdOf(host("bravo"));
+    await host("alpha").crash();
+    await stand.client.waitForState(
+      "alpha is missed",
+      60,
+      ({ clusters }) => clusters[clusterId]?.nodes.alpha?.state !== "up",
+    );
+    await isArmed();
+    expect(await bootIdOf(host("bravo"))).toBe(before);
   });
 
   it("stops, starts and is destroyed without the witness, and resets no node", async () => {

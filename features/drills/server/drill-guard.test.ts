@@ -107,6 +107,21 @@ describe("the guard of drills", () => {
     ]);
   });
 
+  it("accepts a watchdog in place of a device only if it is armed and the witness votes", () => {
+    const state = wellState();
+    const watchdog = { seconds: 23, without: [], unknown: [] };
+    Object.assign(state.fencing, { devices: {}, watchdog });
+    for (const failure of [crash, partition]) {
+      expect(codes(facts(failure, state))).toEqual([]);
+      for (const fault of [{ without: ["beta"] }, { unknown: ["beta"] }]) {
+        const fencing = { ...state.fencing, watchdog: { ...watchdog, ...fault } };
+        expect(codes(facts(failure, { ...state, fencing }))).toEqual(["drill.watchdog-not-armed"]);
+      }
+    }
+    Object.assign(state, { witness: { state: "unreachable" } });
+    expect(codes(facts(crash, state))).toEqual(["drill.witness-silent"]);
+  });
+
   it("takes the last cable that joins the nodes for what it is", () => {
     const state = wellState();
     Object.assign(state.networks.Private ?? {}, { links: [] });

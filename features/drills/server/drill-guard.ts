@@ -115,12 +115,19 @@ function losesNode(state: ClusterState, fenced: readonly string[]): Phrase[] {
   if (Object.keys(state.nodes).length < 2) return [phrase("drill.alone")];
   if (!state.fencing.enabled) return [phrase("drill.fencing-off")];
   const devices = Object.values(state.fencing.devices);
+  const { watchdog } = state.fencing;
+  const isArmed = (node: string) => watchdog && ![...watchdog.without, ...watchdog.unknown].includes(node);
   const unsure = fenced.filter(
     (node) =>
+      !isArmed(node) &&
       !devices.some(({ plugs, test, state: now }) => node in plugs && now === "online" && isProven(test)),
   );
   return [
-    ...unsure.map((node) => phrase("drill.cannot-be-fenced", { node })),
+    ...unsure.map((node) =>
+      phrase(watchdog ? "drill.watchdog-not-armed" : "drill.cannot-be-fenced", { node }),
+    ),
+    // The votes are one node's view, and the witness may have lost only the survivor.
+    ...(watchdog && state.witness && state.witness.state !== "up" ? [phrase("drill.witness-silent")] : []),
     ...((state.survives ?? 0) >= 1 ? [] : [phrase("drill.none-to-spare")]),
   ];
 }
@@ -139,11 +146,12 @@ export function notesOf(facts: GuardFacts): Phrase[] {
   if (what.kind === "service-hung")
     return [phrase("drill.note.noticed-by-checks", { resource: what.resource })];
   if (what.kind === "clock-changed") return [phrase("drill.note.clock-jobs", { node: what.node })];
+  if (what.kind === "node-crash") return watchdogNotes(state);
   if (what.kind === "partition") {
     const delayed = Object.values(state.fencing.devices).some(({ delay }) => delay !== null);
     return Object.keys(state.nodes).length === 2 && !state.witness && !delayed
       ? [phrase("drill.note.fence-race", { node: what.node })]
-      : [];
+      : watchdogNotes(state);
   }
   if (what.kind !== "cable-pulled") return [];
   const { node, network } = what;
@@ -152,3 +160,8 @@ export function notesOf(facts: GuardFacts): Phrase[] {
     ...cableForecast(state, facts, what),
   ];
 }
+
+const watchdogNotes = ({ fencing: { watchdog, devices } }: ClusterState): Phrase[] =>
+  watchdog?.seconds && Object.keys(devices).length === 0
+    ? [phrase("drill.note.watchdog-wait", { seconds: watchdog.seconds })]
+    : [];

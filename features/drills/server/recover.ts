@@ -9,7 +9,7 @@ import type { OperationRun } from "@/server/operations/engine/operation-run";
 
 const RECOVERED_WITHIN_MS = 300_000;
 
-/** Waits until another drill could start, the fence devices have their earlier state, and every service answers. */
+/** Waits until another drill could start, fence devices and watchdogs have their earlier state, and every service answers. */
 export async function recover(
   run: OperationRun,
   plan: DrillPlan,
@@ -28,7 +28,7 @@ export async function recover(
   const isRecovered = () => {
     const state = stateNow();
     const served = probing.status().every(({ inARow }) => inARow >= SERVED);
-    return obstacles(state).length === 0 && served && devicesOf(state) === devicesOf(before);
+    return obstacles(state).length === 0 && served && fencingOf(state) === fencingOf(before);
   };
   if (await poll(isRecovered, { withinMs: RECOVERED_WITHIN_MS, everyMs: 200 })) return;
   for (const each of obstacles(stateNow()))
@@ -36,5 +36,8 @@ export async function recover(
   throw problemError({ code: "drill.not-recovered", params: { seconds: RECOVERED_WITHIN_MS / 1000 } });
 }
 
-const devicesOf = (state: ClusterState | null) =>
-  JSON.stringify(Object.values(state?.fencing.devices ?? {}).map(({ name, state: now }) => [name, now]));
+const fencingOf = (state: ClusterState | null) =>
+  JSON.stringify([
+    Object.values(state?.fencing.devices ?? {}).map(({ name, state: now }) => [name, now]),
+    state?.fencing.watchdog,
+  ]);

@@ -8,6 +8,7 @@ import {
 } from "@/features/drills/protocol";
 import { applicationWith } from "@/protocol/application";
 import type { ClusterState } from "@/protocol/console-state";
+import { watchdogWaitMs } from "@/protocol/head-start";
 import { portOfGroup } from "@/protocol/service-port";
 
 /** A drill while it is filled in. Numbers that are none yet are NaN. */
@@ -47,6 +48,14 @@ export const drillKinds = Object.keys(promisesMs) as DrillKind[];
 const SECONDS = 15;
 export const diskKinds: readonly DrillKind[] = ["replication-cut", "disk-failed"];
 
+/** Without a fence device, the takeover from a lost node waits for its watchdog. */
+function promiseOf(kind: DrillKind, cluster: ClusterState): number {
+  const waitMs = Object.keys(cluster.fencing.devices).length === 0 ? watchdogWaitMs(cluster) : 0;
+  if (waitMs === 0 || (kind !== "node-crash" && kind !== "partition")) return promisesMs[kind];
+  const { tokenMs, consensusMs } = cluster.timing;
+  return promisesMs[kind] + (tokenMs ?? 0) + (consensusMs ?? 0) + waitMs;
+}
+
 const nodesOf = (cluster: ClusterState) => Object.keys(cluster.nodes).sort();
 /** A resource may have a process where it is no address. */
 export const serviceNames = (cluster: ClusterState): string[] =>
@@ -77,7 +86,7 @@ export function firstDraft(cluster: ClusterState, about: Place | null): DrillDra
     kind,
     group: group?.name ?? "",
     seconds: SECONDS,
-    promisedMs: promisesMs[kind],
+    promisedMs: promiseOf(kind, cluster),
     typed: "",
     node: about?.kind === "node" ? named : owner,
     resource:
@@ -120,7 +129,7 @@ export function withKind(draft: DrillDraft, kind: DrillKind, cluster: ClusterSta
   const node = kind === "move" && draft.node === owner ? other : draft.node;
   const resources = resourceNames(cluster, kind);
   const resource = resources.includes(draft.resource) ? draft.resource : (resources[0] ?? "");
-  return { ...draft, kind, node, resource, promisedMs: promisesMs[kind], typed: "" };
+  return { ...draft, kind, node, resource, promisedMs: promiseOf(kind, cluster), typed: "" };
 }
 
 function failureOf(draft: DrillDraft): DrillFailure {

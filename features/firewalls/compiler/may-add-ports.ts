@@ -13,6 +13,7 @@ const TYPES = [
   "iscsi-target.create",
   "remote-site.link",
   "node.replace-server",
+  "watchdog-fencing.enable",
 ] as const;
 
 /** Whether an operation may need a port. Dialogs ask this before they load the code that plans ports. */

@@ -284,6 +284,16 @@ describe("the preview", () => {
       context,
     );
 
+  it("of watchdog fencing has the port of its new witness", () => {
+    const request = { id: ALPHA, clusterId: ALPHA, type: "watchdog-fencing.enable" } as const;
+    const newWitness = { serverId: "witness", address: "192.0.2.9" };
+    const flow = { serverId: "witness", to: "192.0.2.9" };
+    expect(plannedPorts(sampleDefinition, request, { ...context, newWitness })).toMatchObject([
+      { ports: { port: 5403 }, flows: [flow, flow] },
+    ]);
+    expect(planned(request)).toEqual([]);
+  });
+
   it("of a remote site has SSH in both directions, without the heartbeat's network", () => {
     const needs = planned({
       type: "remote-site.link",

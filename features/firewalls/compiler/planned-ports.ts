@@ -14,7 +14,8 @@ import {
 import { HEARTBEAT_PORT, neededPorts, TIME_PORT } from "@/features/firewalls/compiler/needed-ports";
 import { newCopyPorts, siteFlows, siteInterfaces } from "@/features/firewalls/compiler/replication-ports";
 import { TARGET_PORT } from "@/features/storage/iscsi-target/protocol";
-import type { Definition } from "@/protocol/definition";
+import type { ConsoleState } from "@/protocol/console-state";
+import type { Definition, Witness } from "@/protocol/definition";
 import type { OperationRequest, RequestOf } from "@/protocol/operation";
 import { phrase } from "@/protocol/phrase";
 import { proposedPort } from "@/protocol/service-port";
@@ -31,9 +32,15 @@ export interface Planners {
     request: Pick<RequestOf<"application.create">, "groups" | "joins" | "servers">,
   ): Definition;
   withPlannedFarm(definition: Definition, request: RequestOf<"farm.create" | "farm.change">): Definition;
+  newWitnessOf(
+    definition: Definition,
+    request: RequestOf<"watchdog-fencing.enable">,
+    state: ConsoleState,
+  ): Promise<Witness | null>;
 }
 
-interface Context extends Planners {
+interface Context extends Omit<Planners, "newWitnessOf"> {
+  newWitness?: Witness | null;
   hostOf: HostOf;
   definitionOf(clusterId: string): Definition;
 }
@@ -60,6 +67,8 @@ function portsAfter(definition: Definition, request: OperationRequest, context: 
     case "farm.create":
     case "farm.change":
       return neededPorts(withPlannedFarm(definition, request), hostOf);
+    case "watchdog-fencing.enable":
+      return context.newWitness ? neededPorts({ ...definition, witness: context.newWitness }, hostOf) : [];
     case "node.replace-server": {
       const { node, serverId } = request;
       const replaced = nodes.map((each) => (each.name === node ? { ...each, serverId } : each));

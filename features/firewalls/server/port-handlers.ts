@@ -67,7 +67,12 @@ export function portHandlers(
       );
       const { definition } = clusters.require(params.id);
       const definitionOf = (id: string) => clusters.require(id).definition;
-      return tableOf(plannedPorts(definition, body, { ...planners, hostOf, definitionOf }), definition);
+      const newWitness =
+        body.type === "watchdog-fencing.enable"
+          ? await planners.newWitnessOf(definition, { ...body, clusterId: params.id }, parts.live.current)
+          : null;
+      const context = { ...planners, hostOf, definitionOf, newWitness };
+      return tableOf(plannedPorts(definition, body, context), definition);
     },
     async previewNodePorts({ body: { serverIds, clusterId } }) {
       const added = [...new Set(serverIds)].map((serverId, i) => ({

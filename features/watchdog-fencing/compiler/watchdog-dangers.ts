@@ -1,4 +1,5 @@
 import { perObject } from "@/common/remember";
+import { hasForeignWitness } from "@/compiler/corosync-conf/foreign-witness";
 import { readSections, sectionsNamed, valueIn } from "@/compiler/corosync-conf/sections";
 import { clusterOptionsOf, fenceDevicesOf, isFencingEnabled } from "@/compiler/editing/cluster-objects";
 import { fencingSayings } from "@/compiler/editing/fencing-state";
@@ -33,13 +34,14 @@ export const watchdogDangers = perObject((definition: Definition): Danger[] =>
 
 const when = (condition: boolean, found: Phrase): Phrase[] => (condition ? [found] : []);
 
-function ofVotes({ nodes, witness, foreignCorosyncConf }: Definition): Phrase[] {
+function ofVotes(definition: Definition): Phrase[] {
+  const { nodes, witness, foreignCorosyncConf } = definition;
   if (nodes.length + (witness ? 1 : 0) < 3) return [phrase("safety.watchdog-votes")];
   const conf = readSections(foreignCorosyncConf ?? "");
   const [quorum] = sectionsNamed(conf, "quorum");
   const members = sectionsNamed(sectionsNamed(conf, "nodelist")[0], "node");
   const found = {
-    device: !witness && sectionsNamed(quorum, "device").length > 0,
+    device: hasForeignWitness(definition),
     last_man_standing: Number(valueIn(quorum, "last_man_standing")) > 0,
     allow_downscale: Number(valueIn(quorum, "allow_downscale")) > 0,
     expected_votes: Number(valueIn(quorum, "expected_votes")) < nodes.length,

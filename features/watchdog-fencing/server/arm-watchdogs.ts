@@ -1,5 +1,6 @@
 import { timeoutsOf } from "@/features/watchdog-fencing/compiler/watchdog-options";
 import { watchdogPackages } from "@/features/watchdog-fencing/protocol";
+import { isIdle, restartIdleCluster } from "@/features/watchdog-fencing/server/idle-cluster";
 import { WATCHDOG_SECONDS } from "@/features/watchdog-fencing/timeouts";
 import { WATCHDOG_SINCE } from "@/protocol/agent-protocol";
 import type { Definition } from "@/protocol/definition";
@@ -68,7 +69,10 @@ export async function armWatchdogs(
 ): Promise<void> {
   const findUnarmed = () => findNodes(run, definition, (sbd) => sbd?.watchdogSeconds !== WATCHDOG_SECONDS);
   await configureWatchdogs(run, definition, participantsOf(definition));
-  if ((await findUnarmed()).length > 0) await restartEngines(run, definition, secrets, on);
+  if ((await findUnarmed()).length > 0)
+    await (isIdle(definition)
+      ? restartIdleCluster(run, definition)
+      : restartEngines(run, definition, secrets, on));
   await run.step(phrase("step.watchdog-verify", { seconds: WATCHDOG_SECONDS }), {}, async () => {
     const nodes = (await findUnarmed()).join(", ");
     if (nodes) throw problemError({ code: "watchdog.not-armed", params: { nodes } });

@@ -1,15 +1,17 @@
 import { readFile } from "node:fs/promises";
 import { ifMissing } from "@/common/if-missing";
+import { hasForeignWitness } from "@/compiler/corosync-conf/foreign-witness";
 import { atField } from "@/compiler/field-problems";
 import type { ConsoleState } from "@/protocol/console-state";
-import type { Witness } from "@/protocol/definition";
+import type { Definition, Witness } from "@/protocol/definition";
+import type { RequestOf } from "@/protocol/operation";
 import { problemError } from "@/protocol/phrase";
 import { type Witnessed, witnessServers } from "@/protocol/witness-servers";
 
 type Servers = Pick<ConsoleState, "servers">;
 
 /** Identifies the running kernel. Unlike the machine id, it is the same in a container and differs between cloned machines. */
-export const readConsoleBootId = async (): Promise<string | null> =>
+const readConsoleBootId = async (): Promise<string | null> =>
   (await readFile("/proc/sys/kernel/random/boot_id", "utf8").catch(ifMissing(null)))?.trim() ?? null;
 
 /** The id of the joined server that the console runs on. @throws ProblemError if there is none, or it is a node */
@@ -37,3 +39,17 @@ export const chooseWitness = async (
   serverId?: string,
 ): Promise<Witness> =>
   witnessOn(state, cluster, serverId ?? consoleServerId(state, cluster, await readConsoleBootId()));
+
+/** The witness that a request would attach; null: none. */
+export async function newWitnessOf(
+  definition: Definition,
+  { clusterId, witnessServerId }: RequestOf<"watchdog-fencing.enable">,
+  state: ConsoleState,
+): Promise<Witness | null> {
+  const { nodes, witness, diskWitness } = definition;
+  const cluster = state.clusters[clusterId];
+  const isNew = witnessServerId
+    ? witnessServerId !== witness?.serverId
+    : nodes.length === 2 && !witness && !diskWitness && !hasForeignWitness(definition);
+  return cluster && isNew ? chooseWitness(state, cluster, witnessServerId) : null;
+}

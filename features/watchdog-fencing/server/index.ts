@@ -1,4 +1,4 @@
-import { chooseWitness } from "@/features/watchdog-fencing/server/choose-witness";
+import { chooseWitness, newWitnessOf } from "@/features/watchdog-fencing/server/choose-witness";
 import { watchdogOperations } from "@/features/watchdog-fencing/server/watchdog-operations";
 import { watchdogSettings } from "@/features/watchdog-fencing/server/watchdog-settings";
 import { watchdogPart, watchdogUnsafe } from "@/features/watchdog-fencing/server/watchdog-unsafe";
@@ -9,5 +9,5 @@ export const watchdogServer = {
   states: { watchdogFencing: watchdogPart },
   troubles: [watchdogUnsafe],
   lastNodeSettings: watchdogSettings,
-  provides: { chooseWitness },
+  provides: { chooseWitness, newWitnessOf },
 } as const satisfies FeatureServer;

@@ -18,18 +18,24 @@ export async function setClusterService(
   if (request.type === "cluster.stop-service") requireConfirmed(definition.name, request.confirmName);
   const away = nodes.filter((node) => !run.isConnected(node));
   if (away.length > 0) throw notConnected(away);
-  if (request.type === "cluster.stop-service") {
-    const seconds = waitSeconds(run, definition, 300);
-    await stopPacemakerFirst(run, definition, nodes, seconds);
-    await settleAll(
-      nodes.map((node) =>
-        run.step(phrase("step.stop-engine", { node: node.name }), { node: node.name }, () =>
-          run.task(node, "cluster.stop", { seconds }, seconds + 10),
-        ),
+  if (request.type === "cluster.start-service") return startEngines(run, nodes);
+  const seconds = waitSeconds(run, definition, 300);
+  await stopPacemakerFirst(run, definition, nodes, seconds);
+  await stopEngines(run, nodes, seconds);
+}
+
+export async function stopEngines(run: OperationRun, nodes: Participant[], seconds: number): Promise<void> {
+  await settleAll(
+    nodes.map((node) =>
+      run.step(phrase("step.stop-engine", { node: node.name }), { node: node.name }, () =>
+        run.task(node, "cluster.stop", { seconds }, seconds + 10),
       ),
-    );
-    return;
-  }
+    ),
+  );
+}
+
+/** Also waits until all of them are online. */
+export async function startEngines(run: OperationRun, nodes: Participant[]): Promise<void> {
   await settleAll(
     nodes.map((node) =>
       run.step(phrase("step.start-engine", { node: node.name }), { node: node.name }, () =>

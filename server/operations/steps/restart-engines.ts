@@ -1,6 +1,6 @@
 import { compile } from "@/compiler/compile";
 import { fenceDevicesOf } from "@/compiler/editing/cluster-objects";
-import { withMaintenance } from "@/compiler/editing/maintenance";
+import { withRestartMaintenance } from "@/compiler/editing/maintenance";
 import { isNative } from "@/protocol/cib-model/native-part";
 import type { Definition, Secrets } from "@/protocol/definition";
 import { phrase, problemError } from "@/protocol/phrase";
@@ -39,7 +39,7 @@ export async function restartEngines(
   const apply = (wanted: Definition) =>
     run.task(on, "cib.apply", { configuration: compile(wanted, secrets).configuration, guard: null });
   await run.step(phrase("step.hold-still"), { node: on.name, section }, () =>
-    apply(withMaintenance(definition, null, true)),
+    apply(withRestartMaintenance(definition)),
   );
   const manage = () =>
     run.step(phrase("step.manage-again"), { node: on.name, section }, () => apply(definition));

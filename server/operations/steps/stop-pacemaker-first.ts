@@ -13,6 +13,11 @@ export async function stopPacemakerFirst(
   seconds: number,
 ): Promise<void> {
   if (!fencesByWatchdog(definition) || nodes.some((node) => run.isOlderThan(node, WATCHDOG_SINCE))) return;
+  await stopPacemaker(run, nodes, seconds);
+}
+
+/** The nodes keep their votes. */
+export async function stopPacemaker(run: OperationRun, nodes: Participant[], seconds: number): Promise<void> {
   await settleAll(
     nodes.map((node) =>
       run.step(phrase("step.stop-pacemaker", { node: node.name }), { node: node.name }, () =>

@@ -39,7 +39,8 @@ export const newSharedDiskOperations = (
       requireFreeNames(definition, [name, ...resources]);
       requireSafe(definition, withGroup(definition, group));
       const fencing = parts.stateOf(clusterId)?.fencing;
-      const isFenced = fencing?.enabled && unfenceable(definition, true, fencing.devices).length === 0;
+      const isFenced =
+        fencing?.enabled && unfenceable(definition, true, fencing.devices, fencing.watchdog).length === 0;
       if (!isFenced && definition.nodes.length > 1) throw problemError({ code: "shared-disk.needs-fencing" });
       requireFencingForNewDisk(definition);
       const nodes = requireAllNodes(hub, definition);
