@@ -9,6 +9,7 @@ import {
   parseVersions,
   whatFailed,
 } from "@/agent/distribution/apt-output";
+import { createClusterAccount } from "@/agent/distribution/cluster-account";
 import { readFamily } from "@/agent/distribution/family";
 import { INSTALLED_WITHIN_MS, type PackageManager } from "@/agent/distribution/package-manager";
 import { runWithProxy } from "@/agent/distribution/proxy";
@@ -79,6 +80,7 @@ export const apt: PackageManager = {
   readCandidates: async (names, timeoutMs) => parseCandidates(await readPolicy(names, timeoutMs)),
 
   async install(names, options) {
+    if (names.includes("pacemaker")) await createClusterAccount();
     const removal = options?.keepsOthers ? ["--no-remove"] : [];
     await aptGet(["install", "--no-install-recommends", ...removal, ...installOptions, "--", ...names]);
   },

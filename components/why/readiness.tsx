@@ -1,6 +1,6 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
-import { CircleCheck, CircleX } from "lucide-react";
+import { CircleCheck, CircleX, TriangleAlert } from "lucide-react";
 import { useTranslations } from "use-intl";
 import { callApi } from "@/components/console/api-client";
 import { Queries } from "@/components/console/queries";
@@ -67,10 +67,16 @@ function Asked({ clusterId, group, owner }: { clusterId: string; group: Group; o
         {dataGap ? text(dataGap) : t("notTaken", { owner, resources: (data.stopped ?? []).join(", ") })}
       </span>
     );
+  // The scheduler does not know whether the service would work there.
+  const isAtRisk = cluster?.attention.some(
+    ({ level, about }) => level === "at-risk" && about.kind === "group" && about.name === group.name,
+  );
+  const Icon = isAtRisk ? TriangleAlert : CircleCheck;
   return (
-    <span data-readiness="yes" className="flex flex-col">
-      <span className="inline-flex items-center gap-1 text-good">
-        <CircleCheck size={14} className="shrink-0" aria-hidden /> {t("taken", { node: next, owner })}
+    <span data-readiness={isAtRisk ? "at-risk" : "yes"} className="flex flex-col">
+      <span className={`inline-flex items-center gap-1 ${isAtRisk ? "text-warn" : "text-good"}`}>
+        <Icon size={14} className="shrink-0" aria-hidden />{" "}
+        {t(isAtRisk ? "takenAtRisk" : "taken", { node: next, owner })}
       </span>
       <span className="text-ink-soft" data-failures-left={data.successors.length}>
         {t(data.stopped === null ? "outlivesAtLeast" : "outlives", {

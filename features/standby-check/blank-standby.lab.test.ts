@@ -1,4 +1,5 @@
 // Long test: it installs a web server, Podman and a firewall on blank hosts.
+
 import { randomUUID } from "node:crypto";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { COPY_PORT } from "@/features/standby-check/protocol-tasks";
@@ -11,6 +12,7 @@ import { openLab } from "@/lab/open-lab";
 import type { ServiceNeeds } from "@/protocol/service-needs";
 import { OperationRun } from "@/server/operations/engine/operation-run";
 import { Rollback } from "@/server/operations/engine/rollback";
+import { installOnServer } from "@/server/operations/steps/install-on-server";
 import { ConsoleUnderTest, eventually } from "@/server/testing/console-under-test";
 
 const { planStandby, prepareStandby } = standbyServer.provides;
@@ -187,12 +189,22 @@ it(
 );
 
 it(
-  "moves an idle system account out of the way, with its files",
+  "moves an idle system account out of the way, with its files, through a crash",
   async () => {
     await bravo(
       "groupadd -g 777 haclient; useradd -u 777 -g 777 hacluster; install -o 777 -g 777 -m 2755 /bin/true /var/lib/tool",
     );
-    await prepare(shopNeeds);
+    await during(
+      bravo,
+      `cd /usr/sbin; mv usermod usermod.real; printf '#!/bin/sh\\nusermod.real "$@"; mkdir /root/moved && sleep 300' >usermod; chmod +x usermod`,
+      "mv /usr/sbin/usermod.real /usr/sbin/usermod",
+    );
+    const crash = async () => {
+      await eventually("the new id", () => bravo("find /root -name moved"), 120);
+      await lab.host("bravo").crash();
+      await lab.host("bravo").start();
+    };
+    await Promise.all([prepare(shopNeeds), crash()]);
     expect(await bravo("id -u shop; id -gn hacluster; stat -c '%U:%G %a' /var/lib/tool /opt/vendor")).toBe(
       "777\nhaclient\nhacluster:haclient 2755\nshop:shop 750",
     );
@@ -276,6 +288,63 @@ it(
       images: [{ engine: "podman", id, name }],
     });
     expect(await bravo(list)).toBe(id);
+  },
+  LONG_MS,
+);
+
+it(
+  "keeps the ids of the owner's other services from the standby's next packages",
+  async () => {
+    const ids = "id -u wiki; id -g wiki";
+    await alpha("adduser --system --group wiki");
+    await prepare(noNeeds);
+    await bravo("adduser --system --group later");
+    expect(await bravo(ids)).toBe(await alpha(ids));
+  },
+  LONG_MS,
+);
+
+it(
+  "installs Pacemaker with ids that services do not get",
+  async () => {
+    const run = new OperationRun(randomUUID(), "admin", tested.parts.hub, () => {});
+    await installOnServer(run, participant("alpha"), ["pacemaker"]);
+    expect(await alpha("stat -c %u:%g /var/lib/pacemaker/cib")).toBe("189:189");
+  },
+  LONG_MS,
+);
+
+it(
+  "keeps certificates for each node's own name, and copies one for both",
+  async () => {
+    const issue = (name: string) =>
+      `cd /etc/ssl; openssl req -x509 -newkey ed25519 -nodes -days 900 -subj /CN=${name} -keyout shop.key -out shop.crt`;
+    const files = ["key", "crt"].map((type) => ({
+      path: `/etc/ssl/shop.${type}`,
+      role: "certificate" as const,
+    }));
+    const sum = "cat /etc/ssl/shop.* | cksum";
+    await alpha(`${issue("alpha.lab.test")}; touch /etc/shop.conf`);
+    const own = await bravo(`${issue("bravo.lab.test")}; ${sum}`);
+    await prepare({ ...noNeeds, files: [...files, { path: "/etc/shop.conf", role: "configuration" }] });
+    expect(await bravo(sum)).toBe(own);
+    for (const host of [bravo, alpha]) await host(issue("alpha/CN=bravo"));
+    await prepare({ ...noNeeds, files });
+    expect(await bravo(sum)).toBe(await alpha(sum));
+  },
+  LONG_MS,
+);
+
+it(
+  "refuses an account that only the owner's name service knows",
+  async () => {
+    await installPackages(lab.host("alpha"), await extraPackages(["libnss-extrausers"], console.log));
+    await alpha(`echo 'domain users:x:20513:' >/var/lib/extrausers/group
+    sed -i '/^group:/s/$/ extrausers/' /etc/nsswitch.conf; install -g 20513 /dev/null /etc/sales.conf`);
+    await expectRefused(
+      { ...noNeeds, files: [{ path: "/etc/sales.conf", role: "configuration" }] },
+      /domain users comes from a directory/,
+    );
   },
   LONG_MS,
 );

@@ -49,10 +49,28 @@ const treeSchema = z.strictObject({
 });
 export type Tree = z.infer<typeof treeSchema>;
 
-const groupSchema = z.strictObject({ name, id: count });
-const userSchema = groupSchema.extend({ group: name, home: passwdField, loginShell: passwdField });
+/** A directory also has names such as `domain users`. */
+const anyName = z.string().regex(/^[^-:\p{Cc}][^:\p{Cc}]{0,254}$/u);
+const groupSchema = z.strictObject({ name: anyName, id: count });
+const userSchema = groupSchema.extend({ group: anyName, home: passwdField, loginShell: passwdField });
 const accountKind = z.enum(["user", "group"]);
 export type AccountKind = z.infer<typeof accountKind>;
+
+/** `isRemote`: it comes from a directory such as LDAP. */
+const accountState = { isMovable: z.boolean(), isRemote: z.boolean().optional() };
+const accountsSchema = z.strictObject({
+  users: z.array(userSchema.extend(accountState)),
+  groups: z.array(groupSchema.extend({ ...accountState, members: z.array(z.string()) })),
+});
+export type Accounts = z.infer<typeof accountsSchema>;
+
+const certificateSchema = z.strictObject({
+  path: z.string(),
+  validFrom: z.string(),
+  validTo: z.string(),
+  /** If it names this server: its names and issuer with that name masked, and the files with its key. */
+  own: z.strictObject({ names: z.string(), keys: z.array(z.string()) }).optional(),
+});
 
 const inventorySchema = z.strictObject({
   fingerprint,
@@ -61,10 +79,9 @@ const inventorySchema = z.strictObject({
   foreign: z.array(z.strictObject({ path: z.string(), isMount: z.boolean() })),
   packages: z.record(z.string(), z.string()),
   /** Accounts that have a needed name or id, or own a needed file. */
-  users: z.array(userSchema.extend({ isMovable: z.boolean() })),
-  groups: z.array(groupSchema.extend({ isMovable: z.boolean(), members: z.array(z.string()) })),
+  ...accountsSchema.shape,
   trees: z.array(treeSchema),
-  certificates: z.array(z.strictObject({ path: z.string(), validFrom: z.string(), validTo: z.string() })),
+  certificates: z.array(certificateSchema),
   images: z.array(z.strictObject({ name: z.string(), id: z.string(), bytes: count })),
   units: z.array(
     z.strictObject({ name, isActive: z.boolean(), isEnabled: z.boolean(), isMasked: z.boolean() }),
@@ -102,6 +119,13 @@ export const standbyTasks = {
     isResultKept: false,
     input: scopeSchema.extend({ listed: paths, ownWords: z.array(z.string().min(1).max(255)).max(64) }),
     result: inventorySchema,
+  },
+  /** The server's local system accounts, and those with these names or ids. */
+  "standby.system-accounts": {
+    isParallel: true,
+    isResultKept: false,
+    input: z.strictObject({ users: z.array(anyName).max(4000), groups: z.array(anyName).max(4000) }),
+    result: accountsSchema,
   },
   /** The versions that the server would install. Refreshes its package lists. */
   "standby.find-packages": {

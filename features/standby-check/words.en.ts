@@ -53,6 +53,15 @@ export const phrases = {
   "standby.version-not-offered":
     "{node} would install {name} {found}, which may not be compatible with {version} on {owner}. Add the source that {owner} uses, or install that version by hand.",
   "standby.install": "Install {name}, without starting it.",
+  "standby.account-of-directory":
+    "The account {name} comes from a directory such as LDAP. {node} does not know it by the id {id}, as {owner} does. Connect both servers to the same directory, with the same mapping of ids.",
+  "standby.member-of-directory":
+    "On {node}, {user} is not in the group {group}, which comes from a directory such as LDAP. Check the membership there, and the connection of {node} to it.",
+  "standby.reserve-ids":
+    "Create these other system accounts of {owner}, so that no package takes their ids: {names}.",
+  "standby.move-account": "Give the idle system account {name} and its files another id.",
+  "standby.certificate-per-node":
+    "{path} belongs to a certificate for each node's own name, and is not copied. Clients that check the name need one certificate for the service's name.",
   "standby.user-missing": "{node} lacks the user {name}.",
   "standby.user-other-id":
     "The user {name} has the id {found} on {node}, but {id} on {owner}, so the service would lose access to its data. On {node}, run `usermod --uid {id} {name}` and give its files the new id.",

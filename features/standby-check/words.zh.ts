@@ -54,6 +54,14 @@ const phrases: Record<keyof typeof en.phrases, string> = {
   "standby.version-not-offered":
     "{node} 将安装的 {name} {found} 可能与 {owner} 上的 {version} 不兼容。请添加 {owner} 使用的软件源，或手动安装该版本。",
   "standby.install": "安装 {name}，但不启动。",
+  "standby.account-of-directory":
+    "账户 {name} 来自 LDAP 等目录服务。它在 {owner} 上的 ID 为 {id}，但在 {node} 上不存在或 ID 不同。请将两台服务器接入同一目录，并使用相同的 ID 映射。",
+  "standby.member-of-directory":
+    "在 {node} 上，{user} 不属于用户组 {group}，该组来自 LDAP 等目录服务。请检查目录中的成员关系，以及 {node} 与目录的连接。",
+  "standby.reserve-ids": "创建 {owner} 上的其他系统账户，以免软件包占用其 ID：{names}。",
+  "standby.move-account": "为空闲的系统账户 {name} 及其文件分配另一个 ID。",
+  "standby.certificate-per-node":
+    "{path} 属于按各节点自身名称签发的证书，不会被复制。校验名称的客户端需要一张按服务名称签发的证书。",
   "standby.user-missing": "{node} 缺少用户 {name}。",
   "standby.user-other-id":
     "用户 {name} 在 {node} 上的 ID 为 {found}，在 {owner} 上为 {id}，服务将无法访问其数据。请在 {node} 上运行 `usermod --uid {id} {name}`，并将其文件改为新 ID。",

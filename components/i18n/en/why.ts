@@ -1,6 +1,7 @@
 export const why = {
   readiness: "Can fail over",
   taken: "yes: if {owner} failed now, {node} would take over",
+  takenAtRisk: "at risk: if {owner} failed now, {node} would take over, but the group has a warning",
   notTaken: "no: if {owner} failed now, no other node would run {resources}",
   outlives:
     "survives {count, plural, one {# more node failure} other {# more node failures}} ({nodes}); the next one stops it",

@@ -3,6 +3,7 @@ import type { why as en } from "@/components/i18n/en/why";
 export const why: typeof en = {
   readiness: "能否故障转移",
   taken: "能：如果 {owner} 现在发生故障，{node} 将接管",
+  takenAtRisk: "有风险：如果 {owner} 现在发生故障，{node} 将接管，但该组存在警告",
   notTaken: "不能：如果 {owner} 现在发生故障，没有其他节点会运行 {resources}",
   outlives: "还能承受 {count} 次节点故障（{nodes}），再发生一次就会停止",
   outlivesAtLeast: "至少还能承受 {count} 次节点故障（{nodes}）",

@@ -3,14 +3,23 @@ import { mkdir, readdir, readFile, rm, stat } from "node:fs/promises";
 import { writeAtomically } from "@/agent/write-atomically";
 import { ifMissing } from "@/common/if-missing";
 import type { Image } from "@/features/standby-check/model/images";
-import { type AccountWork, COPIES_FOLDER } from "@/features/standby-check/protocol-tasks";
+import { type AccountKind, type AccountWork, COPIES_FOLDER } from "@/features/standby-check/protocol-tasks";
 
 const COPIES_KEPT = 10;
+
+/** An account on its way between two ids, with its files as they were before. */
+export interface Move {
+  kind: AccountKind;
+  name: string;
+  ids: number[];
+  files: { path: string; inode: number; mode: number }[];
+}
 
 /** Each part is stored before its change begins. */
 interface Changes {
   service?: { units: string[]; group: string | undefined };
   accounts?: AccountWork;
+  move?: Move | null;
   /** `unitFiles`: those from before the installation. */
   packages?: { names: string[]; unitFiles: string[] };
   disabledUnits?: string[];

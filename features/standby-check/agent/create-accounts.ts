@@ -18,6 +18,7 @@ export async function createAccounts(work: AccountWork, record: CopyRecord): Pro
     await moveAccount(
       move,
       work[`${move.kind}s`].map(({ id }) => id),
+      record,
     );
   for (const { name, id } of fixedIdsFirst(work.groups))
     if (!(await exists("group", name)))

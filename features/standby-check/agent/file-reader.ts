@@ -24,6 +24,12 @@ const cache = new Map<string, { stamp: string; digests: Digests }>();
 
 const digestOf = (content: string | Buffer): string => createHash("sha256").update(content).digest("base64");
 
+/** Finds each of the words; null: there are none. */
+export const patternOf = (words: readonly string[]): RegExp | null =>
+  words.length > 0
+    ? new RegExp(`\\b(${words.map((word) => word.replace(/\W/g, "\\$&")).join("|")})\\b`, "g")
+    : null;
+
 /** Describes a service's files. It follows no link below a root, and skips sockets, pipes and devices. */
 export class FileReader {
   readonly #names = new Map<string, string>();
@@ -35,8 +41,7 @@ export class FileReader {
     ownWords: readonly string[] = [],
     private readonly deadline = Number.POSITIVE_INFINITY,
   ) {
-    const words = ownWords.map((word) => word.replace(/\W/g, "\\$&"));
-    this.#ownWords = words.length > 0 ? new RegExp(`\\b(${words.join("|")})\\b`, "g") : null;
+    this.#ownWords = patternOf(ownWords);
   }
 
   async *tree({ path, hasContent }: Root): AsyncGenerator<Entry> {

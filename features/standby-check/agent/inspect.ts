@@ -5,7 +5,8 @@ import { FileReader } from "@/features/standby-check/agent/file-reader";
 import { readForeignPaths } from "@/features/standby-check/agent/foreign-paths";
 import { readImage } from "@/features/standby-check/agent/images";
 import { readAccounts } from "@/features/standby-check/agent/read-accounts";
-import { readCertificates, readListeners, readSpace } from "@/features/standby-check/agent/read-server";
+import { readCertificates } from "@/features/standby-check/agent/read-certificates";
+import { readListeners, readSpace } from "@/features/standby-check/agent/read-server";
 import { hasTar } from "@/features/standby-check/agent/tar";
 import { tlsOptions } from "@/features/standby-check/agent/tls-options";
 import { readUnits } from "@/features/standby-check/agent/units";
@@ -51,7 +52,10 @@ export const inspect: Executor<"standby.inspect"> = async ({ listed, ownWords, .
     trees,
     hasTar: hasTar(),
     foreign,
-    certificates: await readCertificates(certificates.map(({ path }) => path)),
+    certificates: await readCertificates(
+      certificates.map(({ path }) => path),
+      ownWords,
+    ),
     images: (await Promise.all(needs.images.map(readImage))).filter((image) => image !== null),
     units: await readUnits(needs.units),
     listeners: await readListeners(needs.ports.map(({ port }) => port)),

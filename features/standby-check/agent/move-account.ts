@@ -1,6 +1,7 @@
 import { chmod, lchown, lstat } from "node:fs/promises";
 import { runCommand } from "@/agent/run-command";
 import { ifMissing } from "@/common/if-missing";
+import type { CopyRecord, Move } from "@/features/standby-check/agent/copy-record";
 import { isMovable, lookUp, SYSTEM_IDS } from "@/features/standby-check/agent/read-accounts";
 import { CONTAINER_STORES } from "@/features/standby-check/model/layouts";
 import type { AccountKind, AccountWork } from "@/features/standby-check/protocol-tasks";
@@ -10,10 +11,11 @@ import { problemError } from "@/protocol/phrase";
 const SYSTEM_FOLDERS = ["/etc", "/usr", "/run", "/dev/shm", "/var", "/var/lib", "/var/log", "/var/spool"];
 const SET_ID_BITS = 0o6000;
 
-/** Gives a system account a free id. Its files change first, so that a repetition after a crash completes the move. */
+/** Gives a system account a free id. */
 export async function moveAccount(
   { kind, name, id }: AccountWork["moves"][number],
   reserved: readonly (number | null)[],
+  record: CopyRecord,
 ): Promise<void> {
   if ((await lookUp(kind, [name]))[0]?.id !== id) return;
   const range = Array.from(
@@ -24,16 +26,30 @@ export async function moveAccount(
   const free = range.find((each) => !taken.has(each));
   if (free === undefined || !(await isMovable(kind, name, id)))
     throw problemError({ code: "standby.account-busy", params: { name } });
-  const files = await filesOf(kind, id);
+  const files: Move["files"] = [];
+  for (const path of await filesOf(kind, id)) {
+    const stats = await lstat(path).catch(ifMissing(null));
+    if (stats) files.push({ path, inode: stats.ino, mode: stats.mode });
+  }
+  await record.note({ move: { kind, name, ids: [id, free], files } });
   try {
-    await giveTo(kind, free, files);
     await runCommand(`${kind}mod`, [kind === "user" ? "--uid" : "--gid", String(free), name], {
       timeoutMs: 0,
     });
-  } catch (thrown) {
-    await giveTo(kind, id, files);
-    throw thrown;
+  } finally {
+    await settleMove(record);
   }
+}
+
+/** Gives the files of an unfinished move the id that their account has now, the old or the new one. */
+export async function settleMove(record: CopyRecord): Promise<void> {
+  const { move } = record.changes;
+  if (!move) return;
+  const [account] = await lookUp(move.kind, [move.name]);
+  if (account) await giveTo(account.id, move);
+  // The owners must be on the disk before another account gets the old id.
+  await runCommand("sync", ["--file-system", ...SYSTEM_FOLDERS], { timeoutMs: 0 });
+  await record.note({ move: null });
 }
 
 async function filesOf(kind: AccountKind, id: number): Promise<string[]> {
@@ -50,12 +66,12 @@ async function filesOf(kind: AccountKind, id: number): Promise<string[]> {
   return (await runCommand("find", args, { timeoutMs: 0 })).stdout.split("\0").filter(Boolean);
 }
 
-async function giveTo(kind: AccountKind, id: number, files: readonly string[]): Promise<void> {
-  for (const file of files) {
-    const stats = await lstat(file).catch(ifMissing(null));
-    if (!stats) continue;
-    await lchown(file, kind === "user" ? id : stats.uid, kind === "group" ? id : stats.gid);
+async function giveTo(id: number, { kind, ids, files }: Move): Promise<void> {
+  for (const { path, inode, mode } of files) {
+    const stats = await lstat(path).catch(ifMissing(null));
+    if (!stats || !ids.includes(kind === "user" ? stats.uid : stats.gid)) continue;
+    await lchown(path, kind === "user" ? id : stats.uid, kind === "group" ? id : stats.gid);
     // The kernel clears them with every change of the owner.
-    if (stats.mode & SET_ID_BITS) await chmod(file, stats.mode);
+    if (mode & SET_ID_BITS && stats.ino === inode && !stats.isSymbolicLink()) await chmod(path, mode);
   }
 }

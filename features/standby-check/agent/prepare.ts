@@ -5,6 +5,7 @@ import { copyFiles, restoreFiles } from "@/features/standby-check/agent/copy-fil
 import { CopyRecord, deleteOldCopies } from "@/features/standby-check/agent/copy-record";
 import { createAccounts, removeAccounts } from "@/features/standby-check/agent/create-accounts";
 import { copyImages, restoreImages } from "@/features/standby-check/agent/images";
+import { settleMove } from "@/features/standby-check/agent/move-account";
 import { OwnerLink } from "@/features/standby-check/agent/owner-link";
 import { installPackages } from "@/features/standby-check/agent/packages";
 import { requireStandby } from "@/features/standby-check/agent/require-standby";
@@ -17,6 +18,7 @@ export const prepare: Executor<"standby.prepare"> = async ({ id, accounts, group
   const owner = new OwnerLink(transfer, context);
   await owner.ping();
   const record = await CopyRecord.open(`${COPIES_FOLDER}/${id}`);
+  await settleMove(record);
   const keepOffer = setInterval(() => owner.ping().catch(() => undefined), MINUTE_MS);
   try {
     await createAccounts(accounts, record);
@@ -48,6 +50,7 @@ async function disableUnits(names: readonly string[], record: CopyRecord): Promi
 export const undo: Executor<"standby.undo"> = async ({ id }) => {
   const record = await CopyRecord.open(`${COPIES_FOLDER}/${id}`);
   const { accounts, packages, disabledUnits } = record.changes;
+  await settleMove(record);
   await requireStandby(record);
   await restoreFiles(record);
   await systemctl("daemon-reload");

@@ -1,29 +1,8 @@
-import { X509Certificate } from "node:crypto";
-import { readFile, stat } from "node:fs/promises";
+import { stat } from "node:fs/promises";
 import { dirname } from "node:path";
 import { runCommand } from "@/agent/run-command";
 import { ifMissing } from "@/common/if-missing";
 import type { Inventory } from "@/features/standby-check/protocol-tasks";
-
-/** A larger file is a bundle of authorities, of which some have always expired. */
-const LONGEST_CHAIN_BYTES = 32 * 1024;
-
-/** The first certificate of each file. */
-export async function readCertificates(paths: readonly string[]): Promise<Inventory["certificates"]> {
-  const found: Inventory["certificates"] = [];
-  for (const path of paths) {
-    const stats = await stat(path).catch(ifMissing(null));
-    if (!stats?.isFile() || stats.size > LONGEST_CHAIN_BYTES) continue;
-    const content = await readFile(path);
-    try {
-      const { validFrom, validTo } = new X509Certificate(content);
-      found.push({ path, validFrom, validTo });
-    } catch {
-      // A key, or a key store.
-    }
-  }
-  return found;
-}
 
 export async function readListeners(ports: readonly number[]): Promise<Inventory["listeners"]> {
   if (ports.length === 0) return [];

@@ -16,15 +16,24 @@ export function compareAccounts(pair: Pair): { differences: Difference[]; work: 
   const work: AccountWork = { moves: [], groups: [], users: [], memberships: [] };
 
   /** The account to create, if any. */
-  function compare(kind: AccountKind, { name, id }: { name: string; id: number }): AccountWork["groups"] {
+  function compare(
+    kind: AccountKind,
+    { name, id, isRemote }: { name: string; id: number; isRemote?: boolean },
+  ): AccountWork["groups"] {
     const needsId =
       pair.needsSameIds &&
       !MOVABLE_ACCOUNTS.has(name) &&
       needs[`${kind}s`].some((each) => each.name === name);
     const params = { ...namesOf(pair), name, id: String(id) };
     const present = standby[`${kind}s`].find((each) => each.name === name);
+    const hasOtherId = needsId && present?.id !== id;
+    // A local account would hide the directory's.
+    if (present ? hasOtherId && (isRemote || present.isRemote) : isRemote) {
+      differences.push(refusal("accounts", phrase("standby.account-of-directory", params)));
+      return [];
+    }
     if (present) {
-      if (needsId && present.id !== id)
+      if (hasOtherId)
         differences.push(
           refusal("accounts", phrase(`standby.${kind}-other-id`, { ...params, found: String(present.id) })),
         );
@@ -49,8 +58,8 @@ export function compareAccounts(pair: Pair): { differences: Difference[]; work: 
   }
 
   work.groups = owner.groups.flatMap((group) => compare("group", group));
-  work.users = owner.users.flatMap(({ isMovable: _, ...user }) =>
-    compare("user", user).map((created) => ({ ...user, ...created })),
+  work.users = owner.users.flatMap(({ isMovable: _, isRemote, ...user }) =>
+    compare("user", { ...user, isRemote }).map((created) => ({ ...user, ...created })),
   );
   for (const { name: group, members = [] } of needs.groups)
     for (const user of members) {
@@ -58,6 +67,10 @@ export function compareAccounts(pair: Pair): { differences: Difference[]; work: 
       // Its unit may grant the group instead.
       if (!owner.groups.find(({ name }) => name === group)?.members.includes(user)) continue;
       const params = { ...namesOf(pair), user, group };
+      if ([...owner.groups, ...standby.groups].some(({ name, isRemote }) => name === group && isRemote)) {
+        differences.push(refusal("accounts", phrase("standby.member-of-directory", params)));
+        continue;
+      }
       work.memberships.push({ user, group });
       differences.push(
         copyable("accounts", phrase("standby.member-missing", params), phrase("standby.add-member", params)),

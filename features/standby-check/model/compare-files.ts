@@ -23,15 +23,28 @@ export const unequalTrees = ({ owner, standby }: Pair) =>
     return { wanted, present, changes };
   });
 
+/** Certificates that differ only in the server that they name, and their keys. A copy must never separate the two. */
+const perNodeCertificates = ({ owner, standby }: Pair): string[] =>
+  owner.certificates.flatMap(({ path, own }) => {
+    const other = standby.certificates.find((each) => each.path === path)?.own;
+    return own?.keys.length && own.names === other?.names && `${own.keys}` === `${other.keys}`
+      ? [path, ...own.keys]
+      : [];
+  });
+
 /** Each server's file has its own name or address, which a copy would replace with the owner's. */
-const isPerNode = ({ kind, wanted, present }: FileChange) =>
-  kind === "content" && wanted.maskedDigest !== undefined && present.maskedDigest !== undefined;
+const isPerNode = (pair: Pair, { kind, path, wanted, present }: FileChange) =>
+  kind === "content" &&
+  ((wanted.maskedDigest !== undefined && present.maskedDigest !== undefined) ||
+    perNodeCertificates(pair).includes(path));
 
 export const perNodeFiles = (pair: Pair): string[] =>
   unequalTrees(pair).flatMap(
     ({ changes, wanted, present }) =>
-      changes?.filter(isPerNode).map(({ path }) => path) ??
-      wanted.ownFiles.filter((path) => present?.ownFiles.includes(path)),
+      changes?.filter((each) => isPerNode(pair, each)).map(({ path }) => path) ?? [
+        ...wanted.ownFiles.filter((path) => present?.ownFiles.includes(path)),
+        ...perNodeCertificates(pair),
+      ],
   );
 
 /** Files that take the owner's own name or address to the standby. */
@@ -46,7 +59,7 @@ export const copiedOwnFiles = (pair: Pair): string[] =>
 export const overwrittenPaths = (pair: Pair): string[] =>
   unequalTrees(pair).flatMap(
     ({ present, changes }) =>
-      changes?.filter((each) => each.present && !isPerNode(each)).map(({ path }) => path) ??
+      changes?.filter((each) => each.present && !isPerNode(pair, each)).map(({ path }) => path) ??
       (present?.exists ? present.path : []),
   );
 
@@ -108,7 +121,13 @@ function oneFile(pair: Pair, change: FileChange): Difference {
   const area = areaOf(pair, path);
   const params = { ...namesOf(pair), path };
   if (kind === "missing") return missing(pair, path);
-  if (kind === "content" && isPerNode(change))
+  if (
+    kind === "content" &&
+    perNodeCertificates(pair).includes(path) &&
+    rightsOf(wanted) === rightsOf(present)
+  )
+    return { area, level: "note", phrase: phrase("standby.certificate-per-node", params) };
+  if (kind === "content" && isPerNode(pair, change))
     return wanted.maskedDigest === present.maskedDigest && rightsOf(wanted) === rightsOf(present)
       ? { area, level: "note", phrase: phrase("standby.file-per-node", params) }
       : { area, level: "warning", phrase: phrase("standby.edit-by-hand", params) };

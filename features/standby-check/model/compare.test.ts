@@ -150,3 +150,11 @@ it("accepts the same port at another address", () => {
     "warning port-taken",
   ]);
 });
+
+it("creates no local account in place of one from a directory", () => {
+  const group = { name: "domain users", id: 20_513, members: [], isMovable: false, isRemote: true };
+  const pair = pairOf({}, { groups: [group] }, {});
+  expect(found(pair)).toEqual(["warning account-of-directory"]);
+  expect(compareAccounts(pair).work.groups).toEqual([]);
+  expect(found(pairOf({}, { groups: [group] }, { groups: [group] }))).toEqual([]);
+});

@@ -4,7 +4,7 @@ import { ownAddresses } from "@/features/standby-check/model/routes";
 import { STANDBY_CHECK_SINCE } from "@/features/standby-check/protocol";
 import type { HostReport } from "@/protocol/host-report";
 import { problemError } from "@/protocol/phrase";
-import type { ServiceNeeds } from "@/protocol/service-needs";
+import { type ServiceNeeds, serviceNeedsSchema } from "@/protocol/service-needs";
 import type { StandbyParts, StandbyRequest } from "@/server/applications/standby-preparation";
 import type { Participant } from "@/server/operations/engine/operation-run";
 
@@ -29,6 +29,10 @@ export function requireHost({ hub, live }: StandbyParts, { name: node, serverId 
   return host;
 }
 
+/** Needs cannot name an account such as `domain users`, so its id stands for it. */
+const keyOf = (name: string, id: number) =>
+  serviceNeedsSchema.shape.users.element.shape.name.safeParse(name).data ?? String(id);
+
 /** Asks for one digest per tree, and for single files only where those differ. */
 export async function inspectPair(parts: StandbyParts, request: PairRequest): Promise<Pair> {
   const { from, to, needs, needsSameIds = true } = request;
@@ -49,8 +53,8 @@ export async function inspectPair(parts: StandbyParts, request: PairRequest): Pr
   async function inspectBoth(listed: string[]): Promise<Pair> {
     const owner = await inspect(from, needs, listed);
     // The owner has added the accounts that own the files.
-    const users = owner.users.map(({ name, id }) => ({ name, uid: id, gid: 0 }));
-    const groups = owner.groups.map(({ name, id }) => ({ name, gid: id }));
+    const users = owner.users.map(({ name, id }) => ({ name: keyOf(name, id), uid: id, gid: 0 }));
+    const groups = owner.groups.map(({ name, id }) => ({ name: keyOf(name, id), gid: id }));
     return {
       needs,
       except,

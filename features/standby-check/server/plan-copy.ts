@@ -1,6 +1,5 @@
 import { isManaged } from "@/features/firewalls/protocol";
 import { compare } from "@/features/standby-check/model/compare";
-import { compareAccounts } from "@/features/standby-check/model/compare-accounts";
 import { copiedOwnFiles, overwrittenPaths, perNodeFiles } from "@/features/standby-check/model/compare-files";
 import {
   compareSystems,
@@ -16,6 +15,7 @@ import {
   type PairRequest,
   requireHost,
 } from "@/features/standby-check/server/inspect-pair";
+import { planAccounts } from "@/features/standby-check/server/plan-accounts";
 import { phrase } from "@/protocol/phrase";
 import type { Phrase } from "@/protocol/problem";
 import type { StandbyPlan } from "@/protocol/standby-plan";
@@ -41,9 +41,11 @@ export async function planCopy(parts: StandbyParts, request: PairRequest): Promi
   const routes = routesBetween(host, requireHost(parts, request.to));
   const opensPort = isManaged(host.firewall?.kind);
 
+  const { accounts, reservations } = await planAccounts(parts, request, pair);
   const all = [...differences]
     .sort((one, other) => Number(!one.isNewer) - Number(!other.isNewer))
-    .flatMap(({ change }) => change ?? []);
+    .flatMap(({ change }) => change ?? [])
+    .concat(reservations);
   const changes = all.slice(0, MOST_CHANGES);
   if (all.length > MOST_CHANGES) changes.push(phrase("standby.more", { count: all.length - MOST_CHANGES }));
   for (const path of copiedOwnFiles(pair).slice(0, MOST_HINTS))
@@ -71,7 +73,7 @@ export async function planCopy(parts: StandbyParts, request: PairRequest): Promi
       each.level !== "note" && !each.change && !each.isRefusal ? each.phrase : [],
     ),
     hasNewerFiles: differences.some(({ isNewer }) => isNewer),
-    accounts: compareAccounts(pair).work,
+    accounts,
     transfer: { needs: pair.needs, except: [...pair.except, ...perNodeFiles(pair)], routes },
     fingerprints: { owner: pair.owner.fingerprint, standby: pair.standby.fingerprint },
   };
