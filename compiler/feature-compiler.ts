@@ -28,6 +28,8 @@ export interface FeatureCompiler {
   fencingDecisions?(definition: Definition): Partial<Definition>;
   /** Names settings that harm services. A change that adds one is refused. */
   findDangers?(definition: Definition): Danger[];
+  /** What a change deletes outside the definition, for its preview. */
+  findLosses?(before: Definition, after: Definition): Phrase[];
   /** Each names rules that contradict each other. */
   conflictFinders?: readonly ((definition: Definition) => Phrase[])[];
   /** More properties of a group, for previews. Their labels are in components/i18n, `drift.fields`. */

@@ -5,13 +5,15 @@ import { isHostAddress, isInSubnet, subnetOf } from "@/protocol/subnet";
 export interface Surroundings {
   /** Known subnets of the nodes' adapters. */
   subnets: readonly string[];
+  /** The same for each node, in the order of the definition. Empty for a node without a report. */
+  ofNodes?: readonly (readonly string[])[];
   /** All nodes have reported their adapters, so there are no other subnets. */
   isComplete: boolean;
 }
 
 /** From the last reports of the nodes' agents; null: no report yet. */
 export function surroundingsOf(hosts: readonly (HostReport | null)[]): Surroundings {
-  const subnets = hosts.flatMap((host) =>
+  const ofNodes = hosts.map((host) =>
     (host?.interfaces ?? [])
       .filter(({ loopback }) => !loopback)
       .flatMap(({ addresses }) => addresses)
@@ -19,7 +21,7 @@ export function surroundingsOf(hosts: readonly (HostReport | null)[]): Surroundi
       .filter(({ secondary, linkLocal }) => !secondary && !linkLocal)
       .map(({ address, prefix }) => subnetOf(address, prefix)),
   );
-  return { subnets: [...new Set(subnets)], isComplete: hosts.every((host) => host !== null) };
+  return { subnets: [...new Set(ofNodes.flat())], ofNodes, isComplete: hosts.every((host) => host !== null) };
 }
 
 /** Whether a node can have this additional address; true if unknown. */

@@ -19,7 +19,10 @@ export function parseNeighbour(json: string, address: string): string | null {
   return found?.lladdr ?? null;
 }
 
-/** The networks of Alibaba and Tencent Cloud answer ARP themselves, from these MAC addresses. That proves no machine. */
+/**
+ * The networks of Alibaba and Tencent Cloud answer ARP themselves, which proves no machine. These MAC addresses are from
+ * published ARP tables, not from the providers' manuals.
+ */
 const ofMachine = (mac: string | null) =>
   mac === "ee:ff:ff:ff:ff:ff" || mac?.startsWith("fe:ee:") ? null : mac;
 

@@ -3,6 +3,7 @@ import { claimedTwice } from "@/compiler/safety/claimed-twice";
 import type { Danger } from "@/compiler/safety/danger";
 import { dataWithoutFencing } from "@/compiler/safety/data-without-fencing";
 import { groupsWithoutOwner } from "@/compiler/safety/groups-without-owner";
+import { strandedAddresses } from "@/compiler/safety/stranded-addresses";
 import { unfenceableKey, unfenceableNodes } from "@/compiler/safety/unfenceable-nodes";
 import { unusableAddresses } from "@/compiler/safety/unusable-addresses";
 import { compilerFeatures } from "@/features/compiler";
@@ -20,6 +21,7 @@ export const dangersOf = (definition: Definition, around = nothingKnown): Danger
   ...groupsWithoutOwner(definition),
   ...claimedTwice(definition),
   ...unusableAddresses(definition, around),
+  ...strandedAddresses(definition, around),
   ...partsOf(compilerFeatures, "findDangers").flatMap((find) => find(definition)),
 ];
 

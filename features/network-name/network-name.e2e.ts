@@ -212,11 +212,25 @@ test("a name is changed, goes back and is removed while its service runs", async
   const [before, { revision }] = [await process(), await scene.cluster()];
   const floating = groupAddress(stand.lab);
   const resource = { name: "Web-Address", ...addressResource(floating, true) };
-  await stand.client.operate({ type: "resource.create", clusterId, group: "Web", resource });
+  const addAddress = () =>
+    stand.client.operate({ type: "resource.create", clusterId, group: "Web", resource });
+  await expect(addAddress()).rejects.toThrow("cannot fail over to bravo");
+  await stand.client.operate({
+    type: "configuration.change",
+    clusterId,
+    expectedRevision: revision,
+    edits: [{ type: "set-possible-owners", id: "Web", owners: ["alpha"] }],
+  });
+  await addAddress();
   await scene.setName("Web", "shop.wild.lab.test", undefined, { nodeAddresses: null });
   expect(await scene.resolve("shop.wild.lab.test")).toEqual([floating]);
   expect(await scene.resolve(SHOP)).toEqual([]);
 
+  const { warnings } = await stand.client.call("previewChange", {
+    params: { id: clusterId },
+    body: { revision },
+  });
+  expect(warnings.map(({ code }) => code)).toContain("network-name.replaced");
   await scene.goBack(revision);
   await scene.leadsTo(SHOP, scene.alpha, IPV6.alpha);
   expect(await scene.resolve("shop.wild.lab.test")).toEqual([scene.bind]);

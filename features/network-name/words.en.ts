@@ -108,6 +108,10 @@ export const phrases = {
     "{hostname} conflicts with another network name. A name follows one group, and a group has one name.",
   "network-name.of-node":
     "{hostname} names the node {node}, and would lead to another node after a failover. Give the service a name of its own.",
+  "network-name.removed":
+    "This removes the network name {hostname} and its key. If the cluster created the DNS record, it is deleted too, and clients can no longer connect by this name. Go Back cannot undo this: you need the key to set the name up again.",
+  "network-name.replaced":
+    "{next} replaces the network name {hostname}. If the cluster created the old DNS record, it is deleted, and clients can no longer connect by that name.",
   "network-name.needs-address":
     "{group} would have no floating address for {hostname}. Let the name point to the owner's own address, or remove the name.",
   "network-name.needs-key":

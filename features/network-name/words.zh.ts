@@ -98,6 +98,10 @@ const phrases: Record<keyof typeof en.phrases, string> = {
   "network-name.twice": "{hostname} 与另一个网络名称冲突。一个名称只能跟随一个组，一个组也只能有一个名称。",
   "network-name.of-node":
     "{hostname} 是节点 {node} 的名称，故障转移后会指向其他节点。请为服务单独取一个名称。",
+  "network-name.removed":
+    "此操作将删除网络名称 {hostname} 及其密钥。如果 DNS 记录由群集创建，也会一并删除，客户端将无法再通过该名称连接。回退无法撤销此操作：重新设置该名称需要密钥。",
+  "network-name.replaced":
+    "{next} 将取代网络名称 {hostname}。如果旧的 DNS 记录由群集创建，它将被删除，客户端将无法再通过旧名称连接。",
   "network-name.needs-address":
     "{group} 将没有可供 {hostname} 使用的虚拟 IP。请让名称指向所有者节点自己的地址，或删除该名称。",
   "network-name.needs-key":

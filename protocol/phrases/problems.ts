@@ -457,6 +457,8 @@ export const problems = {
     "{group} could not run on any node. Allow at least one possible owner for it and its resources.",
   "safety.used-twice":
     "{group} already uses {value} on these nodes. If {resource} used it too, the cluster would mistake one for the other and stop the running service. Choose a different value for {resource}.",
+  "safety.address-behind-router":
+    "{address} cannot fail over to {node}, which is in another subnet. Give {group} a Network Name instead, or remove {node} from its possible owners.",
   "safety.address-of-node": "{address} is the node address of {node}. Choose a free address for {resource}.",
   "safety.address-not-of-network":
     "{address} does not belong to any network of the nodes. Choose a free address in one of their networks for {resource}.",

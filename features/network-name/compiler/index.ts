@@ -1,5 +1,6 @@
 import type { FeatureCompiler } from "@/compiler/feature-compiler";
 import { followAddresses } from "@/features/network-name/compiler/follow-addresses";
+import { lostNames } from "@/features/network-name/compiler/lost-names";
 import { nameDangers } from "@/features/network-name/compiler/name-dangers";
 import { namesOf } from "@/features/network-name/compiler/read-names";
 
@@ -14,5 +15,6 @@ export const nameCompiler = {
       })),
   },
   followNodes: followAddresses,
+  findLosses: lostNames,
   findDangers: nameDangers,
 } as const satisfies FeatureCompiler;

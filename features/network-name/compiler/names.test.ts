@@ -5,6 +5,7 @@ import { withGroup, withMember } from "@/compiler/editing/edit-groups";
 import { withoutNode } from "@/compiler/editing/edit-nodes";
 import { requireSafe } from "@/compiler/safety/check-safety";
 import { followAddresses } from "@/features/network-name/compiler/follow-addresses";
+import { lostNames } from "@/features/network-name/compiler/lost-names";
 import { namedDefinition } from "@/features/network-name/testing/named-definition";
 import { type Definition, groupDefinitionSchema, resourceDefinitionSchema } from "@/protocol/definition";
 
@@ -50,4 +51,24 @@ it.each(
   }),
 )("L1: a change is refused with “%s”", (sentence, after) => {
   expect(() => requireSafe(floating, after)).toThrow(sentence);
+});
+
+it("L4: a change names the record that it deletes", () => {
+  const codes = (after: Definition) => lostNames(named, after).map(({ code }) => code);
+  expect(codes(floating)).toEqual([]);
+  expect(codes(withoutResource(named, "Web-Name"))).toEqual(["network-name.removed"]);
+  expect(codes(namedDefinition({ hostname: "other.example.com" }))).toEqual(["network-name.replaced"]);
+});
+
+it("a new floating address is refused if a possible owner is behind a router", () => {
+  const change = (before: Definition, ofAlpha: string[]) => () =>
+    requireSafe(before, named, {
+      subnets: [],
+      isComplete: false,
+      ofNodes: [ofAlpha, ["192.0.2.12/30", "192.0.2.16/28"]],
+    });
+  const without = withoutResource(named, "Address");
+  expect(change(without, ["192.0.2.8/30"])).toThrow("cannot fail over to alpha");
+  expect(change(without, ["192.0.2.8/30", "192.0.2.16/28"])).not.toThrow();
+  expect(change(named, ["192.0.2.8/30"])).not.toThrow();
 });

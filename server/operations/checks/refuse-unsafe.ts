@@ -3,8 +3,10 @@ import { withGroup, withMember } from "@/compiler/editing/edit-groups";
 import { dangersOfChange, requireSafe } from "@/compiler/safety/check-safety";
 import { conflictsOfChange } from "@/compiler/safety/conflicts";
 import { fencingStays, settingsStay } from "@/compiler/safety/go-back";
+import { compilerFeatures } from "@/features/compiler";
 import type { Definition, ResourceDefinition } from "@/protocol/definition";
 import type { Edit } from "@/protocol/edit";
+import { partsOf } from "@/protocol/feature-list";
 import type { RequestOf } from "@/protocol/operation";
 import { phrase } from "@/protocol/phrase";
 import type { Phrase } from "@/protocol/problem";
@@ -54,7 +56,7 @@ export const refuseUnsafeResource = (
 const placeOf = ({ parameters }: ResourceDefinition, field: string) =>
   field in parameters ? `parameters.${field}` : "type";
 
-/** Warnings of a preview: new contradictions, remaining dangers, and settings that an earlier revision does not restore. */
+/** Warnings of a preview: losses, new contradictions, remaining dangers, and settings that an earlier revision does not restore. */
 export function warningsOf(
   before: Definition,
   after: Definition,
@@ -64,6 +66,7 @@ export function warningsOf(
   const stays = earlier ? [fencingStays(before, earlier), settingsStay(before, earlier)] : [];
   const options = optionsAgainstWitness(before, after).join(", ");
   return [
+    ...partsOf(compilerFeatures, "findLosses").flatMap((find) => find(before, after)),
     ...stays.filter((each) => each !== null),
     ...(options ? [phrase("witness.needs-restart", { options })] : []),
     ...conflictsOfChange(before, after),

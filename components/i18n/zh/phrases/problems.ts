@@ -379,6 +379,8 @@ export const problems: Record<keyof typeof english, string> = {
   "safety.group-without-owner": "{group} 将无法在任何节点上运行。请为该组及其资源保留至少一个可能所有者。",
   "safety.used-twice":
     "{group} 已在这些节点上使用 {value}。如果 {resource} 也使用它，群集会混淆两者，并停止正在运行的服务。请为 {resource} 选择其他值。",
+  "safety.address-behind-router":
+    "{node} 位于另一个子网，{address} 无法故障转移到该节点。请改为给 {group} 设置网络名称，或将 {node} 从其可能的所有者中移除。",
   "safety.address-of-node": "{address} 是节点 {node} 自身的地址。请为 {resource} 选择空闲地址。",
   "safety.address-not-of-network":
     "{address} 不属于节点所在的任何网络。请在节点的网络中为 {resource} 选择空闲地址。",
