@@ -208,6 +208,8 @@ export const agentTasks = {
       seconds: z.number().int().max(LONGEST_WAIT_S),
       /** Only Pacemaker stops. */
       keepsVote: z.literal(true).optional(),
+      /** The service still starts at boot. */
+      staysEnabled: z.boolean().optional(),
     }),
     result: engineState,
   },

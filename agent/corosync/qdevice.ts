@@ -35,7 +35,8 @@ async function withFile(content: Buffer, work: (path: string) => Promise<unknown
 /** `restart` reads corosync.conf again, and costs the witness's vote for a moment. */
 export async function startQdevice(verb: "start" | "restart", timeoutMs: number): Promise<void> {
   await runCommand("systemctl", ["reset-failed", unit], { accept: "any" });
-  await runCommand("systemctl", ["enable", unit], { timeoutMs });
+  const { stdout } = await runCommand("systemctl", ["show", "--property=UnitFileState", "--value", unit]);
+  if (stdout.trim() !== "enabled") await runCommand("systemctl", ["enable", unit], { timeoutMs });
   await runCommand("systemctl", [verb, unit], { timeoutMs });
 }
 

@@ -27,11 +27,14 @@ const systemctl = (verb: readonly string[], unit: string, timeoutMs: number) =>
 export const startCluster: Executor<"cluster.start"> = async ({ seconds }, context) => {
   const timeoutMs = Math.min(seconds * 1000, context.remainingMs());
   await writeFirstCib();
+  const services = await readServices();
   for (const unit of ["corosync", "pacemaker"] as const) {
     context.step(`task.cluster.start.${unit}`);
     // A unit that failed too often before would be refused.
     await runCommand("systemctl", ["reset-failed", `${unit}.service`], { accept: "any" });
-    await withoutStartDelay(() => systemctl(["enable", "--now"], unit, timeoutMs));
+    // Enabling a unit reloads systemd, which takes seconds on a busy server.
+    const verb = services[unit].enabled ? ["start"] : ["enable", "--now"];
+    await withoutStartDelay(() => systemctl(verb, unit, timeoutMs));
   }
   const conf = await readFile(paths.corosyncConf, "utf8");
   // A replaced server gets its key for the witness only after Corosync has started.
@@ -52,27 +55,31 @@ export const startCluster: Executor<"cluster.start"> = async ({ seconds }, conte
 };
 
 /** Pacemaker first: it stops or moves what runs here while it still can. */
-export async function stopEngine(seconds: number, context: TaskContext): Promise<void> {
+export async function stopEngine(seconds: number, context: TaskContext, staysEnabled = false): Promise<void> {
   const services = await readServices();
   const timeoutMs = () => Math.min(seconds * 1000, context.remainingMs());
   for (const unit of ["pacemaker", "corosync"] as const) {
     if (!services[unit].installed) continue;
     context.step(`task.cluster.stop.${unit}`);
-    if (unit === "corosync") await stopQdevice(timeoutMs());
-    await systemctl(["disable", "--now"], unit, timeoutMs());
+    // Otherwise systemd stops it with Corosync, which it requires.
+    if (unit === "corosync" && !staysEnabled) await stopQdevice(timeoutMs());
+    await systemctl(staysEnabled ? ["stop"] : ["disable", "--now"], unit, timeoutMs());
   }
 }
 
-export const stopCluster: Executor<"cluster.stop"> = async ({ seconds, keepsVote }, context) => {
+export const stopCluster: Executor<"cluster.stop"> = async (
+  { seconds, keepsVote, staysEnabled },
+  context,
+) => {
   if (keepsVote) await systemctl(["stop"], "pacemaker", Math.min(seconds * 1000, context.remainingMs()));
-  else await stopEngine(seconds, context);
+  else await stopEngine(seconds, context, staysEnabled);
   return engineState();
 };
 
 export const restartCluster: Executor<"cluster.restart"> = async (input, context) => {
   await waitForNeededWitness(context);
   try {
-    await stopEngine(input.seconds, context);
+    await stopEngine(input.seconds, context, true);
   } catch (thrown) {
     // Whatever became of stopping it, it is to run.
     await startCluster(input, context);

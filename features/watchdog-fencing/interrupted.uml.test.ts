@@ -11,11 +11,12 @@ import { until } from "@/lab/stand/until";
 import { groupAddress, webGroup } from "@/lab/stand/web-cluster";
 import { fetchPage } from "@/lab/stand/web-page";
 
-const LONG = { seconds: 400, onStep: (s: string) => console.log(new Date().toISOString().slice(14, 21), s) };
+const LONG = { seconds: 400 };
 
 describe("watchdog fencing of a new pair", { timeout: 600_000 }, () => {
   let stand: Stand;
   let clusterId: string;
+  let witnessId: string;
   const host = (name: string) => stand.lab.host(name);
   const enable = () => ({ type: "watchdog-fencing.enable", clusterId }) as const;
 
@@ -48,7 +49,7 @@ describe("watchdog fencing of a new pair", { timeout: 600_000 }, () => {
       kernel: "uml",
       checksServices: true,
     });
-    await joinServers(stand.client, [await addConsoleMachine(stand.lab)]);
+    witnessId = (await joinServers(stand.client, [await addConsoleMachine(stand.lab)])).get("charlie") ?? "";
     const plan = { name: "pair", hosts: diskNodes, timing: diskTiming, isUnfenced: true };
     clusterId = (await makeCluster(stand, plan)).id;
   }, 600_000);
@@ -74,26 +75,22 @@ describe("watchdog fencing of a new pair", { timeout: 600_000 }, () => {
     await waitArmed(stand, clusterId);
   });
 
-  it("is repeated while a service runs on, also if a node was left stopped", async () => {
+  it("survives a drill that crashes the owner, also after a change of the witness", async () => {
     const { client, lab } = stand;
-    await client.operate(
-      { type: "watchdog-fencing.disable", clusterId, confirmNoFencing: "pair", reason: "test" },
-      LONG,
-    );
     await client.operate({ type: "group.create", clusterId, group: webGroup(groupAddress(lab)) });
     await until("the page is served", 60, () => fetchPage(groupAddress(lab)));
-    const webServers = () => Promise.all(diskNodes.map((node) => nginxPid(host(node))));
-    const running = await webServers();
-    await crashConsoleAt("step.find-again");
-    await host("bravo").run(["systemctl", "stop", "corosync"], { timeoutMs: 60_000 });
-    await client.waitForState("the maintenance is seen", 60, ({ clusters }) => clusters[clusterId]?.drift);
-    await client.operate(enable(), LONG);
+    const expectedRevision = (await client.state()).clusters[clusterId]?.revision ?? 0;
+    const witness = { serverId: witnessId, address: host("charlie").addresses.public, timeoutMs: 1900 };
+    await client.operate(
+      {
+        type: "configuration.change",
+        clusterId,
+        expectedRevision,
+        edits: [{ type: "set-witness", witness }],
+      },
+      LONG,
+    );
     await waitArmed(stand, clusterId);
-    expect(await host("alpha").run(["cibadmin", "--query"])).not.toContain("maintenance-mode");
-    expect(await webServers()).toEqual(running);
-  });
-
-  it("survives a drill that crashes the owner, whose return resets no other node", async () => {
     const address = groupAddress(stand.lab);
     const [node, other] =
       (await fetchPage(address)) === "served by alpha" ? ["alpha", "bravo"] : ["bravo", "alpha"];
@@ -108,9 +105,25 @@ describe("watchdog fencing of a new pair", { timeout: 600_000 }, () => {
       },
       LONG,
     );
-    console.log(JSON.stringify({ ...done, steps: 0 }));
     expect(done.steps.filter(({ state }) => state !== "succeeded")).toEqual([]);
     expect(await bootIdOf(host(node))).not.toBe(crashed);
     expect(await bootIdOf(host(other))).toBe(kept);
+  });
+
+  it("is repeated while a service runs on, also if a node was left stopped", async () => {
+    const { client } = stand;
+    await client.operate(
+      { type: "watchdog-fencing.disable", clusterId, confirmNoFencing: "pair", reason: "test" },
+      LONG,
+    );
+    const webServers = () => Promise.all(diskNodes.map((node) => nginxPid(host(node))));
+    const running = await webServers();
+    await crashConsoleAt("step.find-again");
+    await host("bravo").run(["systemctl", "stop", "corosync"], { timeoutMs: 60_000 });
+    await client.waitForState("the maintenance is seen", 60, ({ clusters }) => clusters[clusterId]?.drift);
+    await client.operate(enable(), LONG);
+    await waitArmed(stand, clusterId);
+    expect(await host("alpha").run(["cibadmin", "--query"])).not.toContain("maintenance-mode");
+    expect(await webServers()).toEqual(running);
   });
 });

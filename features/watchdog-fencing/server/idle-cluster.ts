@@ -16,7 +16,7 @@ export async function restartIdleCluster(run: OperationRun, definition: Definiti
   try {
     // SBD may run on some nodes already.
     await stopPacemaker(run, nodes, STOP_SECONDS);
-    await stopEngines(run, nodes, STOP_SECONDS);
+    await stopEngines(run, nodes, STOP_SECONDS, { staysEnabled: true });
   } finally {
     await startEngines(run, nodes);
   }

@@ -1,3 +1,4 @@
+import { STAYS_ENABLED_SINCE } from "@/protocol/agent-protocol";
 import type { RequestOf } from "@/protocol/operation";
 import { phrase, problemError } from "@/protocol/phrase";
 import { type ClusterParts, participantsOf } from "@/server/operations/engine/commander";
@@ -24,11 +25,21 @@ export async function setClusterService(
   await stopEngines(run, nodes, seconds);
 }
 
-export async function stopEngines(run: OperationRun, nodes: Participant[], seconds: number): Promise<void> {
+export async function stopEngines(
+  run: OperationRun,
+  nodes: Participant[],
+  seconds: number,
+  { staysEnabled = false } = {},
+): Promise<void> {
   await settleAll(
     nodes.map((node) =>
       run.step(phrase("step.stop-engine", { node: node.name }), { node: node.name }, () =>
-        run.task(node, "cluster.stop", { seconds }, seconds + 10),
+        run.task(
+          node,
+          "cluster.stop",
+          { seconds, ...(staysEnabled && !run.isOlderThan(node, STAYS_ENABLED_SINCE) && { staysEnabled }) },
+          seconds + 10,
+        ),
       ),
     ),
   );
