@@ -100,3 +100,8 @@ it("what is late follows from how the service answers while all is well", () => 
   expect(lateAfter([took(900)])).toBe(1000);
   expect(lateAfter([])).toBe(250);
 });
+
+it("a service whose last answer is late is back, and the delay counts as an outage", () => {
+  const samples = [1, 400].map((tookMs, index) => ({ at: 10 * index, ok: true, tookMs }));
+  expect(measureSamples(samples, 0, 250)).toMatchObject({ back: true, outageMs: 10 });
+});

@@ -41,7 +41,8 @@ export function measureSamples(
     asked: asked.length,
     answered: asked.filter(isGood).length,
     outageMs: Math.round(gaps.reduce((sum, gap) => sum + gap.to - gap.from, 0)),
-    back: asked.length > 0 && since === null,
+    // A late answer adds to the outage, but the service is there.
+    back: last?.ok ?? false,
     blindMs: Math.round(blindTime(asked, isGood)),
     gaps: gaps.slice(-KEPT_GAPS).map((gap) => ({ from: Math.round(gap.from), to: Math.round(gap.to) })),
   };
