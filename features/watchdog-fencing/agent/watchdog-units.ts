@@ -7,7 +7,7 @@ import { paths } from "@/agent/paths";
 import type { Watchdog } from "@/protocol/watchdog";
 
 export const SOFTDOG = ["softdog", "nowayout=0"];
-const units = ["corosync", "pacemaker", "sbd"] as const;
+const units = ["corosync", "corosync-qdevice", "pacemaker", "sbd"] as const;
 
 /** Sorts after `understudy.conf`, whose restarts it overrides. */
 const fileOf = (unit: string) => `/etc/systemd/system/${unit}.service.d/watchdog-understudy.conf`;
@@ -22,6 +22,11 @@ export async function keepWatchdogUnits({ software }: Watchdog, startDelaySecond
 Restart=no
 # A node must not return before the others count it as fenced.
 ${startDelaySettings(startDelaySeconds)}
+`,
+    "corosync-qdevice": `[Service]
+# If it gets no processor for two seconds, the last node loses the witness's vote and resets.
+Nice=-20
+CPUWeight=10000
 `,
     pacemaker: `[Unit]
 # At shutdown, the last node needs the witness's vote until its services have stopped.
