@@ -25,10 +25,11 @@ export function strandedAddresses(definition: Definition, { ofNodes = [] }: Surr
   function nodesFarFrom(address: string): string[] {
     const near = nodes.find((node) => isNear(node, address));
     if (!near) return [];
-    return nodes
-      .filter((node) => !isNear(node, address))
-      .map(({ name }) => name)
-      .filter((name) => !interfaces.some((each) => each.node === name && isNear(near, each.address)));
+    const addresses = [
+      address,
+      ...interfaces.filter(({ node }) => node === near.name).map((each) => each.address),
+    ];
+    return nodes.filter((node) => !addresses.some((each) => isNear(node, each))).map(({ name }) => name);
   }
 
   return groupsOf(definition).flatMap((group) =>

@@ -65,7 +65,7 @@ it("a new floating address is refused if a possible owner is behind a router", (
     requireSafe(before, named, {
       subnets: [],
       isComplete: false,
-      ofNodes: [ofAlpha, ["192.0.2.12/30", "192.0.2.16/28"]],
+      ofNodes: [ofAlpha, ["192.0.2.0/24"]],
     });
   const without = withoutResource(named, "Address");
   expect(change(without, ["192.0.2.8/30"])).toThrow("cannot fail over to alpha");
