@@ -21,7 +21,7 @@ export async function setClusterService(
   if (away.length > 0) throw notConnected(away);
   if (request.type === "cluster.start-service") return startEngines(run, nodes);
   const seconds = waitSeconds(run, definition, 300);
-  await stopPacemakerFirst(run, definition, nodes, seconds);
+  await stopPacemakerFirst(run, parts, definition, nodes, seconds);
   await stopEngines(run, nodes, seconds);
 }
 

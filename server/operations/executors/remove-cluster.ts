@@ -65,7 +65,7 @@ export async function destroyCluster(
   for (const { beforeDestroy } of parts.nodeSettings)
     if (beforeDestroy) afterwards.push(await beforeDestroy(run, definition, there));
   await stopWriters(run, parts, stored);
-  await stopPacemakerFirst(run, definition, there, STOP_SECONDS);
+  await stopPacemakerFirst(run, parts, definition, there, STOP_SECONDS);
   await removeFromServers(run, definition, there, "clean-up");
   for (const finish of afterwards) await finish();
   const section = phrase("section.clean-up");
