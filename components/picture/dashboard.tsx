@@ -109,6 +109,7 @@ export function Dashboard() {
             <VerbButton id="new-cluster" look="primary" />
             <VerbButton id="join-server" />
           </h2>
+          {clusters.length === 0 ? <p className="mb-2 text-ink-soft">{t("runsAlready")}</p> : null}
           <ul className="flex flex-wrap gap-3">
             {free.map((server) => (
               <li key={server.id}>

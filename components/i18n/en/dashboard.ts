@@ -1,5 +1,7 @@
 export const dashboard = {
   title: "Dashboard",
+  runsAlready:
+    "Does one of them already run your service? Open it, and choose Protect This Service under What runs here.",
   unclustered: "Servers in no cluster",
   heard: "heard {age} ago",
   notHeard: "not heard since the console started",

@@ -2,6 +2,7 @@ import type { dashboard as en } from "@/components/i18n/en/dashboard";
 
 export const dashboard: typeof en = {
   title: "仪表板",
+  runsAlready: "服务已在其中一台上运行？请打开该服务器，在“运行中的服务”中选择“保护此服务”。",
   unclustered: "未加入群集的服务器",
   heard: "{age}前收到",
   notHeard: "自控制台启动以来未收到消息",
