@@ -28,6 +28,8 @@ export const JOBS_SINCE = 14;
 
 /** The first version whose agents support watchdog fencing. */
 export const WATCHDOG_SINCE = 22;
+/** Older agents leave SBD in two-node mode after a change of the witness. */
+export const ENDS_TWO_NODE_SINCE = 23;
 /** `cluster.stop` takes `staysEnabled`. */
 export const STAYS_ENABLED_SINCE = 23;
 /** Messages that are only taken of an agent that is understood: the others say nothing of its server or cluster. */

@@ -235,6 +235,8 @@ export const problems = {
     "The quorum device of {cluster} was set up with other tools. Nothing was changed. To manage it here, remove it with those tools, take over that change on the cluster's page, and then add a witness.",
   "witness.agents-missing":
     "The agents on {servers} are not connected. To set up the witness, all nodes and the witness must be connected. Nothing was changed. Reconnect these agents first.",
+  "witness.agent-old":
+    "With the old agent on {node}, its watchdog could reset it when another node fails. Update the agent first.",
   "witness.needed":
     "Only {there} nodes of {cluster} are up. Without the witness, {needed} are needed for quorum, so all services would stop. Nothing was changed. Bring more nodes online first.",
   "server.is-witness":

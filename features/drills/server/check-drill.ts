@@ -5,6 +5,7 @@ import { addressCheckSeconds } from "@/features/drills/server/cable-forecast";
 import { type ClockHost, isTooOld } from "@/features/drills/server/clock-guard";
 import { type PlannedFault, plannedFault } from "@/features/drills/server/drill-fault";
 import { type GuardFacts, notesOf, obstaclesOf } from "@/features/drills/server/drill-guard";
+import { ENDS_TWO_NODE_SINCE } from "@/protocol/agent-protocol";
 import type { TaskInput, TaskResult, TaskType } from "@/protocol/agent-task";
 import type { ClusterState } from "@/protocol/console-state";
 import type { Definition } from "@/protocol/definition";
@@ -47,6 +48,9 @@ export async function checkDrill(
     plan,
     other,
     clockHost,
+    oldAgents: definition.nodes
+      .filter(({ serverId }) => (clockHostOf(serverId).protocol ?? ENDS_TWO_NODE_SINCE) < ENDS_TWO_NODE_SINCE)
+      .map(({ name }) => name),
     takenOver: ofGroups(() => true),
     leavesWithout: ofGroups((name) => networkWatchOf(definition, name)),
     checkedEvery: ofGroups((name) => addressCheckSeconds(definition, name)),

@@ -118,6 +118,8 @@ describe("the guard of drills", () => {
         expect(codes(facts(failure, { ...state, fencing }))).toEqual(["drill.watchdog-not-armed"]);
       }
     }
+    Object.assign(state, { witness: { state: "up" } });
+    expect(codes({ ...facts(crash, state), oldAgents: ["alpha"] })).toEqual(["witness.agent-old"]);
     Object.assign(state, { witness: { state: "unreachable" } });
     expect(codes(facts(crash, state))).toEqual(["drill.witness-silent"]);
   });

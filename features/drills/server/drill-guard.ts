@@ -12,6 +12,8 @@ export interface GuardFacts extends CableFacts {
   takenOver: Record<string, boolean | null>;
   /** Of the node whose clock is to be set; null: of none. */
   clockHost: ClockHost | null;
+  /** Nodes whose agent may have left SBD in two-node mode. */
+  oldAgents?: string[];
   /** Another change of the cluster that runs now. */
   other: { subject: string; user: string } | null;
 }
@@ -90,12 +92,12 @@ function failure(state: ClusterState, facts: GuardFacts): Phrase[] {
     case "cable-pulled": {
       const { node, network } = what;
       if (!state.interfaces[`${node}/${network}`]) return [phrase("drill.not-on-network", { node, network })];
-      return isLastLink(state, network) ? losesNode(state, all) : [];
+      return isLastLink(state, network) ? losesNode(state, all, facts) : [];
     }
     case "partition":
-      return losesNode(state, all);
+      return losesNode(state, all, facts);
     case "node-crash":
-      return losesNode(state, [what.node]);
+      return losesNode(state, [what.node], facts);
     case "replication-cut":
     case "disk-failed": {
       const volumes = state.replicatedDisks.filter(({ name }) => name === what.resource);
@@ -111,7 +113,7 @@ function failure(state: ClusterState, facts: GuardFacts): Phrase[] {
 }
 
 /** Reasons against a failure after which any of these nodes may have to be fenced. */
-function losesNode(state: ClusterState, fenced: readonly string[]): Phrase[] {
+function losesNode(state: ClusterState, fenced: readonly string[], { oldAgents = [] }: GuardFacts): Phrase[] {
   if (Object.keys(state.nodes).length < 2) return [phrase("drill.alone")];
   if (!state.fencing.enabled) return [phrase("drill.fencing-off")];
   const devices = Object.values(state.fencing.devices);
@@ -126,6 +128,7 @@ function losesNode(state: ClusterState, fenced: readonly string[]): Phrase[] {
     ...unsure.map((node) =>
       phrase(watchdog ? "drill.watchdog-not-armed" : "drill.cannot-be-fenced", { node }),
     ),
+    ...(watchdog && state.witness ? oldAgents.map((node) => phrase("witness.agent-old", { node })) : []),
     // The votes are one node's view, and the witness may have lost only the survivor.
     ...(watchdog && state.witness && state.witness.state !== "up" ? [phrase("drill.witness-silent")] : []),
     ...((state.survives ?? 0) >= 1 ? [] : [phrase("drill.none-to-spare")]),

@@ -15,29 +15,40 @@ export function reserveIds(
   standby: Accounts,
   isNode: boolean,
 ): { work: AccountWork; names: string[] } {
-  const moves = [...work.moves];
-  const names = new Set<string>();
+  const holderOf = (kind: AccountKind, id: number) => standby[`${kind}s`].find((each) => each.id === id);
+  const has = (accounts: readonly { name: string }[], name: string) =>
+    accounts.some((each) => each.name === name);
 
-  function reserve(kind: AccountKind, { name, id, isRemote }: Accounts["users" | "groups"][number]): boolean {
+  function isFree(kind: AccountKind, { name, id, isRemote }: Accounts["users" | "groups"][number]): boolean {
     if (isRemote || MOVABLE_ACCOUNTS.has(name) || OF_THE_SYSTEM.test(name)) return false;
-    const [planned, present] = [work[`${kind}s`], standby[`${kind}s`]];
-    if (planned.some((each) => each.name === name || each.id === id)) return false;
-    if (present.some((each) => each.name === name)) return false;
-    const holder = present.find((each) => each.id === id);
-    if (holder && (isNode || !holder.isMovable || !OF_THE_CLUSTER.includes(holder.name))) return false;
-    if (holder) moves.push({ kind, name: holder.name, id });
-    names.add(name);
-    return true;
+    const planned = work[`${kind}s`];
+    if (has([...planned, ...standby[`${kind}s`]], name) || planned.some((each) => each.id === id))
+      return false;
+    const holder = holderOf(kind, id);
+    return !holder || (!isNode && holder.isMovable && OF_THE_CLUSTER.includes(holder.name));
   }
 
-  const groups = [...work.groups];
-  const users = [...work.users];
-  for (const group of owner.groups)
-    if (reserve("group", group)) groups.push({ name: group.name, id: group.id });
-  for (const user of owner.users) {
-    const { name, id, group, home, loginShell } = user;
-    if ([...groups, ...standby.groups].some((each) => each.name === group) && reserve("user", user))
-      users.push({ name, id, group, home, loginShell });
-  }
-  return { work: { ...work, moves, groups, users }, names: [...names].sort() };
+  const freeUsers = owner.users.filter((user) => isFree("user", user));
+  // A group without its user of the same name would make a package's `useradd --user-group` fail.
+  const groups = owner.groups
+    .filter((group) => isFree("group", group))
+    .filter(
+      ({ name }) =>
+        !has(owner.users, name) || freeUsers.some((user) => user.name === name && user.group === name),
+    )
+    .map(({ name, id }) => ({ name, id }));
+  const users = freeUsers
+    .filter(({ group }) => has([...groups, ...work.groups, ...standby.groups], group))
+    .map(({ name, id, group, home, loginShell }) => ({ name, id, group, home, loginShell }));
+  const movesFor = (kind: AccountKind, accounts: { id: number }[]) =>
+    accounts.flatMap(({ id }) => holderOf(kind, id) ?? []).map(({ name, id }) => ({ kind, name, id }));
+  return {
+    work: {
+      ...work,
+      moves: [...work.moves, ...movesFor("group", groups), ...movesFor("user", users)],
+      groups: [...work.groups, ...groups],
+      users: [...work.users, ...users],
+    },
+    names: [...new Set([...groups, ...users].map(({ name }) => name))].sort(),
+  };
 }

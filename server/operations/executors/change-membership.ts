@@ -3,11 +3,13 @@ import { engineNameOf } from "@/compiler/corosync-conf/engine-name";
 import { fenceDevicesOf } from "@/compiler/editing/cluster-objects";
 import { withoutWitness } from "@/compiler/editing/edit-witness";
 import { dangersOfChange } from "@/compiler/safety/check-safety";
+import { strandedAddresses } from "@/compiler/safety/stranded-addresses";
 import type { ClusterState, NodeState } from "@/protocol/console-state";
 import type { Definition } from "@/protocol/definition";
 import type { RequestOf } from "@/protocol/operation";
 import { phrase, problemError } from "@/protocol/phrase";
 import { revisionReason, withUserReason } from "@/protocol/revision-summary";
+import { surroundingsOf } from "@/protocol/surroundings";
 import { nameDataLeftBehind } from "@/server/applications/data-left-behind";
 import { prepareForNode } from "@/server/applications/lifecycle-steps";
 import { waitForSuccessors } from "@/server/applications/wait-for-successors";
@@ -51,7 +53,12 @@ export async function addNode(
   requireConfWritable(parts.stateOf(stored.clusterId));
   const added: Participant = { name: parts.hostnameOf(request.serverId), serverId: request.serverId };
   const definition = definitionWith(stored.definition, request, added.name);
-  await tellDangers(run, dangersOfChange(stored.definition, definition).standing);
+  const around = surroundingsOf(definition.nodes.map(({ serverId }) => parts.hostOf?.(serverId) ?? null));
+  await tellDangers(run, [
+    ...dangersOfChange(stored.definition, definition).standing,
+    // No refusal: a server can be removed from the possible owners only once it is a node.
+    ...strandedAddresses(definition, around),
+  ]);
   const on = await commander(run, parts, stored);
   await requireNoDrift(run, stored, on);
   await run.step(phrase("step.check-server", { node: added.name }), { node: added.name }, async () => {

@@ -1,5 +1,7 @@
 import { engineNameOf } from "@/compiler/corosync-conf/engine-name";
 import { withoutWitness } from "@/compiler/editing/edit-witness";
+import { fencesByWatchdog } from "@/compiler/editing/watchdog-option";
+import { ENDS_TWO_NODE_SINCE } from "@/protocol/agent-protocol";
 import type { Definition, Witness } from "@/protocol/definition";
 import { phrase, problemError } from "@/protocol/phrase";
 import type { Phrase } from "@/protocol/problem";
@@ -26,7 +28,7 @@ export interface OnCluster {
 /**
  * The witness of a definition has no vote any more; the nodes that are there must have a majority without it. Answers
  * the definition as it is then.
- * @throws ProblemError `witness.needed` | what a task throws
+ * @throws ProblemError `witness.needed` | `witness.agent-old` | what a task throws
  */
 export async function detachWitness(
   run: OperationRun,
@@ -36,6 +38,9 @@ export async function detachWitness(
 ): Promise<Definition> {
   const { witness } = definition;
   if (!witness) return definition;
+  const old =
+    fencesByWatchdog(definition) && nodes.find((node) => run.isOlderThan(node, ENDS_TWO_NODE_SINCE));
+  if (old) throw problemError({ code: "witness.agent-old", params: { node: old.name } });
   const section = phrase("section.witness");
   const without = withoutWitness(definition);
   const there = definition.nodes.filter((node) =>

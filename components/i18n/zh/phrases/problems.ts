@@ -184,6 +184,7 @@ export const problems: Record<keyof typeof english, string> = {
     "{cluster} 的仲裁设备由其他工具设置。未做任何更改。若要在此管理，请先用那些工具移除它，在群集页面上采纳该更改，然后添加见证。",
   "witness.agents-missing":
     "{servers} 上的代理未连接。设置见证时，所有节点和见证都必须已连接。未做任何更改。请先使这些代理恢复连接。",
+  "witness.agent-old": "{node} 上的代理版本过旧，其他节点故障时，看门狗可能重启该节点。请先更新代理。",
   "witness.needed":
     "{cluster} 只有 {there} 个节点正常运行。没有见证时，仲裁需要 {needed} 个节点，所有服务都会停止。未做任何更改。请先使更多节点恢复联机。",
   "server.is-witness": "此服务器是群集 {cluster} 的见证。移除它之前，请选择其他见证或不使用见证。",
