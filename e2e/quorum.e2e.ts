@@ -43,7 +43,7 @@ test("a witness gets a vote, is lost and comes back, lets a lone node go on, and
   await test.step("the wizard proposes what fits two nodes, and refuses an address that is none", async () => {
     await openQuorum();
     await expect(dialog.getByText("2 of 2, 1 needed")).toBeVisible();
-    await expect(dialog.getByText(/alpha, bravo have no watchdog.*modprobe softdog/)).toBeVisible();
+    await expect(dialog.getByText(/alpha, bravo have no watchdog.*software watchdog/)).toBeVisible();
     await expect(dialog.getByRole("radio", { name: /The nodes and a shared disk/ })).toBeDisabled();
     await dialog.getByRole("radio", { name: /The nodes and a witness/ }).check();
     await dialog.getByLabel("Server", { exact: true }).selectOption(witness.name);

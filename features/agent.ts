@@ -3,6 +3,7 @@ import { cloudAgent } from "@/features/cloud/agent";
 import { timeAgent } from "@/features/cluster-time/agent";
 import { confinementAgent } from "@/features/confinement/agent";
 import { consolePairAgent } from "@/features/console-pair/agent";
+import { cureAgent } from "@/features/cures/agent";
 import { databaseAgent } from "@/features/database-replication/agent";
 import { diskWitnessAgent } from "@/features/disk-witness/agent";
 import { drillAgent } from "@/features/drills/agent";
@@ -15,6 +16,8 @@ import { performanceAgent } from "@/features/performance/agent";
 import { planningAgent } from "@/features/planning/agent";
 import { discoveryAgent } from "@/features/service-discovery/agent";
 import { protectionAgent } from "@/features/service-protection/agent";
+import { waitUnused } from "@/features/service-protection/agent/folder-users";
+import { hasChanged, mirror } from "@/features/service-protection/agent/mirror";
 import { standbyAgent } from "@/features/standby-check/agent";
 import { storageAgent } from "@/features/storage/disks/agent";
 import { targetAgent } from "@/features/storage/iscsi-target/agent";
@@ -52,5 +55,6 @@ export const agentFeatures = [
   firewallAgent,
   confinementAgent,
   discoveryAgent,
+  cureAgent({ mirror, hasChanged, waitUnused }),
   cloudAgent,
 ] as const;

@@ -6,6 +6,7 @@ import { cloudProtocol } from "@/features/cloud/protocol";
 import { timeProtocol } from "@/features/cluster-time/protocol";
 import { confinementProtocol } from "@/features/confinement/protocol";
 import { consolePairProtocol } from "@/features/console-pair/protocol";
+import { cureProtocol } from "@/features/cures/protocol";
 import { databaseProtocol } from "@/features/database-replication/protocol";
 import { definitionFileProtocol } from "@/features/definition-file/protocol";
 import { diskWitnessProtocol } from "@/features/disk-witness/protocol";
@@ -65,6 +66,7 @@ export const protocolFeatures = [
   firewallProtocol,
   confinementProtocol,
   discoveryProtocol,
+  cureProtocol,
   cloudProtocol,
   consolePairProtocol,
   definitionFileProtocol,

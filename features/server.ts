@@ -5,6 +5,7 @@ import { cloudServer } from "@/features/cloud/server";
 import { timeServer } from "@/features/cluster-time/server";
 import { confinementServer } from "@/features/confinement/server";
 import { consolePairServer } from "@/features/console-pair/server";
+import { cureServer } from "@/features/cures/server";
 import { databaseServer } from "@/features/database-replication/server";
 import { definitionFileServer } from "@/features/definition-file/server";
 import { diskWitnessServer } from "@/features/disk-witness/server";
@@ -87,6 +88,7 @@ export const serverFeatures = [
   firewalls,
   confinementServer,
   discoveryServer,
+  cureServer,
   cloudServer,
   applicationServer,
   protectionServer({ ...standbyServer.provides, ...watchdogServer.provides, ...firewalls.provides }),

@@ -5,6 +5,7 @@ import { cloudCases } from "@/features/cloud/testing/cases";
 import { timeCases } from "@/features/cluster-time/testing/cases";
 import { confinementCases } from "@/features/confinement/testing/cases";
 import { consolePairCases } from "@/features/console-pair/testing/cases";
+import { cureCases } from "@/features/cures/testing/cases";
 import { databaseCases } from "@/features/database-replication/testing/cases";
 import { definitionFileCases } from "@/features/definition-file/testing/cases";
 import { diskWitnessCases } from "@/features/disk-witness/testing/cases";
@@ -52,6 +53,7 @@ const featureCases = [
   firewallCases,
   confinementCases,
   discoveryCases,
+  cureCases,
   logCases,
   maintenanceWindowCases,
   notificationCases,

@@ -1,5 +1,8 @@
 /** What features add to the platform's dialogs. Separate from ui.ts, whose commands open these dialogs. */
 
+/** Below findings: the buttons that cure them. */
+export { Cures } from "@/features/cures/ui/cures";
+
 /** Below the form of an operation, and below the steps of one that has succeeded. */
 export { CommandsNote as OperationNote } from "@/features/equivalent-commands/ui/commands-note";
 

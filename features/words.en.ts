@@ -5,6 +5,7 @@ import { cloudWords } from "@/features/cloud/words.en";
 import { timeWords } from "@/features/cluster-time/words.en";
 import { confinementWords } from "@/features/confinement/words.en";
 import { consolePairWords } from "@/features/console-pair/words.en";
+import { cureWords } from "@/features/cures/words.en";
 import { databaseWords } from "@/features/database-replication/words.en";
 import { definitionFileWords } from "@/features/definition-file/words.en";
 import { diskWitnessWords } from "@/features/disk-witness/words.en";
@@ -55,6 +56,7 @@ export const featureTexts = [
   firewallWords,
   confinementWords,
   discoveryWords,
+  cureWords,
   folderWords,
   logWords,
   maintenanceWindowWords,

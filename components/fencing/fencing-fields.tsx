@@ -17,6 +17,7 @@ import { SharedAnswers } from "@/components/fencing/shared-answers";
 import { ProblemView } from "@/components/operation/problem-view";
 import { Field, Select } from "@/components/ui/field";
 import { Spinner } from "@/components/ui/spinner";
+import { Cures } from "@/features/ui-forms";
 import type { Secrets } from "@/protocol/definition";
 import { toProblem } from "@/protocol/problem";
 import { isSecretName } from "@/protocol/secret-name";
@@ -97,13 +98,24 @@ export function FencingFields(props: Props) {
         </p>
       ) : null}
       {maker && maker.types.length > 0 && installed && !installed.includes(answers.type) ? (
-        <p role="alert" className="text-bad">
-          {t("notInstalled", {
-            package: "fence-agents",
-            type: answers.type,
-            server: servers?.[serverId]?.hostname ?? "",
-          })}
-        </p>
+        <>
+          <p role="alert" className="text-bad">
+            {t("notInstalled", {
+              package: "fence-agents",
+              type: answers.type,
+              server: servers?.[serverId]?.hostname ?? "",
+            })}
+          </p>
+          <Cures
+            findings={serverIds.map((id) => ({
+              code: "fencing.maker.notInstalled",
+              params: { node: servers?.[id]?.hostname ?? "" },
+            }))}
+            clusterId={servers?.[serverId]?.clusterId ?? null}
+            serverIds={serverIds}
+            onCured={types.refetch}
+          />
+        </>
       ) : null}
       {maker && maker.types.length > 0 ? (
         isBoard(maker) ? (

@@ -7,7 +7,7 @@ import { NextStepButtons } from "@/components/operation/next-step-buttons";
 import { ProblemView } from "@/components/operation/problem-view";
 import { StepList } from "@/components/operation/step-list";
 import { Spinner } from "@/components/ui/spinner";
-import { OperationNote } from "@/features/ui-forms";
+import { Cures, OperationNote } from "@/features/ui-forms";
 import type { Operation } from "@/protocol/operation";
 
 /** Most operations never wait: it comes when one does. */
@@ -50,6 +50,9 @@ export function OperationProgress({ operation }: { operation: Operation }) {
         {operation.state === "unknown" ? <p className="font-medium">{t("unknown")}</p> : null}
       </div>
       {problem && !shownInStep ? <ProblemView problem={problem} /> : null}
+      {hasEnded(operation) && operation.steps.some((step) => step.problem ?? step.remedy) ? (
+        <Cures key={operation.id} steps={operation.steps} clusterId={operation.clusterId} />
+      ) : null}
       <NextStepButtons operation={operation} />
       {operation.state === "succeeded" && operation.clusterId ? (
         <OperationNote operationId={operation.id} />

@@ -8,7 +8,7 @@ import { StepList } from "@/components/operation/step-list";
 import { Button } from "@/components/ui/button";
 import { Spinner } from "@/components/ui/spinner";
 import { type AnalysisOutcome, analysisOutcome } from "@/components/wizard/analysis-outcome";
-import { Prerequisites } from "@/features/ui-forms";
+import { Cures, Prerequisites } from "@/features/ui-forms";
 
 interface Props {
   clusterName: string;
@@ -83,6 +83,12 @@ export function AnalysisPage({ clusterName, serverIds, clusterId, routed, onOutc
         serverIds={serverIds}
         disabled={outcome === "running"}
         onMet={analyse}
+      />
+      <Cures
+        steps={outcome === "running" ? [] : analysis.operation?.steps}
+        clusterId={clusterId}
+        serverIds={serverIds}
+        onCured={analyse}
       />
       {analysis.problem ? <ProblemView problem={analysis.problem} /> : null}
       {analysis.operation ? <StepList steps={analysis.operation.steps} /> : null}

@@ -84,10 +84,6 @@ it("Apache and Tomcat answer on port 80 of one node after a crash, and move apar
   });
   const [listen, connector] = [`Listen ${apache}:80`, `address="${tomcat}" port="80"`];
   for (const advice of [listen, connector]) await screen.shows(advice, "application-bindings");
-  await onNodes(scene, async (host) => {
-    await host.run(["sed", "-i", `s/^Listen 80$/${listen}/`, "/etc/apache2/ports.conf"]);
-    await host.run(["sed", "-i", `s/port="8080"/${connector}/`, "/etc/tomcat10/server.xml"]);
-  });
   await followAdvice(scene);
   await screen.commit("Create");
 

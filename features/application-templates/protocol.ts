@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { dataCopySchema, listenSettingSchema } from "@/features/cures/protocol";
 import { failoverLimitSchema } from "@/protocol/failover-limit";
 import type { FeatureProtocol } from "@/protocol/feature-protocol";
 import {
@@ -66,6 +67,8 @@ export const nodeNeedsSchema = z.strictObject({
     .optional()
     .describe("web servers that must use port 80 only at this address"),
   disk: diskSchema.optional().describe("the cluster disk with its data"),
+  listens: listenSettingSchema.optional().describe("the configuration that must include its address"),
+  dataCopy: dataCopySchema.optional().describe("data that an empty cluster disk may need"),
   rootSsh: z.boolean().optional().describe("root must be able to sign in to the other nodes with SSH"),
 });
 export type NodeNeeds = z.infer<typeof nodeNeedsSchema>;

@@ -19,7 +19,7 @@ export const application = {
       "Each node keeps a running copy. It needs no extra disk, and the console copies existing data.",
     disk: "Keep it on a cluster disk",
     diskHint:
-      "A replicated or shared disk moves with the database. You copy existing data to that disk yourself.",
+      "A replicated or shared disk moves with the database. The wizard can copy existing data to a group's disk.",
     missing: "Choose how its data is protected.",
   },
   name: "Application name",
@@ -91,6 +91,10 @@ export const application = {
       "{node} and {other} need different packages, services or paths for this application, but a group has the same settings on every node. Use nodes with the same system, or choose “Your own script”.",
     blocked: "Choose another application.",
   },
+  protect: {
+    action: "Protect the service on {node} instead…",
+    hint: "If clients use it already, Protect This Service moves its data while it runs. This wizard then closes.",
+  },
   install: {
     action: "Install packages on {nodes}",
     hint: "They come from each node's own package sources. The application is not started.",
@@ -135,7 +139,8 @@ export const application = {
   },
   reviewGroup: "Group {name}",
   reviewServers: "{name}, on every node",
-  copyData: "The disk must contain the data already. The wizard does not copy it from {directory}.",
+  copyData:
+    "The disk must contain the data already. The wizard can copy it only to a group's disk, such as one that is mounted at {directory}.",
   dataElsewhere:
     "By default it keeps its data in {directory}, which is not on this disk. Configure it to use {mountPoint} on every node. The wizard cannot check that.",
 };
@@ -158,14 +163,21 @@ export const applicationPhrases = {
     "The agent on {node} is too old to install applications. Nothing was installed. Update the agent, or install {packages} there yourself.",
   "application.unit-missing": "There is no service {unit} on {node}. Install it there.",
   "application.path-missing": "{path} does not exist on {node}.",
-  "application.starts-at-boot":
-    "{unit} starts at boot on {node}, so it could run on two nodes at once. Run there: systemctl disable --now {unit}",
+  "application.starts-at-boot": "{unit} starts at boot on {node}, so it could run on two nodes at once.",
   "attention.starts-at-boot":
     "{unit} of {group} starts at boot on {node}, but only the cluster may start it. Run there: `systemctl disable {unit}`",
-  "application.already-runs":
-    "{unit} already runs on {node}, outside the cluster. Run there: systemctl stop {unit}",
-  "application.not-running":
-    "{unit} does not run on {node}, and is needed on every node. Run there: systemctl enable --now {unit}",
+  "application.already-runs": "{unit} already runs on {node}, outside the cluster.",
+  "application.not-running": "{unit} does not run on {node}, and is needed on every node.",
+  "application.listens-elsewhere":
+    "On {node} it is set to listen only at {found}, so clients may not reach it at {address}.",
+  "application.listen-unknown":
+    "It is unknown whether it would listen at {address} on {node}. The agent is too old, or cannot read the configuration.",
+  "application.disk-empty":
+    "{to} on the cluster disk is empty, so the application would start without the data that {node} has in its own {from}.",
+  "application.disk-unread":
+    "{node} could not check whether {to} has the data. Update its agent, or make sure that the data is on the cluster disk.",
+  "application.copy-unfinished":
+    "The copy to {to} on {node} is not finished. Copy the data again to complete it.",
   "application.port-taken":
     "Port {port} on {node} is in use by {program}. Unless one of them gets another port or listens only on its own address, they cannot run on the same node.",
   "application.port-not-served":
@@ -189,9 +201,9 @@ export const applicationPhrases = {
   "application.ssh-refused":
     "Live migration needs SSH from {node} to {other} as root, without a password or a question. The connection failed ({reason}). Set up the keys, then test on {node}: ssh {other} true",
   "application.apache-binding":
-    "Apache on {node} must use port 80 only at its own address. In {file}, replace the line for port 80 with: Listen {binding}",
+    "Apache on {node} must use port 80 only at its own address. {file} needs the line: Listen {binding}",
   "application.tomcat-binding":
-    "Tomcat on {node} must use port 80 only at its own address. In {file}, give the HTTP Connector these attributes: {attributes}",
+    "Tomcat on {node} must use port 80 only at its own address. The HTTP Connector in {file} needs: {attributes}",
 } as const;
 
 export const applicationOperationTypes = {

@@ -23,7 +23,7 @@ const application: typeof en = {
     replication: "复制数据库",
     replicationHint: "每个节点都保留一份运行中的副本。无需额外磁盘，现有数据由控制台复制。",
     disk: "存放在群集磁盘上",
-    diskHint: "复制磁盘或共享磁盘随数据库一起移动。现有数据需要您自行复制到该磁盘。",
+    diskHint: "复制磁盘或共享磁盘随数据库一起移动。向导可将现有数据复制到组的磁盘。",
     missing: "请选择数据的保护方式。",
   },
   name: "应用程序名称",
@@ -83,6 +83,10 @@ const application: typeof en = {
       "此应用程序在 {node} 和 {other} 上需要不同的软件包、服务或路径，而组在所有节点上使用相同的设置。请使用系统相同的节点，或选择“自定义脚本”。",
     blocked: "请选择其他应用程序。",
   },
+  protect: {
+    action: "改为保护 {node} 上的服务…",
+    hint: "如果已有客户端在使用，“保护此服务”可在其运行期间迁移数据。此向导将关闭。",
+  },
   install: {
     action: "在 {nodes} 上安装软件包",
     hint: "软件包来自各节点自己的软件源。应用程序不会被启动。",
@@ -126,7 +130,7 @@ const application: typeof en = {
   },
   reviewGroup: "组 {name}",
   reviewServers: "{name}，在每个节点上运行",
-  copyData: "磁盘上必须已有数据。向导不会从 {directory} 复制数据。",
+  copyData: "磁盘上必须已有数据。向导只能将数据复制到组的磁盘，例如挂载在 {directory} 的磁盘。",
   dataElsewhere:
     "它默认将数据存放在 {directory}，该目录不在此磁盘上。请在每个节点上将其配置为使用 {mountPoint}。向导无法检查这一点。",
 };
@@ -149,14 +153,18 @@ const applicationPhrases: Record<keyof typeof enPhrases, string> = {
     "{node} 上的代理版本过旧，无法安装应用程序，未安装任何内容。请更新代理，或自行在该节点上安装 {packages}。",
   "application.unit-missing": "{node} 上没有服务 {unit}。请先安装。",
   "application.path-missing": "{node} 上不存在 {path}。",
-  "application.starts-at-boot":
-    "{node} 上的 {unit} 会开机自启，可能同时在两个节点上运行。请在该节点上执行：`systemctl disable --now {unit}`",
+  "application.starts-at-boot": "{node} 上的 {unit} 会开机自启，可能同时在两个节点上运行。",
   "attention.starts-at-boot":
     "{group} 的服务 {unit} 在 {node} 上会开机自启，但它只能由群集启动。请在该节点上执行：`systemctl disable {unit}`",
-  "application.already-runs":
-    "{unit} 已在 {node} 上运行，但不受群集控制。请在该节点上执行：`systemctl stop {unit}`",
-  "application.not-running":
-    "{unit} 未在 {node} 上运行，而每个节点都需要它。请在该节点上执行：`systemctl enable --now {unit}`",
+  "application.already-runs": "{unit} 已在 {node} 上运行，但不受群集控制。",
+  "application.not-running": "{unit} 未在 {node} 上运行，而每个节点都需要它。",
+  "application.listens-elsewhere":
+    "它在 {node} 上被配置为仅监听 {found}，客户端可能无法通过 {address} 访问。",
+  "application.listen-unknown": "无法确定它在 {node} 上是否会监听 {address}。代理版本过旧，或无法读取配置。",
+  "application.disk-empty": "群集磁盘上的 {to} 为空，应用程序启动时将没有 {node} 本地 {from} 中的数据。",
+  "application.disk-unread":
+    "{node} 无法检查 {to} 中是否有数据。请更新其代理，或自行确认数据已在群集磁盘上。",
+  "application.copy-unfinished": "{node} 上到 {to} 的复制尚未完成。请再次复制以完成它。",
   "application.port-taken":
     "{node} 上的端口 {port} 已被 {program} 占用。除非其中之一改用其他端口或只监听自己的地址，否则两者无法在同一节点上运行。",
   "application.port-not-served":
@@ -179,9 +187,9 @@ const applicationPhrases: Record<keyof typeof enPhrases, string> = {
   "application.ssh-refused":
     "实时迁移要求 {node} 能以 `root` 身份通过 SSH 免密登录 {other}，但连接失败（{reason}）。请配置密钥，然后在 {node} 上测试：`ssh {other} true`",
   "application.apache-binding":
-    "{node} 上的 Apache 只能在自己的地址上使用 80 端口。请将 {file} 中 80 端口所在的行改为：`Listen {binding}`",
+    "{node} 上的 Apache 只能在自己的地址上使用 80 端口。{file} 需要此行：`Listen {binding}`",
   "application.tomcat-binding":
-    "{node} 上的 Tomcat 只能在自己的地址上使用 80 端口。请在 {file} 中为 HTTP 连接器设置以下属性：{attributes}",
+    "{node} 上的 Tomcat 只能在自己的地址上使用 80 端口。{file} 中的 HTTP 连接器需要：{attributes}",
 };
 
 const applicationOperationTypes: typeof enOperationTypes = {

@@ -214,7 +214,7 @@ export const databasePhrases = {
   "cancelled.database-installed":
     "{user} cancelled the set-up of {subject}. The installed packages and the empty databases stay on the nodes.",
   "replication.starts-at-boot":
-    "{engine} starts at boot on {node}, but only the cluster may start it. Run there: `systemctl disable {detail}`",
+    "{engine} starts at boot on {node}, but only the cluster may start it. Disable {detail} at boot.",
   "replication.port-taken":
     "Another program uses port {detail} on {node}. Stop it, or change the port of {engine} on all nodes.",
   "replication.no-login":

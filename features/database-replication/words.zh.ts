@@ -201,7 +201,7 @@ const databasePhrases: typeof en.databasePhrases = {
   "step.database-initialise": "在 {node} 上创建空数据库",
   "cancelled.database-installed": "{user} 取消了 {subject} 的配置。已安装的软件包和空数据库仍保留在节点上。",
   "replication.starts-at-boot":
-    "{node} 上的 {engine} 已设为开机启动，但它只能由群集启动。请在该节点运行：`systemctl disable {detail}`",
+    "{node} 上的 {engine} 已设为开机启动，但它只能由群集启动。请取消 {detail} 的开机自启。",
   "replication.port-taken":
     "{node} 上的端口 {detail} 已被其他程序占用。请停止该程序，或在所有节点上更改 {engine} 的端口。",
   "replication.no-login":

@@ -5,7 +5,7 @@ export const diskWitness = {
   refused: {
     oneNode: "Not available: the cluster has only one node.",
     noWatchdog:
-      "Not available: {names} have no watchdog. Without a watchdog, a node that loses the disk cannot be stopped. Enable the watchdog of the hardware or hypervisor. If there is none, use the weaker one of the kernel: run modprobe softdog there, and add softdog to /etc/modules-load.d.",
+      "Not available: {names} have no watchdog. Without a watchdog, a node that loses the disk cannot be stopped. Enable the watchdog of the hardware or hypervisor. If there is none, load the kernel's weaker software watchdog.",
     unknown:
       "Not available: {names} have not reported whether they have a watchdog. Without a watchdog, a disk cannot stop a node.",
     elsewhere: "Not available: SBD on {names} was set up with other tools and is left unchanged.",

@@ -6,7 +6,7 @@ const diskWitness: typeof en = {
   refused: {
     oneNode: "不可用：群集只有一个节点。",
     noWatchdog:
-      "不可用：{names} 没有看门狗。没有看门狗，与磁盘断开的节点就无法停止。请启用硬件或虚拟化平台的看门狗。如果没有，可使用可靠性较低的内核看门狗：在该节点上运行 `modprobe softdog`，并在 `/etc/modules-load.d` 中写入 `softdog`。",
+      "不可用：{names} 没有看门狗。没有看门狗，与磁盘断开的节点就无法停止。请启用硬件或虚拟化平台的看门狗。如果没有，可加载可靠性较低的内核软件看门狗。",
     unknown: "不可用：{names} 尚未报告是否有看门狗。没有看门狗，磁盘无法停止节点。",
     elsewhere: "不可用：{names} 上的 SBD 由其他工具设置，将保持不变。",
     noDisk: "不可用：没有任何磁盘在 {names} 的 `/dev/disk/by-id` 中名称全部相同。",

@@ -113,6 +113,7 @@ export const endpointRules: Readonly<Record<EndpointName, Rule>> = {
   planProtection: administrator,
   planProtectedPair: ofAll,
   checkDatabase: administrator,
+  previewCure: { role: "administrator", on: "server" },
   previewChange: administrator,
   previewImport: administrator,
 
@@ -270,6 +271,11 @@ export const operationRules: { readonly [T in OperationType]: OperationRule<T> }
   "application.add": definer,
   "application.create": definer,
   "application.install": definer,
+  "servers.cure": {
+    ...definer,
+    beyond: ({ cures }, { nodes }) =>
+      cures.some((each) => nodes.every(({ serverId }) => serverId !== each.serverId)),
+  },
   "application.delete": {
     ...definer,
     beyond: ({ application }, definition) => endsLink(definition, application),

@@ -159,16 +159,19 @@ describe("who may do what", { timeout: 120_000 }, () => {
     expect(outcome(await ask("administrator"))).toBe("let through");
   });
 
-  it("the firewall of a server outside the cluster takes the role for everything", async () => {
+  it("the firewall and the cures of a server outside the cluster take the role for everything", async () => {
     const {
       clusterId,
       free: [serverId],
     } = scene.known;
+    const cures = [{ serverId, cure: { kind: "stop-unit", unit: "shop" }, digest: "0".repeat(64) }];
     const openings = [
       { serverId, protocol: "tcp", port: 22, lastPort: 22, from: "192.0.2.0/24", to: "192.0.2.1" },
     ];
     const edits = [{ type: "set-witness", witness: { serverId, address: "203.0.113.7" } }];
     for (const [path, body] of [
+      ["operations", { type: "servers.cure", clusterId, cures }],
+      ["operations", { type: "servers.cure", clusterId: null, cures }],
       ["operations", { type: "firewall.prepare", clusterId, openings }],
       ["operations", { type: "firewall.prepare", clusterId: null, openings }],
       [

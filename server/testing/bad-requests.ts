@@ -242,6 +242,20 @@ export function badRequests(known: Known): Record<string, TriedRequest> {
       bad: { ...servers, enableRepository: flags },
     },
     "agents.update": { good: { serverIds: free }, bad: servers },
+    "servers.cure": {
+      good: {
+        clusterId,
+        cures: [{ serverId: members[0], cure: { kind: "stop-unit", unit: "nginx" }, digest: "0".repeat(64) }],
+      },
+      bad: {
+        clusterId: [...notNull(notUuids), nobody],
+        cures: [...notLists, MISSING, []],
+        "cures.*.serverId": [...notUuids, MISSING, nobody],
+        "cures.*.digest": ["", "abc", MISSING],
+        "cures.*.cure.kind": [...notChoices, MISSING],
+        "cures.*.cure.unit": ["", "--all", "ng*", "a b", "/etc/a.service", MISSING],
+      },
+    },
     "firewall.prepare": {
       good: {
         clusterId,

@@ -1,9 +1,9 @@
 import { createHash } from "node:crypto";
 import { readFile, stat } from "node:fs/promises";
 import { dirname, isAbsolute, resolve } from "node:path";
+import { includedFiles } from "@/agent/host/included-files";
 import { runCommand } from "@/agent/run-command";
 import { ifMissing } from "@/common/if-missing";
-import { includedFiles } from "@/features/application-templates/agent/included-files";
 import { readMailFolders } from "@/features/application-templates/agent/mail-folders";
 import type { TaskInput, TaskResult } from "@/protocol/agent-task";
 import { isInDirectory } from "@/protocol/unmounted-data";

@@ -1,6 +1,7 @@
 import {
   type ApplicationDraft,
   type ApplicationSite,
+  chosenDisk,
   groupDrafts,
   mountPointOf,
   portOf,
@@ -9,6 +10,7 @@ import type { NodeNeeds } from "@/features/application-templates/protocol";
 import { templateOf } from "@/features/application-templates/templates/all";
 import { mountPrograms, sharePrograms } from "@/features/application-templates/templates/packages";
 import type { Parameters } from "@/features/application-templates/templates/template";
+import { type DataCopy, dataCopySchema, listenSettingSchema } from "@/features/cures/protocol";
 import { isInDirectory } from "@/protocol/unmounted-data";
 
 const unitsIn = (units: Readonly<Record<string, string>> = {}) =>
@@ -23,6 +25,7 @@ export function nodeNeeds(draft: ApplicationDraft, site: ApplicationSite): NodeN
   const more = groupNeeds(second, site);
   return {
     ...needs,
+    listens: undefined,
     started: [...needs.started, ...more.started],
     programs: [...needs.programs, ...more.programs],
     sameFiles: [...needs.sameFiles, ...more.sameFiles],
@@ -63,9 +66,39 @@ function groupNeeds(draft: ApplicationDraft, site: ApplicationSite): NodeNeeds {
     servedPorts: ports(true),
     paths: [...named(template.paths), ...(draft.data === "disk" && device.startsWith("/") ? [device] : [])],
     sameFiles: named(template.sameFiles),
+    listens: listenSettingSchema.safeParse({
+      program: template.listens,
+      file: named(template.sameFiles)[0],
+      port: checks[0]?.port,
+    }).data,
+    dataCopy: dataCopyOf(draft, site),
     ...(mountPoint && { disk: { mountPoint, setting: template.data?.setting } }),
     ...(template.parts[0]?.liveMigration && migratesAsRoot(draft.parameters) && { rootSsh: true }),
   };
+}
+
+/** From where the package keeps its data to where the application will look for it. */
+function dataCopyOf(draft: ApplicationDraft, site: ApplicationSite): DataCopy | undefined {
+  const { data, parts, started = {}, follow } = templateOf(draft.template, draft.system);
+  const disk = chosenDisk(draft, site);
+  if (!disk || !data?.mountPoint || data.isFixed) return undefined;
+  const copy = (from: string | undefined, to: string) =>
+    dataCopySchema.safeParse({
+      disk: disk.resource,
+      from,
+      to: to.replace(/\/+$/, ""),
+      units: Object.keys(started),
+    }).data;
+  const { parameter, mountPoint: usual, setting } = data;
+  if (!parameter) {
+    if (isInDirectory(usual, disk.directory)) return copy(usual, usual);
+    // Its configuration may name any folder of the disk.
+    return setting ? undefined : copy(usual, disk.directory);
+  }
+  const to = (draft.parameters[parameter] ?? "").trim().replace(/\/+$/, "");
+  if (/\s/.test(to) || !isInDirectory(to, disk.directory)) return undefined;
+  const packaged = { ...draft.parameters, [parameter]: parts[0]?.parameters?.[parameter] ?? "" };
+  return copy(isInDirectory(to, usual) ? to : (follow?.(packaged) ?? packaged)[parameter], to);
 }
 
 /** Whether libvirt connects with SSH as root to the other node's name. Other ways are not checked. */

@@ -12,6 +12,7 @@ import {
   installableIn,
   withTakenPortsRefused,
 } from "@/features/application-templates/server/node-faults";
+import { setupFindings } from "@/features/application-templates/server/setup-findings";
 import { type System, systemOf } from "@/features/application-templates/templates/system";
 import { phrase } from "@/protocol/phrase";
 import { asPhrase, type Phrase, toProblem } from "@/protocol/problem";
@@ -27,6 +28,7 @@ interface Asked {
   configuration: Configuration | null;
   /** Besides those in `found`. */
   faults: Phrase[];
+  warnings: Phrase[];
   unchecked: Phrase | null;
 }
 
@@ -35,7 +37,7 @@ export const applicationHandlers = (parts: Parts): Pick<Handlers, "checkApplicat
     const { nodes } = parts.clusters.require(params.id).definition;
     const all = await Promise.all(nodes.map((node) => askNode(parts, node, nodes, needs)));
     const first = all.find(({ found }) => found !== null);
-    const checked = all.map(({ node, system, found, configuration, faults, unchecked }) => {
+    const checked = all.map(({ node, system, found, configuration, faults, warnings, unchecked }) => {
       if (!found) return { node, unchecked, faults, warnings: [], installable: [] };
       const lacking = faultsOf(needs, found, node);
       const own = { node, found, configuration };
@@ -44,7 +46,7 @@ export const applicationHandlers = (parts: Parts): Pick<Handlers, "checkApplicat
         node,
         unchecked,
         faults: [...lacking.faults, ...dataFaults(needs, own), ...faults],
-        warnings: [...lacking.warnings, ...differing],
+        warnings: [...lacking.warnings, ...warnings, ...differing],
         installable: installableIn(lacking.faults, system),
       };
     });
@@ -59,7 +61,15 @@ async function askNode(
   needs: NodeNeeds,
 ): Promise<Asked> {
   const system = systemOf(clusters.report(serverId).host?.os);
-  const nothing = { node, system, found: null, configuration: null, faults: [], unchecked: null };
+  const nothing = {
+    node,
+    system,
+    found: null,
+    configuration: null,
+    faults: [],
+    warnings: [],
+    unchecked: null,
+  };
   const greeting = hub.greetingOf(serverId);
   if (greeting && greeting.protocol < TEMPLATES_SINCE_PROTOCOL)
     return { ...nothing, faults: [phrase("application.agent-too-old", { node })] };
@@ -90,12 +100,14 @@ async function askNode(
     const refused = refusals.map(({ node: other, reason }) =>
       phrase("application.ssh-refused", { node, other, reason }),
     );
+    const setup = await setupFindings(hub, { name: node, serverId }, needs);
     return {
       node,
       system,
       found,
       configuration,
-      faults: [...bindingFaults(needs, bindings, node, system), ...refused],
+      faults: [...bindingFaults(needs, bindings, node, system), ...refused, ...setup.faults],
+      warnings: setup.warnings,
       unchecked: null,
     };
   } catch (thrown) {

@@ -34,8 +34,10 @@ export function faultsOf(
         ? phrase("application.package-missing", { package: program.package, node })
         : phrase("application.path-missing", { path, node });
     }),
-    ...atBoot.map(({ unit }) => phrase("application.starts-at-boot", { unit, node })),
-    ...active.map(({ unit }) => phrase("application.already-runs", { unit, node })),
+    ...atBoot.map(({ unit }) =>
+      phrase("application.starts-at-boot", { unit, node, ...(stateOf(unit)?.active && { runs: 1 }) }),
+    ),
+    ...active.map(({ unit }) => phrase("application.already-runs", { unit, node, runs: 1 })),
     ...idle.map(({ unit }) => phrase("application.not-running", { unit, node })),
   ];
   // Its own service holds the port as long as it runs without the cluster.
@@ -82,8 +84,13 @@ export const bindingFaults = (
     if (own.length > 0 && own.every((each) => addressForm(each.address) === addressForm(address))) return [];
     const file = bindingFiles(system)[server];
     return server === "apache"
-      ? phrase("application.apache-binding", { node, file, binding: listenAt(address) })
-      : phrase("application.tomcat-binding", { node, file, attributes: `address="${address}" port="80"` });
+      ? phrase("application.apache-binding", { node, file, address, binding: listenAt(address) })
+      : phrase("application.tomcat-binding", {
+          node,
+          file,
+          address,
+          attributes: `address="${address}" port="80"`,
+        });
   });
 
 const isPortTaken = ({ code }: Phrase): boolean => code === "application.port-taken";

@@ -75,6 +75,7 @@ export const apache: TemplateFor = ({ family }) => ({
     zh: "Apache Web 服务器，使用独立的地址。",
   },
   words: "web server website http httpd apache2 php 网站",
+  listens: "apache",
   canRunEverywhere: true,
   checks: [webCheck],
   ...layouts[family],

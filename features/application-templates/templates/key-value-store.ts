@@ -18,11 +18,12 @@ export function keyValueStore(
   const copy = `cp -a ${ofInstance}.example ${ofInstance}`;
   return {
     advice: {
-      en: `On every node, ${hasOnlyExample ? `run ${copy}, then ` : ""}set bind 0.0.0.0 and a password. ${product} loses its last writes in a crash unless you set appendonly yes and appendfsync always.`,
-      zh: `请在每个节点上${hasOnlyExample ? `运行 ${copy}，然后` : ""}设置 bind 0.0.0.0 和密码。如果未设置 appendonly yes 和 appendfsync always，${product} 崩溃时会丢失最近的写入。`,
+      en: `On every node, ${hasOnlyExample ? `run ${copy}, then ` : ""}set a password. ${product} loses its last writes in a crash unless you set appendonly yes and appendfsync always.`,
+      zh: `请在每个节点上${hasOnlyExample ? `运行 ${copy}，然后` : ""}设置密码。如果未设置 appendonly yes 和 appendfsync always，${product} 崩溃时会丢失最近的写入。`,
     },
     parts: [{ suffix: "Server", type: `systemd:${unit}` }],
     started: { [unit]: packageName },
+    listens: "redis",
     sameFiles,
     paths: hasOnlyExample ? sameFiles : [],
     data: { setting: "dir", mountPoint: `/var/lib/${name}` },

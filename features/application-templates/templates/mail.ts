@@ -6,24 +6,19 @@ const layouts = {
   suse: { dovecot: "dovecot", mailboxes: "/var/spool/mail" },
 };
 
-const rpmAdvice = {
-  en: "Postfix must listen at the group's address. On every node, set inet_interfaces = all in /etc/postfix/main.cf.",
-  zh: "Postfix 必须监听组的地址。请在每个节点的 /etc/postfix/main.cf 中设置 inet_interfaces = all。",
-};
-
 export const mail: TemplateFor = ({ family }) => ({
   name: { en: "Mail server", zh: "邮件服务器" },
   about: {
     en: "Postfix receives mail, Dovecot delivers it to mail clients.",
     zh: "Postfix 接收邮件，邮件客户端通过 Dovecot 收取。",
   },
-  advice: family === "debian" ? undefined : rpmAdvice,
   words: "postfix dovecot smtp imap email exchange 电子邮件",
   parts: [
     { suffix: "Smtp", type: "ocf:heartbeat:postfix" },
     { suffix: "Imap", type: "systemd:dovecot" },
   ],
   started: { postfix: "postfix", dovecot: layouts[family].dovecot },
+  listens: "postfix",
   sameFiles: ["/etc/postfix/main.cf", "/etc/postfix/master.cf", "/etc/dovecot/dovecot.conf"],
   data: { setting: "mail_location", mountPoint: layouts[family].mailboxes },
   checks: [

@@ -9,10 +9,7 @@ const layouts = {
     // The agent's default log is in a directory that Debian's package does not create.
     parameters: { ...programs, log: "/var/lib/mysql/error.log" },
     admin: "/usr/bin/mariadb-admin",
-    advice: {
-      en: "Debian's MariaDB accepts only local clients. On every node, set bind-address = 0.0.0.0.",
-      zh: "Debian 的 MariaDB 默认只接受本机连接。请在每个节点上设置 bind-address = 0.0.0.0。",
-    },
+    advice: undefined,
   },
   // MariaDB 10.3 of EL 8 has only the programs' old names.
   el: {
@@ -51,6 +48,7 @@ export const mariadb: TemplateFor = ({ family }) => ({
     },
   ],
   started: { mariadb: layouts[family].name },
+  listens: "mysql",
   sameFiles: ["config"],
   data: { parameter: "datadir", mountPoint: "/var/lib/mysql", canReplicate: true },
   checks: [pingCheck(layouts[family].admin)],

@@ -69,6 +69,7 @@ export const mysql: TemplateFor = (system) => ({
   },
   words: "database sql 数据库",
   ...layoutsOf(system)[system.family],
+  listens: "mysql",
   sameFiles: ["config"],
   data: { parameter: "datadir", mountPoint: "/var/lib/mysql" },
   checks: [pingCheck("/usr/bin/mysqladmin")],

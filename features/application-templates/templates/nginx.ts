@@ -18,6 +18,7 @@ export const nginx: TemplateFor = ({ family }) => ({
   ],
   canRunEverywhere: true,
   started: { nginx: "nginx" },
+  listens: "nginx",
   sameFiles: ["configfile"],
   data: { mountPoint: layouts[family].pages, isOptional: true },
   // Many servers refuse unknown host names with "return 444".

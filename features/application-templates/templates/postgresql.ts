@@ -53,8 +53,8 @@ const ofDebian = (version = "15") => ({
   paths: { pgctl: program(version), pgdata: files.pgdata(version), config: files.config(version) },
   follow: followVersion,
   advice: {
-    en: "Debian's PostgreSQL accepts only local clients. On every node, set listen_addresses = '*' and allow your clients in pg_hba.conf.",
-    zh: "Debian 的 PostgreSQL 默认只接受本机连接。请在每个节点上设置 listen_addresses = '*'，并在 pg_hba.conf 中允许客户端连接。",
+    en: "Debian's PostgreSQL accepts only local clients. On every node, allow your clients in pg_hba.conf.",
+    zh: "Debian 的 PostgreSQL 默认只接受本机连接。请在每个节点的 pg_hba.conf 中允许客户端连接。",
   },
 });
 
@@ -107,6 +107,7 @@ export const postgresql: TemplateFor = ({ family, release }) => {
     ],
     started: { postgresql: name },
     programs: { [control]: AGENT_PACKAGE, [check]: AGENT_PACKAGE },
+    listens: "postgresql",
     sameFiles: ["config"],
     data: { parameter: "pgdata", mountPoint, canReplicate: true },
     // The agent itself runs a query. This tells whether clients reach the server at its address.

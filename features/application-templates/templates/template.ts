@@ -1,5 +1,6 @@
 import type { WebServer } from "@/features/application-templates/protocol";
 import type { System } from "@/features/application-templates/templates/system";
+import type { Program } from "@/features/cures/protocol";
 
 /** A text for people, in every language of the console. */
 export type Texts = Readonly<Record<"en" | "zh", string>>;
@@ -86,6 +87,8 @@ export interface Template {
   programs?: Readonly<Record<string, string>>;
   /** Files that must be the same on every node: paths, or names of the first part's parameters. */
   sameFiles?: readonly string[];
+  /** The syntax in which the first of `sameFiles` says where it listens. */
+  listens?: Program;
   /** Paths that must exist, or names of the first part's parameters. */
   paths?: readonly string[];
   /** It keeps data, so the wizard asks where. */

@@ -21,6 +21,7 @@ export const tomcat: TemplateFor = (system) => {
     parts: [{ suffix: "Server", type: `systemd:${name}` }],
     startSeconds: 100,
     started: { [name]: name },
+    listens: "tomcat",
     sameFiles: [`/etc/${name}/server.xml`],
     data: { mountPoint: `${dataFolders[system.family]}/${name}/webapps` },
     checks: [{ ...webCheck, port: 8080 }],

@@ -1,8 +1,8 @@
 import type { Locator } from "@playwright/test";
+import { applyCure } from "@/e2e/apply-cure";
 import type { DiskScene } from "@/e2e/disk-scene";
 import { chooseCommand } from "@/e2e/menus";
 import { type TemplateId, templateOf } from "@/features/application-templates/templates/all";
-import { slow } from "@/features/application-templates/testing/application-scene";
 import { until } from "@/lab/stand/until";
 
 /** The beginning of a field's label → what is entered or chosen. */
@@ -41,20 +41,15 @@ export async function fillWizard(
   await page.screenshot({ path: `test-results/application-${template}.png` });
 }
 
-/** Debian starts services as it installs them. Runs the commands that the wizard names, and goes on to its review. */
-export async function followAdvice({ stand, screen: { dialog } }: DiskScene): Promise<void> {
+/** Debian starts services as it installs them. Presses the wizard's buttons for them, and goes on to its review. */
+export async function followAdvice({ screen: { dialog } }: DiskScene): Promise<void> {
   const next = dialog.getByRole("button", { name: "Next" });
-  const done = new Set<string>();
+  const cure = dialog.locator("[data-cure$=-unit], [data-cure=listen-at]");
+  const ofUnit = dialog.locator("[data-cure$=-unit]");
   await until("the nodes are ready", 300, async () => {
     if (await next.isEnabled()) return true;
-    const text = (await dialog.allInnerTexts()).join("\n");
-    for (const [line, node = "", command = ""] of text.matchAll(
-      / on (alpha|bravo),.*Run there: (systemctl .*)/g,
-    )) {
-      if (!done.has(line)) await stand.lab.host(node).run(command.split(" "), slow);
-      done.add(line);
-    }
-    throw new Error(text);
+    if (await cure.count()) await applyCure(((await ofUnit.count()) ? ofUnit : cure).first());
+    throw new Error((await dialog.allInnerTexts()).join("\n"));
   });
   await next.click();
 }

@@ -7,9 +7,12 @@ import { isInDirectory } from "@/protocol/unmounted-data";
 export function DiskAdvice({
   data,
   mountPoint,
+  canCopy,
 }: {
   data: NonNullable<Template["data"]>;
   mountPoint: string;
+  /** The check of the nodes offers the copy. */
+  canCopy: boolean;
 }) {
   const t = useTranslations("application");
   const { mountPoint: directory, isFixed, parameter, setting } = data;
@@ -20,7 +23,7 @@ export function DiskAdvice({
       {isChecked || isInDirectory(directory, mountPoint) ? null : (
         <p className="text-warn">{t("dataElsewhere", { directory, mountPoint })}</p>
       )}
-      <p className="text-ink-soft text-xs">{t("copyData", { directory })}</p>
+      {canCopy ? null : <p className="text-ink-soft text-xs">{t("copyData", { directory })}</p>}
     </>
   );
 }

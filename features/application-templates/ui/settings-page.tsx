@@ -13,6 +13,7 @@ import {
   mountPointOf,
 } from "@/features/application-templates/model/application-draft";
 import type { ApplicationFaults } from "@/features/application-templates/model/application-faults";
+import { nodeNeeds } from "@/features/application-templates/model/node-needs";
 import { templateOf } from "@/features/application-templates/templates/all";
 import { AgentCheck, useAgentCheck } from "@/features/application-templates/ui/agent-check";
 import { DataFields } from "@/features/application-templates/ui/data-fields";
@@ -21,11 +22,13 @@ import { FarmFields } from "@/features/application-templates/ui/farm-fields";
 import { InstallPackages } from "@/features/application-templates/ui/install-packages";
 import { NodeCheck } from "@/features/application-templates/ui/node-check";
 import { OwnConfiguration } from "@/features/application-templates/ui/own-configuration";
+import { ProtectInstead } from "@/features/application-templates/ui/protect-instead";
 import { ServiceField } from "@/features/application-templates/ui/service-field";
 import { useFaultText } from "@/features/application-templates/ui/use-fault-text";
 import type { useNodeCheck } from "@/features/application-templates/ui/use-node-check";
 import type { usePartParameters } from "@/features/application-templates/ui/use-part-parameters";
 import { useTemplateText } from "@/features/application-templates/ui/use-template-text";
+import { Cures } from "@/features/ui-forms";
 import type { ClusterState } from "@/protocol/console-state";
 import { toProblem } from "@/protocol/problem";
 
@@ -52,6 +55,7 @@ export function SettingsPage({ cluster, draft, site, faults, part, nodeCheck, on
   const isComplete = type !== "" && metadata.data && Object.keys(errors).length === 0;
   const check = useAgentCheck(cluster, isComplete ? { type, parameters } : null);
   const mountPoint = mountPointOf(draft, site);
+  const findings = nodeCheck.data?.nodes.flatMap((node) => [...node.faults, ...node.warnings]) ?? [];
   return (
     <>
       {template.advice ? <p className="select-text">{textOf(template.advice)}</p> : null}
@@ -108,9 +112,19 @@ export function SettingsPage({ cluster, draft, site, faults, part, nodeCheck, on
       {template.farm ? (
         <FarmFields cluster={cluster} draft={draft} site={site} faults={faults} onChange={onChange} />
       ) : null}
-      {mountPoint && template.data ? <DiskAdvice data={template.data} mountPoint={mountPoint} /> : null}
+      {mountPoint && template.data ? (
+        <DiskAdvice
+          data={template.data}
+          mountPoint={mountPoint}
+          canCopy={nodeNeeds(draft, site).dataCopy !== undefined}
+        />
+      ) : null}
       <NodeCheck check={nodeCheck} />
       <InstallPackages clusterId={cluster.id} check={nodeCheck} />
+      <Cures findings={findings} clusterId={cluster.id} onCured={nodeCheck.refetch} />
+      {template.data && !template.data.isFixed ? (
+        <ProtectInstead cluster={cluster} findings={findings} />
+      ) : null}
       {isComplete && nodeCheck.state === "ready" ? (
         <AgentCheck
           cluster={cluster}

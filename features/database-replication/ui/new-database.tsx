@@ -14,6 +14,7 @@ import { useRunVerb } from "@/components/verbs/use-run-verb";
 import { type Engine, engineNames, engineSchema, type Mode } from "@/features/database-replication/protocol";
 import { ModeChoice } from "@/features/database-replication/ui/database-fields";
 import { NodeCheck, useNodeCheck } from "@/features/database-replication/ui/node-check";
+import { Cures } from "@/features/ui-forms";
 
 interface Props {
   clusterId: string;
@@ -149,6 +150,7 @@ function Form({ clusterId, product }: Props) {
         />
       ) : null}
       <NodeCheck check={check} />
+      <Cures findings={check.data?.faults} clusterId={clusterId} onCured={check.refetch} />
       <p className="text-ink-soft">{t("listens")}</p>
       {engine === "postgresql" ? (
         <Checkbox

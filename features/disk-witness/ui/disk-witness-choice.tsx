@@ -7,6 +7,7 @@ import type { WitnessChoiceProps } from "@/components/quorum/witness-kind";
 import { type DiskWitness, WATCHDOG_SECONDS } from "@/features/disk-witness/protocol";
 import { diskOffer } from "@/features/disk-witness/ui/disk-offer";
 import { DiskWitnessFields } from "@/features/disk-witness/ui/disk-witness-fields";
+import { Cures } from "@/features/ui-forms";
 
 /** A disk as witness, or why there can be none. */
 export function DiskWitnessChoice({ clusterId, standing, value, onChange }: WitnessChoiceProps<DiskWitness>) {
@@ -33,6 +34,14 @@ export function DiskWitnessChoice({ clusterId, standing, value, onChange }: Witn
           onChange(standing ?? (free ? { disk: free.id, watchdogSeconds: WATCHDOG_SECONDS } : null))
         }
       />
+      {not?.why === "noWatchdog" ? (
+        <div className="ml-6">
+          <Cures
+            findings={not.names.map((node) => ({ code: "disk-witness.no-watchdog", params: { node } }))}
+            clusterId={clusterId}
+          />
+        </div>
+      ) : null}
       {value ? (
         <DiskWitnessFields value={value} standing={standing} offer={offer} onChange={onChange} />
       ) : null}

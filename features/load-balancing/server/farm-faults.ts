@@ -84,7 +84,9 @@ export function serverFaults(
         ...refused(mechanisms.shares?.refusal),
       ],
       haproxy: [
-        ...taken.slice(0, 1).map(({ port, program }) => phrase("farm.port-taken", { node, port, program })),
+        ...taken
+          .slice(0, 1)
+          .map(({ port, program }) => phrase("farm.port-taken", { node, port, program, address: own ?? "" })),
         ...(certificates.length > 0 ? certificates : refused(mechanisms.haproxy?.refusal)),
       ],
     },

@@ -26,7 +26,7 @@ import { checkSchema, type FarmSettings, type Mechanism } from "@/features/load-
 import { CheckFields, ServerChoice } from "@/features/load-balancing/ui/farm-fields";
 import { MechanismChoice } from "@/features/load-balancing/ui/mechanism-choice";
 import { RuleList, tcpRule } from "@/features/load-balancing/ui/rule-fields";
-import { Prerequisites } from "@/features/ui-forms";
+import { Cures, Prerequisites } from "@/features/ui-forms";
 import type { ClusterState } from "@/protocol/console-state";
 import { DEFAULT_FAILOVER_LIMIT } from "@/protocol/failover-limit";
 import { toProblem } from "@/protocol/problem";
@@ -164,6 +164,11 @@ function Wizard({ cluster }: { cluster: ClusterState }) {
       ) : (
         <>
           {findings ? <MechanismChoice findings={findings} value={mechanism} onChange={choose} /> : null}
+          <Cures
+            findings={findings?.faults.length === 0 ? Object.values(findings.against).flat() : []}
+            clusterId={clusterId}
+            onCured={test.refetch}
+          />
           {mechanism ? <Prerequisites clusterId={clusterId} draft={draft} /> : null}
           {refusal ? <ProblemView problem={refusal} /> : null}
           {test.isFetching ? (

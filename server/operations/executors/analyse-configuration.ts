@@ -3,6 +3,7 @@ import type { HostReport } from "@/protocol/host-report";
 import type { RequestOf } from "@/protocol/operation";
 import { phrase } from "@/protocol/phrase";
 import { routedNetwork } from "@/protocol/routed-network";
+import { isHostAddress } from "@/protocol/subnet";
 import { checkSeparate, leaseChecks } from "@/server/operations/checks/adapter-findings";
 import {
   checkAgents,
@@ -133,9 +134,22 @@ export async function checkNames(run: OperationRun, asked: Analysed, servers: An
     return !(back.addresses[address] ?? []).some((name) => name === owner || name.startsWith(`${owner}.`));
   });
   if (wrong.length + oneWay.length === 0) return { state: "succeeded", finding: phrase("check.names.good") };
+  // For the button that corrects /etc/hosts. A name belongs on the network that clients use.
+  const networks = sharedNetworks(servers);
+  const routed = networks.find(({ subnet }) =>
+    asked.report.gateways?.some((each) => isHostAddress(each, subnet)),
+  );
+  const hosts = names
+    .flatMap((name) => {
+      const address = wrong.includes(name)
+        ? (routed ?? networks[0])?.addresses[name]
+        : oneWay.find((each) => ownAddresses.get(name)?.includes(each));
+      return address ? `${name}=${address}` : [];
+    })
+    .join(" ");
   const loopback = forward.names[asked.name]?.find((address) => address.startsWith("127."));
   if (loopback && oneWay.length === 0 && wrong.every((name) => name === asked.name))
-    return explained("check.loopback-name.found", { node: asked.name, address: loopback });
+    return explained("check.loopback-name.found", { node: asked.name, address: loopback, hosts });
   const found = [
     ...wrong.map((name) => `${name} → ${(forward.names[name] ?? []).join(", ") || "–"}`),
     ...oneWay.map((address) => `${address} → ${(back.addresses[address] ?? []).join(", ") || "–"}`),
@@ -144,7 +158,7 @@ export async function checkNames(run: OperationRun, asked: Analysed, servers: An
     state: "warning",
     finding: phrase("check.names.bad", { found }),
     why: phrase("check.names.why"),
-    remedy: phrase("check.names.remedy"),
+    remedy: phrase("check.names.remedy", { hosts }),
   };
 }
 
