@@ -55,7 +55,10 @@ export const cureSchema = z.discriminatedUnion("kind", [
       .min(1)
       .max(32),
   }),
-  z.strictObject({ kind: z.literal("install"), software: z.enum(["ssh", "python", "fencing"]) }),
+  z.strictObject({
+    kind: z.literal("install"),
+    software: z.enum(["ssh", "python", "fencing", "tar", "nftables"]),
+  }),
   z.strictObject({ kind: z.literal("load-softdog") }),
 ]);
 export type Cure = z.infer<typeof cureSchema>;

@@ -1,6 +1,6 @@
 // Long test: it installs and runs real applications on its hosts.
 
-import { afterEach, expect, it } from "vitest";
+import { beforeEach, expect, it } from "vitest";
 import { mountResource } from "@/compiler/editing/cluster-disks";
 import { applyCure } from "@/e2e/apply-cure";
 import { type DiskScene, setDiskScene } from "@/e2e/disk-scene";
@@ -26,8 +26,8 @@ setDiskScene("cures", sceneOptions, async (ready) => {
   scene = ready;
   await joinServers(scene.stand.client, [host("charlie")]);
 });
-afterEach(async ({ task }) => {
-  if (task.result?.state !== "fail") await scene.screen.page.reload();
+beforeEach(async () => {
+  await scene.screen.page.goto(`${scene.stand.console.url}/clusters/${scene.clusterId}/storage`);
 });
 
 const long = { timeout: 400_000 };
@@ -59,6 +59,7 @@ it("Add Node corrects a name that points to the loopback address", long, async (
     "127.0.0.1 localhost\n127.0.1.1 charlie.example.net charlie\n",
     0o644,
   );
+  await page.goto(`${scene.stand.console.url}/clusters/${scene.clusterId}`);
   await chooseCommand(page, "File", /Add Node/);
   await dialog.getByRole("radio", { name: "charlie" }).check();
   await button("Next").click();
@@ -174,7 +175,6 @@ it("New Web Farm moves the web servers to their own addresses and back", long, a
     expect(await listeners("bravo", 80)).toContain("0.0.0.0:80");
   } finally {
     await onNodes(scene, ({ name }) => sh(name, "systemctl stop nginx"));
-    await scene.screen.page.goto(`${scene.stand.console.url}/clusters/${scene.clusterId}/storage`);
   }
 });
 
@@ -185,7 +185,7 @@ it("a used MariaDB gets onto a cluster disk that hides its data, by buttons alon
   await sh(
     "alpha",
     `mkfs.ext4 -q -F ${DISK}; systemctl enable --now mariadb
-    mariadb -e "create database shop; create table shop.orders select 'teapot'; grant all on shop.* to shop@'%'"`,
+    mariadb -e "create database shop; create table shop.orders select 'teapot'; create user shop; grant all on shop.* to shop@'%'"`,
   );
   await screen.create("New Replicated Database…");
   await screen.dialog.getByRole("combobox").filter({ hasText: "MariaDB" }).selectOption({ label: "MariaDB" });

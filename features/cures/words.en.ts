@@ -13,6 +13,8 @@ export const cures = {
     "copy-data": "Copy the data of {nodes} to the cluster disk",
     "add-hosts": "Correct /etc/hosts on {nodes}",
     "install-ssh": "Install an SSH server on {nodes}",
+    "install-tar": "Install tar on {nodes}",
+    "install-nftables": "Install nftables on {nodes}",
     "install-python": "Install a newer Python on {nodes}",
     "install-fencing": "Install fence agents on {nodes}",
     "load-softdog": "Load the software watchdog on {nodes}",

@@ -15,6 +15,8 @@ const cures: typeof en.cures = {
     "copy-data": "将 {nodes} 的数据复制到群集磁盘",
     "add-hosts": "修正 {nodes} 上的 hosts 文件",
     "install-ssh": "在 {nodes} 上安装 SSH 服务器",
+    "install-tar": "在 {nodes} 上安装 tar",
+    "install-nftables": "在 {nodes} 上安装 nftables",
     "install-python": "在 {nodes} 上安装新版 Python",
     "install-fencing": "在 {nodes} 上安装隔离代理",
     "load-softdog": "在 {nodes} 上加载软件看门狗",

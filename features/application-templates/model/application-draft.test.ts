@@ -151,8 +151,24 @@ describe("PostgreSQL's directories", () => {
 });
 
 describe("what the nodes need", () => {
+  it("include the package's data for a group's disk, in the chosen version", () => {
+    const site = {
+      ...emptySite,
+      disks: [{ group: "Data", resource: "Files", directory: "/srv/data", isReplicated: true }],
+    };
+    const parameters = { pgctl: "/usr/lib/postgresql/16/bin/pg_ctl", pgdata: "/srv/data/db/" };
+    const draft = { ...completeDraft("postgresql"), data: "group", diskGroup: "Data", parameters } as const;
+    expect(nodeNeeds(draft, site).dataCopy).toEqual({
+      disk: "Files",
+      from: "/var/lib/postgresql/16/main",
+      to: "/srv/data/db",
+      units: ["postgresql"],
+    });
+  });
+
   it("are stopped services, free ports and equal files", () => {
     expect(nodeNeeds(completeDraft("nginx"), emptySite)).toEqual({
+      listens: { program: "nginx", file: "/etc/nginx/nginx.conf", port: 80 },
       started: [{ unit: "nginx", package: "nginx" }],
       running: [],
       programs: [],

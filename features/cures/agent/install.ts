@@ -15,6 +15,8 @@ export async function planInstall({ software }: CureOf<"install">): Promise<Plan
     {
       ssh: [["openssh-server"]],
       python: [["python3.12"], ["python39"]],
+      tar: [["tar"]],
+      nftables: [["nftables"]],
       fencing: choicesFor(family, "fence-agents"),
     } as const
   )[software];

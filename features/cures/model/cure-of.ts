@@ -61,6 +61,8 @@ export const curedFindings: Partial<Record<PhraseCode | "fencing.maker.notInstal
   "check.names.remedy": addHosts,
   "check.loopback-name.remedy": addHosts,
   "check.old-python.remedy": () => ({ kind: "install", software: "python" }),
+  "standby.no-tar": () => ({ kind: "install", software: "tar" }),
+  "fault.no-nftables": () => ({ kind: "install", software: "nftables" }),
   "folder.no-ssh": ssh,
   "site.no-ssh": ssh,
   "fencing.maker.notInstalled": () => ({ kind: "install", software: "fencing" }),

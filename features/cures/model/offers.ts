@@ -35,7 +35,7 @@ export function offersFor(
 ): Offer[] {
   const offers = new Map<string, Offer>();
   for (const finding of findings) {
-    const { node } = finding.params;
+    const node = finding.params[finding.code === "standby.no-tar" ? "owner" : "node"];
     const server = node === undefined ? unnamed : servers.find(({ name }) => name === node);
     const cure = cureOf(finding);
     if (!cure || !server) continue;
