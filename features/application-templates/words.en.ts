@@ -176,6 +176,10 @@ export const applicationPhrases = {
     "{to} on the cluster disk is empty, so the application would start without the data that {node} has in its own {from}.",
   "application.disk-unread":
     "{node} could not check whether {to} has the data. Update its agent, or make sure that the data is on the cluster disk.",
+  "application.copy-outdated":
+    "{from} on {node} has changed since it was copied, so the cluster disk lacks those changes. Copy it again while {node} has the disk.",
+  "application.disk-offline":
+    "No node that answers has mounted {disk}, so its data cannot be checked. Bring its group online.",
   "application.copy-unfinished":
     "The copy to {to} on {node} is not finished. Copy the data again to complete it.",
   "application.port-taken":

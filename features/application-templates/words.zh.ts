@@ -164,6 +164,9 @@ const applicationPhrases: Record<keyof typeof enPhrases, string> = {
   "application.disk-empty": "群集磁盘上的 {to} 为空，应用程序启动时将没有 {node} 本地 {from} 中的数据。",
   "application.disk-unread":
     "{node} 无法检查 {to} 中是否有数据。请更新其代理，或自行确认数据已在群集磁盘上。",
+  "application.copy-outdated":
+    "{node} 上的 {from} 在复制后已有变化，群集磁盘缺少这些更改。请在磁盘位于 {node} 时重新复制。",
+  "application.disk-offline": "有响应的节点均未挂载 {disk}，无法检查其数据。请将其组联机。",
   "application.copy-unfinished": "{node} 上到 {to} 的复制尚未完成。请再次复制以完成它。",
   "application.port-taken":
     "{node} 上的端口 {port} 已被 {program} 占用。除非其中之一改用其他端口或只监听自己的地址，否则两者无法在同一节点上运行。",

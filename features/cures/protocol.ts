@@ -37,6 +37,7 @@ export type DataCopy = z.infer<typeof dataCopySchema>;
 /** All that a wizard's button can do to a server. */
 export const cureSchema = z.discriminatedUnion("kind", [
   z.strictObject({ kind: z.literal("stop-unit"), unit }).describe("stops it, and disables it at boot"),
+  z.strictObject({ kind: z.literal("restore-unit"), unit }).describe("undoes its last `stop-unit`"),
   z.strictObject({ kind: z.literal("disable-unit"), unit }).describe("it keeps running"),
   z.strictObject({ kind: z.literal("unmask-unit"), unit }),
   z.strictObject({
@@ -106,7 +107,11 @@ const tasks = {
   "cure.read-data": {
     ...looks,
     input: dataCopySchema,
-    result: z.strictObject({ copy: z.enum(["none", "possible", "unfinished"]) }),
+    result: z.strictObject({
+      hasDisk: z.boolean(),
+      copy: z.enum(["none", "possible", "unfinished", "outdated"]),
+      obstacle: phraseSchema.nullable().describe("why a possible copy may fail"),
+    }),
   },
 } as const;
 

@@ -210,6 +210,9 @@ it("a used MariaDB gets onto a cluster disk that hides its data, by buttons alon
   await screen.shows("Protect the service on alpha instead", "cures-application");
   await expect(press("Listen on all addresses")).rejects.toThrow("still runs");
   expect(await press("Stop and disable mariadb")).toContain("Its clients lose the service");
+  await press("Undo the stop of mariadb");
+  expect(await sh("alpha", "systemctl is-active mariadb")).toBe("active");
+  await press("Stop and disable mariadb");
   expect(await press("Listen on all addresses: port 3306 on alpha, bravo")).toContain(
     "+ bind-address = 0.0.0.0",
   );

@@ -4,6 +4,7 @@ export const cures = {
   done: "Done: {cure}. Now try again.",
   label: {
     "stop-unit": "Stop and disable {subject} on {nodes}",
+    "restore-unit": "Undo the stop of {subject} on {nodes}",
     "disable-unit": "Disable {subject} at boot on {nodes}",
     "unmask-unit": "Unmask {subject} on {nodes}",
     "start-unit": "Start and enable {subject} on {nodes}",
@@ -35,6 +36,11 @@ export const curePhrases = {
   "step.cure.add-hosts": "Correct /etc/hosts on {node}",
   "step.cure.install": "Install packages on {node}",
   "step.cure.load-softdog": "Load the software watchdog on {node}",
+  "step.cure.restore-unit": "Undo the stop of the service on {node}",
+  "cures.starts-again": "{unit} starts again.",
+  "cures.enables": "{unit} starts at boot again.",
+  "cures.runs-outside":
+    "It runs outside the cluster. If a cluster disk is mounted over its data, take that group offline first.",
   "cures.stops": "{unit} stops.",
   "cures.disables": "{unit} no longer starts at boot.",
   "cures.starts": "{unit} starts now and at every boot.",
@@ -93,6 +99,12 @@ export const curePhrases = {
     "{to} is not on the cluster disk, or {from} contains that disk. Choose another folder.",
   "cures.not-empty":
     "{to} on the cluster disk already has files. The console does not overwrite them. Use them, or choose an empty folder.",
+  "cures.sets-aside":
+    "The files now in {to} move to {folder}. The application no longer sees what was written only there.",
+  "cures.hidden-volume":
+    "The cluster disk hides another file system at {from}, so that data cannot be copied. Mount the cluster disk elsewhere.",
+  "cures.unmeasured":
+    "{from} is too large to measure now. Before you stop its service, make sure that it fits on the cluster disk.",
   "cures.no-data": "{from} is missing or empty on this node. Nothing was copied.",
   "cures.linked-data":
     "{link} is a link to {target}, which would not fail over. Nothing was copied. Replace the link with that folder first.",

@@ -6,6 +6,7 @@ const cures: typeof en.cures = {
   done: "已完成：{cure}。请重试。",
   label: {
     "stop-unit": "在 {nodes} 上停止并禁用 {subject}",
+    "restore-unit": "撤销在 {nodes} 上停止 {subject}",
     "disable-unit": "在 {nodes} 上取消 {subject} 的开机自启",
     "unmask-unit": "在 {nodes} 上取消屏蔽 {subject}",
     "start-unit": "在 {nodes} 上启动并启用 {subject}",
@@ -37,6 +38,10 @@ const curePhrases: Record<keyof typeof en.curePhrases, string> = {
   "step.cure.add-hosts": "修正 {node} 上的 hosts 文件",
   "step.cure.install": "在 {node} 上安装软件包",
   "step.cure.load-softdog": "在 {node} 上加载软件看门狗",
+  "step.cure.restore-unit": "撤销在 {node} 上停止服务",
+  "cures.starts-again": "{unit} 将重新启动。",
+  "cures.enables": "{unit} 将恢复开机自启。",
+  "cures.runs-outside": "它将在群集之外运行。如果群集磁盘挂载在其数据目录上，请先将该组脱机。",
   "cures.stops": "{unit} 将停止。",
   "cures.disables": "{unit} 将不再开机自启。",
   "cures.starts": "{unit} 将立即启动并开机自启。",
@@ -82,6 +87,10 @@ const curePhrases: Record<keyof typeof en.curePhrases, string> = {
     "`cloud-init` 每次开机都会重写 hosts 文件。未做任何更改。请将名称加入其模板或 DNS。",
   "cures.not-on-disk": "{to} 不在群集磁盘上，或 {from} 包含该磁盘。请选择其他文件夹。",
   "cures.not-empty": "群集磁盘上的 {to} 已有文件，控制台不会覆盖。请直接使用这些文件，或选择空文件夹。",
+  "cures.sets-aside": "{to} 中现有的文件将移到 {folder}。仅写入该处的数据对应用程序将不再可见。",
+  "cures.hidden-volume":
+    "群集磁盘遮盖了 {from} 处的另一个文件系统，无法复制其数据。请将群集磁盘挂载到其他位置。",
+  "cures.unmeasured": "{from} 过大，暂时无法统计。停止服务之前，请确认群集磁盘容得下它。",
   "cures.no-data": "本节点上的 {from} 不存在或为空。未复制任何内容。",
   "cures.linked-data":
     "{link} 是指向 {target} 的链接，其内容不会随故障转移。未复制任何内容。请先用该文件夹替换此链接。",

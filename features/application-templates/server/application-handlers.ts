@@ -29,6 +29,8 @@ interface Asked {
   /** Besides those in `found`. */
   faults: Phrase[];
   warnings: Phrase[];
+  /** It says that it has not mounted the application's disk. */
+  lacksDisk?: boolean;
   unchecked: Phrase | null;
 }
 
@@ -37,6 +39,8 @@ export const applicationHandlers = (parts: Parts): Pick<Handlers, "checkApplicat
     const { nodes } = parts.clusters.require(params.id).definition;
     const all = await Promise.all(nodes.map((node) => askNode(parts, node, nodes, needs)));
     const first = all.find(({ found }) => found !== null);
+    if (needs.dataCopy && all.every(({ found, lacksDisk }) => !found || lacksDisk))
+      first?.faults.push(phrase("application.disk-offline", { disk: needs.dataCopy.disk }));
     const checked = all.map(({ node, system, found, configuration, faults, warnings, unchecked }) => {
       if (!found) return { node, unchecked, faults, warnings: [], installable: [] };
       const lacking = faultsOf(needs, found, node);
@@ -108,6 +112,7 @@ async function askNode(
       configuration,
       faults: [...bindingFaults(needs, bindings, node, system), ...refused, ...setup.faults],
       warnings: setup.warnings,
+      lacksDisk: setup.lacksDisk,
       unchecked: null,
     };
   } catch (thrown) {

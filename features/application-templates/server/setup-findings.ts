@@ -12,10 +12,11 @@ export async function setupFindings(
   hub: FeatureParts["hub"],
   { name: node, serverId }: { name: string; serverId: string },
   { listens, dataCopy, address }: NodeNeeds,
-): Promise<{ faults: Phrase[]; warnings: Phrase[] }> {
+): Promise<{ faults: Phrase[]; warnings: Phrase[]; lacksDisk: boolean }> {
   const canRead = (hub.greetingOf(serverId)?.protocol ?? 0) >= CURES_SINCE;
   const faults: Phrase[] = [];
   const warnings: Phrase[] = [];
+  let lacksDisk = false;
   if (listens && address) {
     const read =
       canRead && (await hub.runTask(serverId, "cure.read-listen", listens, deadline).catch(() => null));
@@ -40,6 +41,11 @@ export async function setupFindings(
     if (!read) warnings.push(phrase("application.disk-unread", params));
     else if (read.copy === "possible") warnings.push(phrase("application.disk-empty", params));
     else if (read.copy === "unfinished") faults.push(phrase("application.copy-unfinished", params));
+    else if (read.copy === "outdated") warnings.push(phrase("application.copy-outdated", params));
+    if (read) {
+      lacksDisk = !read.hasDisk;
+      if (read.obstacle) warnings.push(read.obstacle);
+    }
   }
-  return { faults, warnings };
+  return { faults, warnings, lacksDisk };
 }

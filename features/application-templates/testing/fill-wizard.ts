@@ -44,8 +44,8 @@ export async function fillWizard(
 /** Debian starts services as it installs them. Presses the wizard's buttons for them, and goes on to its review. */
 export async function followAdvice({ screen: { dialog } }: DiskScene): Promise<void> {
   const next = dialog.getByRole("button", { name: "Next" });
-  const cure = dialog.locator("[data-cure$=-unit], [data-cure=listen-at]");
-  const ofUnit = dialog.locator("[data-cure$=-unit]");
+  const cure = dialog.locator("[data-cure=stop-unit], [data-cure=start-unit], [data-cure=listen-at]");
+  const ofUnit = dialog.locator("[data-cure=stop-unit], [data-cure=start-unit]");
   await until("the nodes are ready", 300, async () => {
     if (await next.isEnabled()) return true;
     if (await cure.count()) await applyCure(((await ofUnit.count()) ? ofUnit : cure).first());

@@ -1,7 +1,9 @@
 import { createHash } from "node:crypto";
 import type { FeatureAgent } from "@/agent/feature-agent";
 import type { Executor, TaskContext } from "@/agent/tasks/task-context";
-import { type CopyTools, planCopy, readData } from "@/features/cures/agent/copy-data";
+import { planCopy } from "@/features/cures/agent/copy/copy-data";
+import { readData } from "@/features/cures/agent/copy/read-data";
+import type { CopyTools } from "@/features/cures/agent/copy/source";
 import { planHosts } from "@/features/cures/agent/hosts-file";
 import { planInstall } from "@/features/cures/agent/install";
 import { planListen } from "@/features/cures/agent/listen/running-service";
@@ -9,8 +11,8 @@ import { planSetListen, readListen } from "@/features/cures/agent/listen/stopped
 import type { Plan } from "@/features/cures/agent/plan";
 import { restoreFiles } from "@/features/cures/agent/replace-files";
 import { planSoftdog } from "@/features/cures/agent/softdog";
-import { planDisable, planStart, planUnmask } from "@/features/cures/agent/unit-cures";
-import type { Cure, Preview } from "@/features/cures/protocol";
+import { planDisable, planRestore, planStart, planUnmask } from "@/features/cures/agent/unit-cures";
+import type { Cure, DataCopy, Preview } from "@/features/cures/protocol";
 import { problemError } from "@/protocol/phrase";
 
 function planOf(cure: Cure, tools: CopyTools): Promise<Plan> {
@@ -18,6 +20,8 @@ function planOf(cure: Cure, tools: CopyTools): Promise<Plan> {
     case "stop-unit":
     case "disable-unit":
       return planDisable(cure);
+    case "restore-unit":
+      return planRestore(cure);
     case "start-unit":
       return planStart(cure);
     case "unmask-unit":
@@ -58,7 +62,7 @@ export function cureAgent(tools: CopyTools) {
       "cure.apply": apply,
       "cure.install": apply,
       "cure.read-listen": readListen,
-      "cure.read-data": readData,
+      "cure.read-data": (copy: DataCopy) => readData(copy, tools),
     },
   } as const satisfies FeatureAgent;
 }

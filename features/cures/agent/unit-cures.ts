@@ -1,6 +1,7 @@
 import { realpath } from "node:fs/promises";
 import { requireNotOfCluster, requireNotOfSystem } from "@/features/cures/agent/guards";
 import { nothingToDo, type Plan } from "@/features/cures/agent/plan";
+import { cureRecord } from "@/features/cures/agent/records";
 import {
   idsOf,
   isEnabled,
@@ -14,6 +15,8 @@ import type { CureOf } from "@/features/cures/protocol";
 import { phrase, problemError } from "@/protocol/phrase";
 
 const unchanged = ({ id }: Unit) => problemError({ code: "cures.unit-unchanged", params: { unit: id } });
+
+const stopRecord = ({ id }: Unit) => cureRecord<{ stopped: string[]; enabled: string[] }>("stop-unit", id);
 
 export async function planDisable({ kind, unit: name }: CureOf<"stop-unit" | "disable-unit">): Promise<Plan> {
   const unit = await requireUnit(name);
@@ -32,6 +35,8 @@ export async function planDisable({ kind, unit: name }: CureOf<"stop-unit" | "di
     ],
     harms: stopped.length > 0 ? [phrase("cures.clients-lose")] : [],
     async apply() {
+      if (kind === "stop-unit")
+        await stopRecord(unit).write({ stopped: idsOf(stopped), enabled: idsOf(enabled) });
       if (stopped.length > 0) await systemctl("stop", "--", ...idsOf(stopped));
       for (const each of enabled) await disable(each);
       for (const each of stopped) if ((await readUnit(each.id)).isActive) throw unchanged(each);
@@ -46,6 +51,26 @@ async function disable(unit: Unit): Promise<void> {
   // `disable` also removes the link to a unit file in the program's own folder.
   if ((await readUnit(unit.id)).words("LoadState").includes("not-found")) await systemctl("link", "--", file);
   if (await isEnabled(unit)) throw unchanged(unit);
+}
+
+export async function planRestore({ unit: name }: CureOf<"restore-unit">): Promise<Plan> {
+  const unit = await requireUnit(name);
+  const before = await stopRecord(unit).read();
+  if (!before) return nothingToDo;
+  const { stopped, enabled } = before;
+  await requireNotOfCluster([unit, ...(await Promise.all(stopped.map(readUnit)))]);
+  return {
+    effects: [
+      ...stopped.map((id) => phrase("cures.starts-again", { unit: id })),
+      ...enabled.map((id) => phrase("cures.enables", { unit: id })),
+    ],
+    harms: stopped.length > 0 ? [phrase("cures.runs-outside")] : [],
+    async apply() {
+      if (enabled.length > 0) await systemctl("enable", "--", ...enabled);
+      for (const id of stopped) await systemctl("start", "--", id);
+      await stopRecord(unit).remove();
+    },
+  };
 }
 
 export async function planStart({ unit: name }: { unit: string }): Promise<Plan> {

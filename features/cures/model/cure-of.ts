@@ -51,6 +51,7 @@ export const curedFindings: Partial<Record<PhraseCode | "fencing.maker.notInstal
     address: null,
   }),
   "application.disk-empty": copy,
+  "application.copy-outdated": copy,
   "application.copy-unfinished": copy,
   "replication.starts-at-boot": ({ detail }) => ({ kind: "disable-unit", unit: detail }),
   "farm.own-address-only": listenOnAll,

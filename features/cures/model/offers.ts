@@ -49,6 +49,14 @@ export function offersFor(
   return [...offers.values()];
 }
 
+/** The buttons that undo stops, after `applied` has succeeded. */
+export function undosAfter(undos: readonly Offer[], applied: Offer): Offer[] {
+  if (applied.label !== "stop-unit") return undos.filter((each) => each !== applied);
+  const cure = { kind: "restore-unit", unit: applied.subject } as const;
+  const undo = { ...applied, label: cure.kind, targets: applied.targets.map((each) => ({ ...each, cure })) };
+  return [...undos.filter((each) => JSON.stringify(each) !== JSON.stringify(undo)), undo];
+}
+
 export const findingsIn = (steps: readonly Step[]): Finding[] =>
   steps.flatMap((step) => {
     const found = step.remedy ?? step.problem;

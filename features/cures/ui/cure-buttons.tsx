@@ -6,7 +6,7 @@ import { useCluster, useConsole } from "@/components/console/use-console";
 import { Button } from "@/components/ui/button";
 import { Spinner } from "@/components/ui/spinner";
 import type { Finding } from "@/features/cures/model/cure-of";
-import { findingsIn, type Offer, offersFor } from "@/features/cures/model/offers";
+import { findingsIn, type Offer, offersFor, undosAfter } from "@/features/cures/model/offers";
 import { CureDialog } from "@/features/cures/ui/cure-dialog";
 import { groupBy } from "@/protocol/group-by";
 import type { Step } from "@/protocol/step";
@@ -28,6 +28,7 @@ export function CureButtons({ findings = [], steps = [], clusterId, serverIds = 
   const cluster = useCluster(clusterId ?? "");
   const known = useConsole(({ servers }) => servers);
   const [open, setOpen] = useState<Offer | null>(null);
+  const [undos, setUndos] = useState<Offer[]>([]);
   const [done, setDone] = useState<string[]>([]);
   const [isChecking, checkAgain] = useTransition();
   const servers = serverIds.map((serverId) => ({ serverId, name: known?.[serverId]?.hostname ?? "" }));
@@ -47,7 +48,7 @@ export function CureButtons({ findings = [], steps = [], clusterId, serverIds = 
         {isChecking ? (
           <Spinner />
         ) : (
-          offers.map((offer) =>
+          [...offers, ...undos].map((offer) =>
             done.includes(titleOf(offer)) ? (
               <p key={titleOf(offer)} role="status">
                 {t("done", { cure: titleOf(offer) })}
@@ -73,6 +74,7 @@ export function CureButtons({ findings = [], steps = [], clusterId, serverIds = 
             clusterId={clusterId}
             onClose={(outcome) => {
               setOpen(null);
+              if (outcome === "cured") setUndos(undosAfter(undos, open));
               if (outcome !== "untouched") checkAgain(async () => void (await onCured?.()));
               if (outcome === "cured" && !onCured) setDone([...done, titleOf(open)]);
             }}

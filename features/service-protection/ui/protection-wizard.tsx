@@ -28,6 +28,7 @@ import { PlanPage } from "@/features/service-protection/ui/plan-page";
 import { ProtectionProgress } from "@/features/service-protection/ui/protection-progress";
 import { SelectionPage } from "@/features/service-protection/ui/selection-page";
 import { type PairServers, StandbyPage } from "@/features/service-protection/ui/standby-page";
+import { Cures } from "@/features/ui-forms";
 import { toProblem } from "@/protocol/problem";
 
 interface Props {
@@ -137,6 +138,12 @@ export function ProtectionWizard({ serverId, found, serviceId }: Props) {
               lastCopySeconds={lastCopySeconds}
             />
           ) : null}
+          <Cures
+            findings={planned?.refusals}
+            clusterId={clusterId}
+            serverIds={[serverId, pair.standbyServerId]}
+            onCured={() => void plan.refetch()}
+          />
           {plan.isFetching ? <Spinner /> : null}
           {plan.isFetching || isAccepted ? null : (
             <Button className="self-start" onClick={() => void plan.refetch()}>

@@ -8,6 +8,7 @@ import { usePhrase } from "@/components/i18n/use-phrase";
 import { ProblemView } from "@/components/operation/problem-view";
 import { Checkbox, Field, Select } from "@/components/ui/field";
 import { Spinner } from "@/components/ui/spinner";
+import { Cures } from "@/features/ui-forms";
 import { toProblem } from "@/protocol/problem";
 import type { StandbyPlan } from "@/protocol/standby-plan";
 
@@ -15,7 +16,7 @@ export function CopyFromOwner({ clusterId, group }: { clusterId: string; group: 
   const t = useTranslations("standbyCheck.copy");
   const [chosen, setChosen] = useState<string | null>(null);
   const [confirmedFor, setConfirmedFor] = useState<string | null>(null);
-  const { data, error } = useQuery({
+  const { data, error, refetch } = useQuery({
     queryKey: ["standby-copy", clusterId, group],
     queryFn: ({ signal }) =>
       callApi("previewStandbyCopy", { params: { id: clusterId, name: group }, signal }),
@@ -55,6 +56,7 @@ export function CopyFromOwner({ clusterId, group }: { clusterId: string; group: 
         </Field>
       ) : null}
       {data && plan ? <Plan {...plan} owner={data.owner} /> : null}
+      <Cures findings={plan?.refusals} clusterId={clusterId} onCured={refetch} />
       {data && !plan ? <p>{t("nothing")}</p> : null}
       {plan?.hasNewerFiles ? (
         <div className="flex flex-col gap-2 rounded-md border border-warn bg-warn-soft p-3">
