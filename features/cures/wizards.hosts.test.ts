@@ -178,6 +178,30 @@ it("New Web Farm moves the web servers to their own addresses and back", long, a
   }
 });
 
+it("Protect This Service opens a web server that listens only at its server's address", long, async () => {
+  const { stand, screen, clusterId } = scene;
+  await sh(
+    "alpha",
+    `echo 'server { listen ${await addressOf("alpha")}:81; }' >/etc/nginx/conf.d/shop.conf; systemctl restart nginx`,
+  );
+  try {
+    const serverId = (await stand.client.state()).clusters[clusterId]?.nodes.alpha?.serverId;
+    await screen.page.goto(`${stand.console.url}/servers/${serverId}`);
+    await screen.page.getByRole("tab", { name: "What runs here" }).click();
+    await screen.page
+      .locator('[data-service="nginx.service"]')
+      .getByRole("button", { name: "Protect This Service" })
+      .click();
+    await button("Next").click();
+    await screen.dialog.getByLabel(/^Address/).fill(groupAddress(stand.lab, 23));
+    await button("Next").click();
+    await press("Listen on all addresses: port 81 on alpha");
+    expect(await listeners("alpha", 81)).toBe("0.0.0.0:81");
+  } finally {
+    await sh("alpha", "rm /etc/nginx/conf.d/shop.conf; systemctl stop nginx");
+  }
+});
+
 it("a used MariaDB gets onto a cluster disk that hides its data, by buttons alone", long, async () => {
   const { stand, clusterId, screen } = scene;
   const address = groupAddress(stand.lab, 20);
@@ -247,6 +271,41 @@ it("a used MariaDB gets onto a cluster disk that hides its data, by buttons alon
   await moveAway(scene, "Shop");
   expect(await sh("alpha", `mariadb -h ${address} -u shop -Ne 'select * from shop.orders'`)).toBe("teapot");
   expect(await sh("alpha", contents)).toBe(original);
+});
+
+it("the check names a linked folder, an outdated copy and an offline disk", long, async () => {
+  const {
+    stand: { client },
+    clusterId,
+  } = scene;
+  const owner = await ownerOf(scene, "Shop");
+  const dataCopy = { disk: "Shop-Files", from: "/srv/files", to: "/var/lib/mysql/files", units: [] };
+  const none = {
+    started: [],
+    running: [],
+    programs: [],
+    freePorts: [],
+    servedPorts: [],
+    paths: [],
+    sameFiles: [],
+  };
+  const found = async () => {
+    const { nodes } = await client.call("checkApplication", {
+      params: { id: clusterId },
+      body: { ...none, address: null, dataCopy },
+    });
+    return nodes.flatMap(({ faults, warnings }) => [...faults, ...warnings]).map(({ code }) => code);
+  };
+  await sh(owner, "mkdir -p /srv/files; echo old >/srv/files/a; ln -s /opt /srv/files/log");
+  expect(await found()).toEqual(["application.disk-empty", "cures.linked-data"]);
+  await sh(owner, "rm /srv/files/log");
+  await apply(owner, { kind: "copy-data", ...dataCopy });
+  await sh(owner, "echo new >/srv/files/a");
+  expect(await found()).toEqual(["application.copy-outdated"]);
+  await apply(owner, { kind: "copy-data", ...dataCopy });
+  expect(await sh(owner, "cd /var/lib/mysql; cat files/a .understudy-set-aside/*/a")).toBe("new\nold");
+  await client.operate({ type: "group.take-offline", clusterId, group: "Shop" }, { seconds: 120 });
+  expect(await found()).toEqual(["application.disk-offline"]);
 });
 
 it(
