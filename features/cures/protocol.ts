@@ -22,7 +22,6 @@ export const listenSettingSchema = z.strictObject({
   file: serverPathSchema.regex(/^\/etc\//, { error: "path.invalid" }).describe("its main configuration file"),
   port,
 });
-export type ListenSetting = z.infer<typeof listenSettingSchema>;
 
 export const dataCopySchema = z.strictObject({
   disk: cibIdSchema.describe("the resource that mounts the cluster disk"),

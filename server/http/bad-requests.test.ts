@@ -26,7 +26,8 @@ describe("bad values sent to the API", { timeout: 120_000 }, () => {
     expect(Object.keys(tables).sort()).toEqual([...operationTypes].sort());
     for (const schema of operationRequestSchema.options) {
       const type = schema.shape.type.value;
-      const fields = schemaFields(schema).filter((field) => !field.startsWith("edits.*"));
+      // Edits and cures have a table for each kind.
+      const fields = schemaFields(schema).filter((field) => !/^(edits\.\*|cures\.\*\.cure\.)/.test(field));
       expect(Object.keys(tables[type]?.bad ?? {}).sort(), type).toEqual([...new Set(fields)].sort());
     }
   });

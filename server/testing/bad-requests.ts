@@ -252,8 +252,6 @@ export function badRequests(known: Known): Record<string, TriedRequest> {
         cures: [...notLists, MISSING, []],
         "cures.*.serverId": [...notUuids, MISSING, nobody],
         "cures.*.digest": ["", "abc", MISSING],
-        "cures.*.cure.kind": [...notChoices, MISSING],
-        "cures.*.cure.unit": ["", "--all", "ng*", "a b", "/etc/a.service", MISSING],
       },
     },
     "firewall.prepare": {

@@ -86,6 +86,7 @@ export const manualSteps: Record<string, readonly string[]> = {
     "replication.other-version",
     "standby.package-incompatible",
     "disk.no-module",
+    "protection.no-drbd",
     "target.no-module",
     "disk-witness.watchdog-unstoppable",
     "check.os.remedy",
@@ -96,6 +97,7 @@ export const manualSteps: Record<string, readonly string[]> = {
   "It changes mounts or networks, so a mistake cuts the server off": [
     "replication.not-mounted",
     "disk.in-fstab",
+    "space.not-at-boot",
     "shared-disk.multipath-reservations",
     "check.networks.remedy",
     "check.dhcp.remedy",
