@@ -14,6 +14,15 @@ test.use({ standName: "protection", labOptions: plainPair });
 
 const SLOW = { timeout: 180_000 };
 
+test.afterEach(async ({ stand }, { status }) => {
+  if (status !== "passed")
+    console.log(
+      await stand.lab
+        .host("bravo")
+        .run(["journalctl", "--priority=notice", "--lines=300"], { timeoutMs: SLOW.timeout }),
+    );
+});
+
 test("a shop on one plain server is protected, survives a crash, and is given back", async ({
   signedIn: page,
   stand,

@@ -47,7 +47,6 @@ export const serviceProtection = {
     title: "Plan",
     intro: "The service on {node} has not been changed yet.",
     blocked: "All checks must pass first.",
-    goesOn: "Closing this window does not stop the work.",
     again: "Check Again",
     pause:
       "Expected pause: one restart (the last start took {start} s), and up to {copy} s for the last changes.",

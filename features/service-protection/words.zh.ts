@@ -47,7 +47,6 @@ const serviceProtection: typeof en.serviceProtection = {
     title: "计划",
     intro: "{node} 上的服务尚未做任何更改。",
     blocked: "必须先通过所有检查。",
-    goesOn: "关闭此窗口不会中止操作。",
     again: "重新检查",
     pause: "预计中断：重启一次（上次启动用时 {start} 秒），另加最多 {copy} 秒用于复制最后的更改。",
     preparation: "准备 {node}：{count} 项更改",

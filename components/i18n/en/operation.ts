@@ -46,6 +46,10 @@ export const operation = {
     "clean-up": "Cleaning up",
     witness: "Witness",
     time: "Time",
+    "disk-witness": "Disk witness",
+    "new-pair": "New cluster",
+    service: "Service",
+    standby: "Standby",
   },
   step: {
     waiting: "waiting",

@@ -45,6 +45,10 @@ export const operation: typeof en = {
     "clean-up": "清理",
     witness: "见证",
     time: "时间",
+    "disk-witness": "磁盘见证",
+    "new-pair": "新群集",
+    service: "服务",
+    standby: "备用服务器",
   },
   step: {
     waiting: "等待中",

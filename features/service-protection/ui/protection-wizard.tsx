@@ -99,7 +99,7 @@ export function ProtectionWizard({ serverId, found, serviceId }: Props) {
     id,
     content,
     title: t(`${id}.title`),
-    intro: operation ? t("plan.goesOn") : t(`${id}.intro`, { node }),
+    intro: t(`${id}.intro`, { node }),
     blocked: isAnswered ? null : t(`${id}.blocked`),
   });
   const pages = [
