@@ -13,6 +13,7 @@ export const DATA_AGENT = "ocf:understudy:service-data";
 export const PROTECTS_SINCE = 22;
 /** The first that does so without a cluster disk. */
 export const MAKES_DISK_SINCE = 23;
+export const SSH_PORT = { min: 1, max: 65_535 };
 export const SIZE_MIB = { min: 128, max: 16_000_000 };
 export const DEFAULT_LAST_COPY_SECONDS = 10;
 export const MOST_LAST_COPY_SECONDS = 86_400;
@@ -24,7 +25,7 @@ const none = z.strictObject({});
 /** What the resource of the type `DATA_AGENT` says. */
 export const protectedServiceSchema = z.strictObject({
   id: idSchema,
-  /** Its folder on the cluster disk. */
+  /** Its folder on the cluster disk, or in a synchronised folder. */
   directory: serverPathSchema,
   folders: foldersSchema,
   /** Those that the cluster runs, in start order. */
@@ -49,9 +50,21 @@ const cronLinesSchema = z
   .max(200);
 export type CronLine = z.infer<typeof cronLinesSchema>[number];
 
+const storeSchema = z.enum(["disk", "folder"]);
+/** An operation never chooses the weaker one by itself. */
+const store = storeSchema.default("disk").describe("a cluster disk or a synchronised folder, as in the plan");
+
 const wishesSchema = z.strictObject({
   services: z.array(serviceIdSchema).min(1).max(20),
-  folders: foldersSchema.describe("their data, which moves to the cluster disk"),
+  folders: foldersSchema.describe("their data, which moves to the store"),
+  store: storeSchema.optional().describe("missing: the best that the servers allow"),
+  sshPort: z
+    .number()
+    .int()
+    .min(SSH_PORT.min)
+    .max(SSH_PORT.max)
+    .optional()
+    .describe("of all nodes, for a synchronised folder; missing: 22"),
   address: ipAddressSchema.nullable().describe("moves with the services"),
   name: newDiskFields.name
     .optional()
@@ -69,7 +82,7 @@ const choiceSchema = wishesSchema.extend({
   node: nodeNameSchema.describe("where the services run now"),
   disk: cibIdSchema
     .nullable()
-    .describe("the resource that mounts a cluster disk, alone in its group; null: a new disk"),
+    .describe("the resource that mounts a cluster disk, alone in its group; null: a new store"),
 });
 export type Choice = z.infer<typeof choiceSchema>;
 
@@ -81,6 +94,7 @@ const pairChoiceSchema = wishesSchema.extend({
 export type PairChoice = z.infer<typeof pairChoiceSchema>;
 
 const planSchema = z.strictObject({
+  store: storeSchema,
   refusals: z.array(phraseSchema),
   warnings: z.array(phraseSchema),
   preparations: z
@@ -108,6 +122,7 @@ const operations = [
       ...ofCluster,
       type: z.literal("service.protect"),
       ...choiceSchema.shape,
+      store,
       lastCopySeconds,
     }),
     cancellation: "possible",
@@ -119,6 +134,7 @@ const operations = [
       id: idSchema,
       type: z.literal("service.protect-on-new-pair"),
       ...pairChoiceSchema.shape,
+      store,
       lastCopySeconds,
     }),
     cancellation: "possible",
@@ -170,6 +186,12 @@ const tasks = {
       /** Null: the disk is not mounted here. */
       freeBytes: z.number().nullable(),
     }),
+  },
+  /** What a synchronised folder would not carry. Changes nothing. */
+  "service.inspect-files": {
+    isParallel: true,
+    input: z.strictObject({ folder: serverPathSchema }),
+    result: planSchema.pick({ refusals: true, warnings: true }),
   },
   /** Ties the units to a mode. Only a hand-over or a hand-back ends the modes `own` and `returning`. */
   "service.set-mode": {

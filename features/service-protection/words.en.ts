@@ -27,14 +27,22 @@ export const serviceProtection = {
       "{folder} cannot be moved. Enter the full path of a folder that only these services use, without a colon.",
   },
   destination: {
-    title: "Address and disk",
+    title: "Address and storage",
     intro: "The address of {node} does not fail over, so clients need a new one.",
     blocked: "Enter an IP address, and correct the marked fields.",
     address: "Address for clients",
     addressHint: "A free address in {subnets}.",
     noAddress: "The service needs no address",
-    disk: "Cluster disk",
-    newDisk: "A new replicated disk",
+    disk: "Storage for the data",
+    new: {
+      best: "The best that the servers allow",
+      disk: "A new replicated disk",
+      folder: "A synchronised folder, without a disk",
+    },
+    best: "A new replicated disk if possible, or else a synchronised folder. The plan says which, and what a crash may lose.",
+    folder:
+      "For plain files, not for databases. A crash loses the last changes, usually those of a few seconds.",
+    sshPort: "SSH port of the nodes",
     name: "Name of the application",
     ownSize: "Choose the size of the disk myself",
     size: "Size of the disk (MiB)",
@@ -65,6 +73,8 @@ export const serviceProtection = {
     address: "{addresses} will be removed. Clients must then use the address of {node}.",
     node: "Run it on",
     origin: "{node} (as before)",
+    copiesStay:
+      "Each node keeps a copy in {directory} until you delete it there. Other nodes keep their packages and configuration.",
     stays:
       "The cluster disk keeps its copy until you delete the disk. Other nodes keep their packages and configuration.",
   },
@@ -81,7 +91,7 @@ export const phrases = {
   "attention.protection-unfinished":
     "The protection of {group} is unfinished. Its service does not fail over, and may be down.",
   "attention.protection-missing":
-    "{node} is not known to be ready to run {group} on the cluster disk. Update or restart its agent.",
+    "{node} is not known to be ready to run {group} on the cluster's data. Update or restart its agent.",
   "cancelled.service-runs": "{user} cancelled the operation. The service runs as before.",
   "commands.none-service-data": "pcs and crm cannot move or delete a service's data.",
   "field.data-folder.not-movable":
@@ -102,7 +112,7 @@ export const phrases = {
   "protection.database-left": "{folder} has the database of {service}, and cannot be left out.",
   "protection.disk-not-free":
     "{disk} is not a cluster disk that is alone in its group. Create a disk for this service.",
-  "protection.disk-offline": "No node has mounted the disk of {group}. Bring it online first.",
+  "protection.disk-offline": "No node serves the data of {group}. Bring it online first.",
   "protection.folder-in-use":
     "{program} (process {pid} on {node}) uses {folder}, and its writes would be lost. End it or leave the folder, then try again.",
   "protection.folder-left": "{folder} is left out, and will be missing after a failover.",
@@ -125,7 +135,7 @@ export const phrases = {
   "protection.not-reached": "No connection. Check the owner's firewall",
   "protection.not-running": "{service} does not run on {node}. Start it first.",
   "protection.not-started":
-    "{unit} did not keep running on the cluster disk, and is back on the node's own disk. Its log says why.",
+    "{unit} did not keep running on the cluster's copy, and is back in its own folders. Its log says why.",
   "protection.nothing-kept": "{node} reports no such original data.",
   "protection.original-needed":
     "The cluster does not run {group} now, so its original data may still be needed.",
@@ -152,17 +162,17 @@ export const phrases = {
     "A disk in a file takes small synchronous writes at about half the speed. DRBD's maker LINBIT advises against it, because it may hang when memory runs out. A spare disk or a volume group with free space avoids both.",
   "protection.disk-too-small": "The data needs a disk of at least {neededMib} MiB.",
   "protection.needs-disk":
-    "A replicated disk needs exactly two nodes on one network. Create a shared disk, and choose it here.",
+    "A replicated disk needs exactly two nodes on one network. You can also create a shared disk, and choose it here.",
   "protection.needs-fencing":
     "Data cannot fail over safely without fencing. Switch on watchdog fencing, or add a fence device.",
   "protection.no-drbd":
-    "The kernel of {node} has no DRBD module, so it cannot replicate a disk. Install a kernel or a package that has it.",
+    "The kernel of {node} has no DRBD module, so it cannot replicate a disk. A disk needs a kernel or a package that has it.",
   "protection.no-room-for-disk":
     "The disk needs {sizeMib} MiB, but {node} can spare only {freeMib} MiB. Make room, or enlarge the server's disk.",
   "protection.no-shared-network":
     "The two servers share no IPv4 subnet, so no address can move between them. Use New Cluster first.",
   "protection.pair-stays":
-    "The cluster {cluster} stays, because a node does not answer or the service's disk is left. Run the wizard again, or destroy the cluster.",
+    "The cluster {cluster} stays, because a node does not answer or the service's data is left. Run the wizard again, or destroy the cluster.",
   "protection.not-back": "{node} has not come back",
   "protection.ports-closed":
     "The firewall of {node} blocks {ports}, and the console changes only firewalld and ufw. Allow these ports for the other servers.",
@@ -178,6 +188,39 @@ export const phrases = {
   "protection.will-open": "Open {ports} in the firewall of {node}, only for the other servers.",
   "protection.will-use-file": "Keep the disk's copy on {node} in a file in {folder}.",
   "protection.will-use-volume": "Keep the disk's copy on {node} in a new volume of the volume group {group}.",
+  "cancelled.standby-copy":
+    "{user} stopped waiting. The cluster runs the service, and goes on copying to the standbys.",
+  "field.store.not-on-disk": "A synchronised folder uses no cluster disk.",
+  "protection.copy-incomplete":
+    "The cluster runs {group}, but a standby still lacks files, so a failover would lose them. The Storage page says why.",
+  "protection.database-needs-disk":
+    "{path} holds a database, which a synchronised folder would corrupt. It needs a replicated or shared disk.",
+  "protection.folder-instead":
+    "These servers allow only a synchronised folder, which protects less than a disk.",
+  "protection.folder-may-lose":
+    "{folder}: after a crash, the changes since the last round are missing, usually those of a few seconds. A file that is written without a break is not copied, nor are extended attributes.",
+  "protection.hard-link": "Hard links such as {path} become separate files on a standby.",
+  "protection.has-acl":
+    "{path} has an ACL, which a synchronised folder does not copy. Use owner and group instead, or choose a disk.",
+  "protection.no-first-copy":
+    "A standby got no complete copy of {group}. The service runs as before. Check SSH and the free space on all nodes.",
+  "protection.no-ssh":
+    "A synchronised folder needs an SSH server on {node}, with an Ed25519 host key (ECDSA in FIPS mode). Install `openssh-server`.",
+  "protection.not-owner": "The service's group does not run on this node. Bring it online, and try again.",
+  "protection.replicate-database":
+    "{path} holds a database, which needs a disk or its own replication. Use New Replicated Database in the cluster, and point the other services at its address. Then protect them without the database.",
+  "protection.set-id": "Set-ID bits such as that of {path} are missing on a standby.",
+  "protection.special-file":
+    "{path} is a socket, pipe or device, which a synchronised folder cannot copy. Let the service keep it in `/run`, or choose a disk.",
+  "protection.unfetched":
+    "Another node may still have newer files of {group}. Wait until the Storage page shows a complete round, then use Stop Protecting.",
+  "protection.will-copy-files":
+    "Copy {folder} to the synchronised folder of {group} while the service runs. Its path stays the same.",
+  "protection.will-synchronise":
+    "Make a synchronised folder in {directory} on all nodes. They get SSH keys for root that open only this folder.",
+  "step.await-copies": "Wait until the standbys have the last changes",
+  "step.await-fetched": "Wait until the owner has the files of all nodes",
+  "step.await-first-copy": "Copy the folder to the standbys",
   "section.new-pair": "New cluster",
   "section.service": "Service",
   "section.standby": "Standby",
@@ -191,7 +234,7 @@ export const phrases = {
   "step.copy-service-data": "Copy the data while the service runs",
   "step.guard-units": "Tie the units on {node} to their data",
   "step.hand-back": "Run the service on the local disk of {node}",
-  "step.hand-over": "Copy the last changes, and restart on the cluster disk",
+  "step.hand-over": "Copy the last changes, and restart on the cluster's copy",
   "step.plan-protection": "Check the services and all nodes",
   "step.release-original": "Delete the original data",
   "step.service-paused": "The service paused for {seconds} s",

@@ -28,14 +28,17 @@ const serviceProtection: typeof en.serviceProtection = {
     badFolder: "无法迁移 {folder}。请输入仅供这些服务使用的文件夹的完整路径，且不含冒号。",
   },
   destination: {
-    title: "地址和磁盘",
+    title: "地址和存储",
     intro: "{node} 自身的地址不会故障转移，因此客户端需要一个新地址。",
     blocked: "请输入 IP 地址，并更正标出的字段。",
     address: "客户端访问地址",
     addressHint: "{subnets} 中的空闲地址。",
     noAddress: "该服务不需要地址",
-    disk: "群集磁盘",
-    newDisk: "新的复制磁盘",
+    disk: "数据的存储方式",
+    new: { best: "服务器支持的最佳方式", disk: "新的复制磁盘", folder: "同步文件夹，不使用磁盘" },
+    best: "优先使用新的复制磁盘，否则使用同步文件夹。计划中会说明所用方式，以及崩溃时可能丢失的内容。",
+    folder: "适用于普通文件，不适用于数据库。节点崩溃会丢失最后的更改，通常为几秒钟。",
+    sshPort: "节点的 SSH 端口",
     name: "应用程序名称",
     ownSize: "自行指定磁盘大小",
     size: "磁盘大小（MiB）",
@@ -64,6 +67,8 @@ const serviceProtection: typeof en.serviceProtection = {
     address: "{addresses} 将被删除。之后客户端必须使用 {node} 的地址。",
     node: "运行于",
     origin: "{node}（原节点）",
+    copiesStay:
+      "每个节点的 {directory} 中都会保留一份副本，直到您手动删除。其他节点上的软件包和配置也会保留。",
     stays: "群集磁盘上的副本会保留到您删除该磁盘为止。其他节点上的软件包和配置也会保留。",
   },
   original: {
@@ -77,7 +82,7 @@ const serviceProtection: typeof en.serviceProtection = {
 
 const phrases: Record<keyof typeof en.phrases, string> = {
   "attention.protection-unfinished": "{group} 的保护未完成。其服务不会故障转移，且可能已停止。",
-  "attention.protection-missing": "无法确认 {node} 已准备好在群集磁盘上运行 {group}。请更新或重启其代理。",
+  "attention.protection-missing": "无法确认 {node} 已准备好使用群集的数据运行 {group}。请更新或重启其代理。",
   "cancelled.service-runs": "{user} 取消了该操作。服务照常运行。",
   "commands.none-service-data": "pcs 和 crm 无法迁移或删除服务的数据。",
   "field.data-folder.not-movable": "该文件夹由系统或群集使用，或者路径过长、含有冒号。",
@@ -94,7 +99,7 @@ const phrases: Record<keyof typeof en.phrases, string> = {
   "protection.data-uncertain": "{service} 可能还有未找到的数据。请核对文件夹列表。",
   "protection.database-left": "{folder} 中存有 {service} 的数据库，不能排除。",
   "protection.disk-not-free": "{disk} 不是独占一个组的群集磁盘。请为此服务创建一块磁盘。",
-  "protection.disk-offline": "没有节点挂载 {group} 的磁盘。请先使其联机。",
+  "protection.disk-offline": "没有节点提供 {group} 的数据。请先使其联机。",
   "protection.folder-in-use":
     "{program}（{node} 上的进程 {pid}）正在使用 {folder}，其写入将会丢失。请结束该进程或离开该文件夹后重试。",
   "protection.folder-left": "{folder} 已被排除，故障转移后将不可用。",
@@ -110,7 +115,7 @@ const phrases: Record<keyof typeof en.phrases, string> = {
   "protection.not-protectable": "{service} 属于系统或群集，或者没有 Pacemaker 可运行的单元。",
   "protection.not-reached": "无法连接。请检查所有者节点的防火墙",
   "protection.not-running": "{service} 未在 {node} 上运行。请先启动它。",
-  "protection.not-started": "{unit} 未能在群集磁盘上持续运行，已回到节点的本地磁盘。原因见其日志。",
+  "protection.not-started": "{unit} 未能在群集的副本上持续运行，已回到其原有文件夹。原因见其日志。",
   "protection.nothing-kept": "{node} 未报告该原始数据。",
   "protection.original-needed": "群集当前未运行 {group}，可能仍需要其原始数据。",
   "protection.other-resource": "{resource} 可能在使用该服务的文件夹。请先将其删除或移到其他组。",
@@ -132,15 +137,16 @@ const phrases: Record<keyof typeof en.phrases, string> = {
   "protection.disk-in-file":
     "基于文件的磁盘处理小块同步写入的速度约为一半。DRBD 的开发商 LINBIT 不建议这样做，因为内存耗尽时可能挂起。使用空闲磁盘或有剩余空间的卷组可避免这两点。",
   "protection.disk-too-small": "这些数据至少需要 {neededMib} MiB 的磁盘。",
-  "protection.needs-disk": "复制磁盘要求恰好两个节点且位于同一网络。请创建共享磁盘，然后在此处选择它。",
+  "protection.needs-disk": "复制磁盘要求恰好两个节点且位于同一网络。也可以创建共享磁盘，然后在此处选择它。",
   "protection.needs-fencing": "没有隔离，数据就无法安全地故障转移。请启用看门狗隔离或添加隔离设备。",
-  "protection.no-drbd": "{node} 的内核没有 DRBD 模块，无法复制磁盘。请安装带有该模块的内核或软件包。",
+  "protection.no-drbd":
+    "{node} 的内核没有 DRBD 模块，无法复制磁盘。要使用磁盘，需安装带有该模块的内核或软件包。",
   "protection.no-room-for-disk":
     "磁盘需要 {sizeMib} MiB，但 {node} 只能提供 {freeMib} MiB。请腾出空间或扩容服务器的磁盘。",
   "protection.no-shared-network":
     "两台服务器没有共同的 IPv4 子网，地址无法在它们之间移动。请先使用“新建群集”。",
   "protection.pair-stays":
-    "由于有节点没有响应或该服务的磁盘仍在，群集 {cluster} 予以保留。请重新运行向导，或销毁该群集。",
+    "由于有节点没有响应或该服务的数据仍在，群集 {cluster} 予以保留。请重新运行向导，或销毁该群集。",
   "protection.not-back": "{node} 尚未恢复",
   "protection.ports-closed":
     "{node} 的防火墙阻止了 {ports}，而控制台只能修改 firewalld 和 ufw。请对其他服务器放行这些端口。",
@@ -156,6 +162,34 @@ const phrases: Record<keyof typeof en.phrases, string> = {
   "protection.will-open": "在 {node} 的防火墙中仅对其他服务器开放 {ports}。",
   "protection.will-use-file": "{node} 上的磁盘副本存放在 {folder} 下的文件中。",
   "protection.will-use-volume": "{node} 上的磁盘副本存放在卷组 {group} 的新逻辑卷中。",
+  "cancelled.standby-copy": "{user} 已停止等待。群集已在运行该服务，并会继续向备用节点复制。",
+  "field.store.not-on-disk": "同步文件夹不使用群集磁盘。",
+  "protection.copy-incomplete":
+    "群集已在运行 {group}，但备用节点仍缺少文件，故障转移会丢失这些文件。原因见“存储”页面。",
+  "protection.database-needs-disk": "{path} 中有数据库，同步文件夹会使其损坏。它需要复制磁盘或共享磁盘。",
+  "protection.folder-instead": "这些服务器只能使用同步文件夹，其保护能力弱于磁盘。",
+  "protection.folder-may-lose":
+    "{folder}：节点崩溃后会缺少上一轮同步之后的更改，通常为几秒钟。持续写入的文件和扩展属性不会被复制。",
+  "protection.hard-link": "{path} 等硬链接在备用节点上会变成各自独立的文件。",
+  "protection.has-acl": "{path} 带有 ACL，同步文件夹不会复制它。请改用所有者和组权限，或选择磁盘。",
+  "protection.no-first-copy":
+    "备用节点未能获得 {group} 的完整副本。服务照常运行。请检查所有节点的 SSH 和可用空间。",
+  "protection.no-ssh":
+    "同步文件夹要求 {node} 上有带 Ed25519 主机密钥（FIPS 模式下为 ECDSA）的 SSH 服务。请安装 `openssh-server`。",
+  "protection.not-owner": "该服务的组未在此节点上运行。请使其联机后重试。",
+  "protection.replicate-database":
+    "{path} 中有数据库，需要磁盘或数据库自身的复制。请在群集中使用“新建复制数据库”，并让其他服务连接其地址，然后在不勾选数据库的情况下保护这些服务。",
+  "protection.set-id": "备用节点上不会有 {path} 等文件的 set-ID 位。",
+  "protection.special-file":
+    "{path} 是套接字、管道或设备，同步文件夹无法复制。请让服务将其放在 `/run` 中，或选择磁盘。",
+  "protection.unfetched":
+    "其他节点上可能还有 {group} 的较新文件。请等“存储”页面显示一轮同步完成后，再使用“停止保护”。",
+  "protection.will-copy-files": "在服务运行期间将 {folder} 复制到 {group} 的同步文件夹。其路径保持不变。",
+  "protection.will-synchronise":
+    "在所有节点的 {directory} 中创建同步文件夹。各节点将获得只能访问该文件夹的 root SSH 密钥。",
+  "step.await-copies": "等待备用节点收到最后的更改",
+  "step.await-fetched": "等待所有者节点取得所有节点的文件",
+  "step.await-first-copy": "将文件夹复制到备用节点",
   "section.new-pair": "新群集",
   "section.service": "服务",
   "section.standby": "备用服务器",
@@ -169,7 +203,7 @@ const phrases: Record<keyof typeof en.phrases, string> = {
   "step.copy-service-data": "在服务运行期间复制数据",
   "step.guard-units": "将 {node} 上的单元与其数据绑定",
   "step.hand-back": "在 {node} 的本地磁盘上运行服务",
-  "step.hand-over": "复制最后的更改，并在群集磁盘上重启",
+  "step.hand-over": "复制最后的更改，并在群集的副本上重启",
   "step.plan-protection": "检查服务和所有节点",
   "step.release-original": "删除原始数据",
   "step.service-paused": "服务中断了 {seconds} 秒",

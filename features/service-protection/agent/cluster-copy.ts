@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { access, mkdir } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { readClusterDisks } from "@/agent/disks/cluster-disks";
@@ -5,7 +6,9 @@ import { isMounted, requireMounted, whileHeld } from "@/agent/disks/mounts";
 import { runCommand } from "@/agent/run-command";
 import { ifMissing } from "@/common/if-missing";
 import type { ClusterDisk } from "@/compiler/editing/cluster-disks";
+import { runtimeFile } from "@/features/service-protection/agent/records";
 import { parametersOf } from "@/features/service-protection/model/data-resource";
+import { isSynced } from "@/features/service-protection/model/synced-store";
 import type { ProtectedService } from "@/features/service-protection/protocol";
 import { problemError } from "@/protocol/phrase";
 
@@ -20,8 +23,17 @@ async function diskOf(directory: string): Promise<ClusterDisk> {
   return disk;
 }
 
-/** Null: the disk is not mounted here. */
-export async function isDiskCurrent({ directory }: ProtectedService): Promise<boolean | null> {
+const isOwner = ({ id }: ProtectedService) => existsSync(runtimeFile(id, "started"));
+
+/** Unlike a disk, a synchronised folder stays writable when its group leaves. The new owner would revert such writes. */
+export function requireOwner(service: ProtectedService): void {
+  if (isSynced(service) && !isOwner(service)) throw problemError({ code: "protection.not-owner" });
+}
+
+/** Null: the disk is not mounted here, or the folder's group does not run here. */
+export async function isDiskCurrent(service: ProtectedService): Promise<boolean | null> {
+  const { directory } = service;
+  if (isSynced(service)) return isOwner(service) ? existsSync(join(directory, CURRENT_MARK)) : null;
   const disk = await diskOf(directory);
   if (!(await isMounted(disk))) return null;
   return whileHeld(disk, (root) =>
@@ -29,11 +41,17 @@ export async function isDiskCurrent({ directory }: ProtectedService): Promise<bo
   );
 }
 
-/** `onDisk` leads to the service's folder on the cluster disk, or nowhere if the disk leaves this node. */
+/** `onDisk` leads to the service's folder in its store, or nowhere if its disk leaves this node. */
 export async function withClusterCopy<T>(
-  { directory }: ProtectedService,
+  service: ProtectedService,
   work: (onDisk: string) => Promise<T>,
 ): Promise<T> {
+  const { directory } = service;
+  if (isSynced(service)) {
+    requireOwner(service);
+    await mkdir(directory, { recursive: true, mode: 0o700 });
+    return work(directory);
+  }
   const name = basename(directory);
   const disk = await diskOf(directory);
   await requireMounted(disk);

@@ -1,20 +1,31 @@
 import { existsSync } from "node:fs";
-import { rmdir } from "node:fs/promises";
-import { join } from "node:path";
+import { rm, rmdir } from "node:fs/promises";
+import { dirname, join } from "node:path";
 import { emptyDirectory } from "@/agent/empty-directory";
 import type { Executor } from "@/agent/tasks/task-context";
 import { CURRENT_MARK, withClusterCopy } from "@/features/service-protection/agent/cluster-copy";
 import { RETURNED_MARK } from "@/features/service-protection/agent/hand-back";
 import { removeKept } from "@/features/service-protection/agent/kept-data";
 import { readMode, readRecord, removeRecord } from "@/features/service-protection/agent/records";
+import { isSynced, SYNCED_ROOT } from "@/features/service-protection/model/synced-store";
 
-export const discardCopy: Executor<"service.discard-copy"> = ({ service }) =>
-  withClusterCopy(service, async (onDisk) => {
-    if ([CURRENT_MARK, RETURNED_MARK].some((mark) => existsSync(join(onDisk, mark)))) return {};
+const wasUsed = (copy: string) => [CURRENT_MARK, RETURNED_MARK].some((mark) => existsSync(join(copy, mark)));
+
+export const discardCopy: Executor<"service.discard-copy"> = async ({ service }) => {
+  if (isSynced(service)) {
+    // With what Unison has left beside it.
+    const folder = dirname(service.directory);
+    if (dirname(folder) === SYNCED_ROOT && !wasUsed(service.directory))
+      await rm(folder, { recursive: true, force: true });
+    return {};
+  }
+  return withClusterCopy(service, async (onDisk) => {
+    if (wasUsed(onDisk)) return {};
     await emptyDirectory(onDisk);
     await rmdir(service.directory);
     return {};
   });
+};
 
 export const releaseOriginal: Executor<"service.release-original"> = async ({ id }) => {
   const record = await readRecord(id);

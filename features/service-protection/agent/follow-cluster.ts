@@ -1,4 +1,4 @@
-import { rm } from "node:fs/promises";
+import { mkdir, rm } from "node:fs/promises";
 import { dirname } from "node:path";
 import type { ClusterFollower } from "@/agent/tasks/cluster-follower";
 import { callResourceAgent } from "@/features/service-protection/agent/cluster-copy";
@@ -17,10 +17,12 @@ import {
 } from "@/features/service-protection/agent/records";
 import { disableUnits, guardUnits, unguardUnits } from "@/features/service-protection/agent/units";
 import { protectionsOf } from "@/features/service-protection/compiler/protections";
+import { isSynced, SYNCED_ROOT } from "@/features/service-protection/model/synced-store";
 import type { Mode, ProtectedService } from "@/features/service-protection/protocol";
 
 /** Never makes a node give up its own data, or take old data for its own. */
 export async function setMode(service: ProtectedService, mode: Exclude<Mode, "returning">): Promise<void> {
+  if (isSynced(service)) await mkdir(SYNCED_ROOT, { recursive: true, mode: 0o700 });
   const now = await readMode(service.id);
   if (now === null) await updateRecord(service, { isOrigin: mode === "own" });
   const isStandby = mode !== "own" && now !== "own" && now !== "returning";

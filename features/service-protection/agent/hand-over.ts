@@ -7,6 +7,7 @@ import { writeAtomically } from "@/agent/write-atomically";
 import {
   CURRENT_MARK,
   callResourceAgent,
+  requireOwner,
   withClusterCopy,
 } from "@/features/service-protection/agent/cluster-copy";
 import { copyChanges, requireMode } from "@/features/service-protection/agent/copy-data";
@@ -82,6 +83,7 @@ async function stopAndCopy(record: ServiceRecord, cron: readonly CronLine[]): Pr
         if (await hasChanged(folder, began))
           throw problemError({ code: "protection.changed-meanwhile", params: { folder } });
       await waitUnused(service.folders, [], 0);
+      requireOwner(service);
       await writeAtomically(join(onDisk, CURRENT_MARK), "", 0o600);
       await writeMode(service.id, "cluster");
       return stoppedAt;

@@ -33,7 +33,7 @@ const recordFile = (id: string) => join(RECORDS, id, "record.json");
 /** A unit starts only if this link leads somewhere. */
 export const modeLink = (id: string): string => join(RECORDS, id, "may-run");
 
-export const runtimeFile = (id: string, name: "active" | "held" | "copied"): string =>
+export const runtimeFile = (id: string, name: "started" | "active" | "held" | "copied"): string =>
   join("/run/understudy-services", id, name);
 
 export async function readRecord(id: string): Promise<ServiceRecord | null> {

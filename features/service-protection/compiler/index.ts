@@ -3,11 +3,11 @@ import type { FeatureCompiler } from "@/compiler/feature-compiler";
 import { protectionsOf } from "@/features/service-protection/compiler/protections";
 
 const serviceClaims: FindClaims = (definition) =>
-  protectionsOf(definition).map(({ service, group, resource, disk, unitResources, isFinished }) => ({
+  protectionsOf(definition).map(({ service, group, resource, disk, sync, unitResources, isFinished }) => ({
     kind: "service",
     id: service.id,
     groups: [group],
-    essentials: { ...unitResources, disk, folders: resource },
+    essentials: { ...unitResources, disk, sync, folders: resource },
     otherMounts: isFinished ? [] : [resource],
     facts: JSON.stringify([service, isFinished]),
     reserved: ["create", "delete"],

@@ -2,6 +2,7 @@ import { clusterDisksOf } from "@/compiler/editing/cluster-disks";
 import { valuesOf } from "@/compiler/editing/name-values";
 import { serviceOf, typeOfUnit } from "@/features/service-protection/model/data-resource";
 import type { ProtectedService } from "@/features/service-protection/protocol";
+import { FOLDER_AGENT } from "@/features/storage/synced-folders/protocol";
 import { isInDirectory } from "@/protocol/unmounted-data";
 
 /** A protected service in a cluster's configuration. */
@@ -12,6 +13,9 @@ export interface Protection {
   resource: string;
   /** The resource that mounts its disk before that. */
   disk: string | undefined;
+  /** Or the resource that synchronises its folder, and the id of that folder. */
+  sync: string | undefined;
+  folderId: string | undefined;
   /** By unit: the resource that runs it after that. */
   unitResources: Record<string, string | undefined>;
   /** The cluster runs its units. */
@@ -41,7 +45,12 @@ export const protectionsOf = (cluster: Parameters<typeof clusterDisksOf>[0]): Pr
         ({ services, mountPoint }) =>
           services.includes(member.id) && isInDirectory(service.directory, mountPoint),
       )?.resource;
+      const synced = members.find(
+        ({ type, parameters: { directory } }) =>
+          type === FOLDER_AGENT && directory && isInDirectory(service.directory, directory),
+      );
+      const store = { disk, sync: synced?.id, folderId: synced?.parameters.folder_id };
       const isFinished = Object.values(unitResources).some(Boolean);
-      return [{ service, group: group.id, resource: member.id, disk, unitResources, isFinished }];
+      return [{ service, group: group.id, resource: member.id, ...store, unitResources, isFinished }];
     });
   });

@@ -16,7 +16,7 @@ const PATIENCE_SECONDS = 25;
 
 interface Place {
   group: string;
-  disk: string;
+  disk: string | undefined;
   address: string | null;
   port: number | null;
 }
@@ -50,11 +50,12 @@ export function serviceResources(
     ...service.units.filter(isTimer).map(ofUnit),
     ...(port ? [{ name: "Check", type: CHECK_AGENT, parameters: check }] : []),
   ];
-  const taken = [...resourceIds(definition), disk];
+  const earlier = disk ? [disk] : [];
   return members.map((member) => {
-    const dependsOn = taken.slice(-1);
+    const dependsOn = earlier.slice(-1);
+    const taken = [...resourceIds(definition), ...earlier];
     const name = freeName(`${group}-${member.name}`.replace(/[^\w-]+/g, "-").slice(0, NAME_MAX), taken);
-    taken.push(name);
+    earlier.push(name);
     const usual = {
       description: "",
       parameters: {},

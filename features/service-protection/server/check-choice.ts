@@ -11,8 +11,9 @@ import { requireActing } from "@/server/operations/checks/require-acting";
 import { requireNode } from "@/server/operations/executors/node-operations";
 import { requireGroup } from "@/server/operations/steps/member-steps";
 
-export function checkChoice(definition: Definition, { node, folders }: Choice): void {
+export function checkChoice(definition: Definition, { node, folders, disk, store }: Choice): void {
   atField("node", "node.unknown", () => requireNode(definition, node));
+  if (disk && store === "folder") requireNone(problemsOf((report) => report("store", "store.not-on-disk")));
   checkFolders(folders, clusterDisksOf(definition));
 }
 

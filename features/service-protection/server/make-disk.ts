@@ -1,5 +1,5 @@
 import { applicationsOf } from "@/compiler/applications/applications";
-import type { NewDisk } from "@/features/service-protection/server/plan-storage";
+import type { NewDisk } from "@/features/service-protection/server/storage";
 import { problemError } from "@/protocol/phrase";
 import { toProblem } from "@/protocol/problem";
 import type { ExecutorParts } from "@/server/operations/engine/operation-kind";

@@ -14,14 +14,10 @@ import {
 } from "@/features/service-protection/protocol";
 import { checkChoice, requireFreeDisk } from "@/features/service-protection/server/check-choice";
 import { planPorts } from "@/features/service-protection/server/plan-ports";
-import {
-  type DataSize,
-  type NewDisk,
-  planNewDisk,
-  planOnDisk,
-} from "@/features/service-protection/server/plan-storage";
+import { type DataSize, planNewStore, planOnDisk } from "@/features/service-protection/server/plan-storage";
 import type { Destination, Openings, Planning } from "@/features/service-protection/server/planning";
 import { serviceFindings } from "@/features/service-protection/server/service-findings";
+import type { NewDisk, NewFolder } from "@/features/service-protection/server/storage";
 import type { TaskInput } from "@/protocol/agent-task";
 import type { Definition } from "@/protocol/definition";
 import { phrase, problemError } from "@/protocol/phrase";
@@ -45,6 +41,7 @@ export interface Planned {
   cron: CronLine[];
   port: number | null;
   newDisk?: NewDisk;
+  newFolder?: NewFolder;
   openings?: Openings;
 }
 
@@ -78,15 +75,16 @@ export async function planProtection(
     Promise.all(standbys.map((request) => planning.planStandby(planning, request))),
     addressRefusals(planning, definition, source, address),
   ]);
+  const found = chosen.flatMap(({ data }) => data);
   const size = dataSize(chosen, folders);
   const storage = disk
     ? planOnDisk(definition, disk, size, seen.freeBytes)
-    : await planNewDisk(planning, destination, choice, size);
-  const { group, mountPoint, newDisk, definition: withDisk } = storage;
+    : await planNewStore(planning, destination, choice, { ...size, found }, id);
+  const { group, mountPoint, newDisk, newFolder, definition: withDisk } = storage;
   const openings = planning.missingOpenings(
     planning,
     destination,
-    newDisk ? [{ ...newDisk, id, clusterId: id }] : [],
+    [newDisk ?? newFolder ?? []].flat().map((request) => ({ ...request, id, clusterId: id })),
   );
   const ports = planPorts(planning.live.current, openings);
   const running = units.filter((unit) => unit.endsWith(".service") || seen.activeUnits.includes(unit));
@@ -113,7 +111,9 @@ export async function planProtection(
   const steps = [
     ...ports.steps,
     ...storage.steps,
-    ...folders.map((folder) => phrase("protection.will-copy", { folder, group })),
+    ...folders.map((folder) =>
+      phrase(newFolder ? "protection.will-copy-files" : "protection.will-copy", { folder, group }),
+    ),
     phrase("protection.will-hand-over", { units: running.join(", ") }),
     ...[...new Set(cron.map(({ file }) => file))].map((file) =>
       phrase("protection.will-move-cron", { file }),
@@ -124,8 +124,17 @@ export async function planProtection(
     node: to.name,
     changes: prepared[index]?.changes ?? [],
   }));
-  const plan = { refusals, warnings, preparations, steps, resources, startSeconds: seen.startSeconds };
-  return { plan, service, group, source, standbys, cron, port, newDisk, openings };
+  const store = newFolder ? "folder" : "disk";
+  const plan: Plan = {
+    store,
+    refusals,
+    warnings,
+    preparations,
+    steps,
+    resources,
+    startSeconds: seen.startSeconds,
+  };
+  return { plan, service, group, source, standbys, cron, port, newDisk, newFolder, openings };
 }
 
 async function findServices(

@@ -1,6 +1,8 @@
+import { randomUUID } from "node:crypto";
 import { expect, it } from "vitest";
+import type { FoundService } from "@/features/service-discovery/protocol";
 import { MIB } from "@/features/service-protection/model/space";
-import { planNewDisk } from "@/features/service-protection/server/plan-storage";
+import { planNewStore } from "@/features/service-protection/server/plan-storage";
 import type { AgentHub } from "@/server/agents/agent-hub";
 import { sampleDefinition } from "@/server/clusters/sample-reports";
 
@@ -11,22 +13,31 @@ function plan({
   spaces = [file(9000)] as object[],
   hasDrbd = true,
   dataMib = 100,
+  content = "files",
   unmeasured = [] as string[],
   ...wishes
 }) {
-  const hub = { runTask: async () => ({ hasDrbd, spaces }) } as unknown as AgentHub;
+  const ofFolders = { exists: true, bytes: dataMib * MIB, freeBytes: 9000 * MIB, refusals: [], warnings: [] };
+  const hub = { runTask: async () => ({ hasDrbd, spaces, ...ofFolders }) } as unknown as AgentHub;
   const choice = {
     node: "alpha",
     services: ["shop.service"],
-    folders: [],
+    folders: ["/srv/shop"],
     address: null,
     disk: null,
     ...wishes,
   };
-  return planNewDisk({ hub }, { definition: sampleDefinition, isNew: true }, choice, {
-    bytes: dataMib * MIB,
-    unmeasured,
-  });
+  return planNewStore(
+    { hub },
+    { definition: sampleDefinition, isNew: true },
+    choice,
+    {
+      bytes: dataMib * MIB,
+      unmeasured,
+      found: [{ path: "/srv/shop", content }] as FoundService["data"],
+    },
+    randomUUID(),
+  );
 }
 
 it("a volume group is taken before a file, unless it is too small, and only a file comes with a warning", async () => {
@@ -38,6 +49,12 @@ it("a volume group is taken before a file, unless it is too small, and only a fi
     newDisk: { disks: Array(2).fill({ place: { kind: "file" } }) },
     warnings: [{ code: "protection.disk-in-file" }],
   });
+});
+
+it("without DRBD, the plan proposes a folder, and says why and what it may lose", async () => {
+  const { newDisk, newFolder, refusals, warnings } = await plan({ hasDrbd: false });
+  expect([newDisk, newFolder?.group, refusals]).toEqual([undefined, "Shop", []]);
+  expect(warnings.map(({ fallback }) => fallback).join()).toMatch(/no DRBD.*srv.shop: after a crash/);
 });
 
 it.each([
@@ -52,7 +69,10 @@ it.each([
   ["too little space", { dataMib: 8000 }, "alpha can spare only 9000 MiB"],
   ["a size below that of the data", { dataMib: 1000, sizeMib: 1000 }, "needs a disk of at least"],
   ["data of unknown size", { unmeasured: ["/srv/films"] }, "size of /srv/films is not known"],
-  ["a kernel without DRBD", { hasDrbd: false }, "has no DRBD module"],
+  ["a chosen disk on a kernel without DRBD", { hasDrbd: false, store: "disk" }, "has no DRBD module"],
+  ["SQLite without a disk", { store: "folder", content: "sqlite" }, "would corrupt"],
+  ["MariaDB without a disk", { hasDrbd: false, content: "mariadb" }, "Use New Replicated Database"],
+  ["a folder without room", { store: "folder", dataMib: 8500 }, "only 9000 MiB free"],
 ])("%s is refused", async (_, given, sentence) => {
   expect((await plan(given)).refusals[0]?.fallback).toContain(sentence);
 });

@@ -1,6 +1,7 @@
 import { mountResource } from "@/compiler/editing/cluster-disks";
 import { isFencingEnabled, resourceIds } from "@/compiler/editing/cluster-objects";
 import { withGroup } from "@/compiler/editing/edit-groups";
+import type { FoundService } from "@/features/service-discovery/protocol";
 import { proposedName } from "@/features/service-protection/model/names";
 import {
   lackOfSpace,
@@ -8,27 +9,15 @@ import {
   proposedDiskMib,
   smallestDiskMib,
 } from "@/features/service-protection/model/space";
-import type { Choice, Plan } from "@/features/service-protection/protocol";
+import type { Choice } from "@/features/service-protection/protocol";
 import { requireFreeDisk } from "@/features/service-protection/server/check-choice";
+import { planFolder } from "@/features/service-protection/server/plan-folder";
 import type { Destination, Planning } from "@/features/service-protection/server/planning";
+import type { Storage } from "@/features/service-protection/server/storage";
 import { type Definition, groupDefinitionSchema } from "@/protocol/definition";
-import type { RequestOf } from "@/protocol/operation";
 import { phrase } from "@/protocol/phrase";
 import { isInDirectory } from "@/protocol/unmounted-data";
 import { requireFreeNames } from "@/server/operations/steps/member-steps";
-
-export type NewDisk = Omit<RequestOf<"replicated-disk.create">, "id" | "clusterId">;
-
-/** Where a service's data will lie. */
-export interface Storage extends Pick<Plan, "refusals" | "warnings" | "steps"> {
-  group: string;
-  /** The resource that mounts it. */
-  resource: string;
-  mountPoint: string;
-  /** The cluster with this group. */
-  definition: Definition;
-  newDisk?: NewDisk;
-}
 
 export interface DataSize {
   bytes: number;
@@ -51,8 +40,30 @@ export function planOnDisk(
   return storage;
 }
 
+/** Other obstacles, such as too little room, can be removed, and are no reason for a weaker protection. */
+const RULES_OUT_DISK = ["protection.needs-disk", "protection.no-drbd"];
+
+/** The store that was chosen, or else the best that the servers allow. `id`: of the new protection. */
+export async function planNewStore(
+  planning: Pick<Planning, "hub">,
+  destination: Destination,
+  choice: Choice,
+  data: DataSize & { found: FoundService["data"] },
+  id: string,
+): Promise<Storage> {
+  const inFolder = () => planFolder(planning, destination, choice, data.found, id);
+  if (choice.store === "folder") return inFolder();
+  const disk = await planNewDisk(planning, destination, choice, data);
+  const reasons = disk.refusals.filter(({ code }) => RULES_OUT_DISK.includes(code));
+  if (choice.store === "disk" || reasons.length === 0) return disk;
+  const folder = await inFolder();
+  if (folder.refusals.length === 0) folder.warnings.unshift(phrase("protection.folder-instead"), ...reasons);
+  else folder.refusals.push(...reasons);
+  return folder;
+}
+
 /** A replicated disk in the best free space of each node. */
-export async function planNewDisk(
+async function planNewDisk(
   { hub }: Pick<Planning, "hub">,
   { definition, isNew }: Destination,
   choice: Choice,

@@ -1,5 +1,8 @@
 import { withoutResource } from "@/compiler/editing/deletion";
+import type { Protection } from "@/features/service-protection/compiler/protections";
+import { isSynced } from "@/features/service-protection/model/synced-store";
 import type { Mode, ProtectedService } from "@/features/service-protection/protocol";
+import { folderSteps } from "@/features/service-protection/server/folder-steps";
 import type { Definition } from "@/protocol/definition";
 import { phrase } from "@/protocol/phrase";
 import { toProblem } from "@/protocol/problem";
@@ -17,6 +20,7 @@ export function protectionSteps(
   parts: ExecutorParts,
   { clusterId, group, service }: { clusterId: string; group: string; service: ProtectedService },
 ) {
+  const folder = isSynced(service) ? folderSteps(run, parts, { clusterId, group, service }) : null;
   const ownerOfGroup = () => parts.stateOf(clusterId)?.groups[group]?.owner;
 
   const change = (
@@ -33,13 +37,15 @@ export function protectionSteps(
         summary,
         edit,
         {},
-        { managed: ["service"] },
+        { managed: folder ? ["service", "folder"] : ["service"] },
       );
       await waitOnline(run, on, awaited, { name: group, stored, stateOf: parts.stateOf });
     });
 
   return {
     change,
+    /** Null: the service is on a disk. */
+    folder,
     read: (on: Participant) => run.task(on, "service.read-mode", { service }),
 
     moveTo: ({ name: node }: Participant) =>
@@ -61,13 +67,13 @@ export function protectionSteps(
         },
       ),
 
-    copy: (on: Participant, to: "cluster" | "node", lastCopySeconds: number) =>
+    copy: (on: Participant, to: "cluster" | "node", lastCopySeconds: number, key = "") =>
       run.step(phrase("step.copy-service-data"), { node: on.name }, () =>
         run.job(
           on,
           "service.copy",
           { service, to, lastCopySeconds },
-          { cancelled: { leaves: "cancelled.service-runs" } },
+          { key, cancelled: { leaves: "cancelled.service-runs" } },
         ),
       ),
 
@@ -76,14 +82,16 @@ export function protectionSteps(
         run.job(on, "service.hand-back", { service }),
       ),
 
-    /** Removes the resource for the folders, after which the nodes clean up. */
-    async end(resource: string): Promise<void> {
-      await change("revised.protection-ended", (before) => withoutResource(before, resource));
+    /** Removes the resources for the folders, after which the nodes clean up. */
+    async end({ resource, sync }: Pick<Protection, "resource" | "sync">): Promise<void> {
+      const members = sync ? [sync, resource] : [resource];
+      await change("revised.protection-ended", (before) => members.reduce(withoutResource, before));
+      await folder?.deleteEmptyGroup();
       const { definition } = await parts.definitions.load(clusterId);
-      const owner = participantsOf(definition).find(
-        (node) => node.name === ownerOfGroup() && run.isConnected(node),
+      const holders = participantsOf(definition).filter(
+        (node) => (folder || node.name === ownerOfGroup()) && run.isConnected(node),
       );
-      if (owner) await run.job(owner, "service.discard-copy", { service });
+      for (const node of holders) await run.job(node, "service.discard-copy", { service });
     },
   };
 }

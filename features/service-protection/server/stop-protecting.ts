@@ -27,13 +27,18 @@ export const stopProtecting: OperationKind<"service.stop-protecting"> = {
       "definition",
       async () => (await parts.definitions.load(clusterId)).definition,
     );
-    const { service, resource, isFinished, target, members } = checkRequest(definition, request);
+    const protection = checkRequest(definition, request);
+    const { service, isFinished, target, members } = protection;
     const steps = protectionSteps(run, parts, { clusterId, group, service });
     const nodes = isFinished ? [target] : participantsOf(definition);
     const place = await run.once("place", () => placeOfData(run, steps, nodes, target, group));
     if (place === "disk") {
+      await run.once("fetchable", async () =>
+        steps.folder?.requireFetchable(participantsOf(definition), target),
+      );
       await installOn(run, [target], ["rsync"]);
       await steps.moveTo(target);
+      await steps.folder?.awaitFetched(target);
       if (!isFinished) await steps.setMode(target, "cluster");
       await steps.copy(target, "node", lastCopySeconds);
     }
@@ -46,19 +51,19 @@ export const stopProtecting: OperationKind<"service.stop-protecting"> = {
         if (mode === "cluster" && isFinished)
           await steps.change("revised.protection-finished", () => definition);
         // Only the start has failed.
-        if (mode === "own") await steps.end(resource);
+        if (mode === "own") await steps.end(protection);
       });
       try {
         if (place !== "nowhere") await steps.handBack(target);
       } catch (thrown) {
         throw await rollback.after(thrown);
       }
-      await steps.end(resource);
+      await steps.end(protection);
     });
   },
 };
 
-/** `members`: the resources that go with the protection, besides that for the folders. */
+/** `members`: the resources that go with the protection, besides those for the folders. */
 function checkRequest(definition: Definition, { group, node }: Request) {
   const target = requireNode(definition, node);
   const protection = protectionsOf(definition).find((each) => each.group === group);
@@ -70,9 +75,9 @@ function checkRequest(definition: Definition, { group, node }: Request) {
     });
   const found = requireGroup(definition, group);
   requireActing(definition, found);
-  const later = found.resources.slice(
-    found.resources.findIndex(({ name }) => name === protection.resource) + 1,
-  );
+  const later = found.resources
+    .slice(found.resources.findIndex(({ name }) => name === protection.resource) + 1)
+    .filter(({ name }) => name !== protection.sync);
   const units = Object.values(protection.unitResources);
   const other = later.find(
     (each) => !units.includes(each.name) && each.type !== CHECK_AGENT && !addressOfResource(each),

@@ -24,6 +24,8 @@ const wishes = {
   address: null,
   name: "Shop",
   sizeMib: 1024,
+  store: "disk" as const,
+  sshPort: 22,
   lastCopySeconds: 10,
 };
 const badWishes = {
@@ -43,6 +45,8 @@ const badWishes = {
   ],
   address: [...notNull(notAddresses), MISSING],
   name: notNames,
+  store: ["", "best", 1, null],
+  sshPort: notWholeNumbers(1, 65_535),
   sizeMib: notWholeNumbers(128, 16_000_000),
   lastCopySeconds,
 };
@@ -54,6 +58,7 @@ export const protectionCases = {
       bad: {
         ...onNode,
         ...badWishes,
+        store: [...badWishes.store, "folder"],
         disk: [...notNull(notIds), MISSING],
       },
     },

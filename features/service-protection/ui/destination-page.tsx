@@ -6,7 +6,7 @@ import { useNameError } from "@/components/forms/use-name-error";
 import { Choice } from "@/components/ui/choice";
 import { Checkbox, Field, Input } from "@/components/ui/field";
 import { holdsNoNumber, NumberField } from "@/components/ui/number-field";
-import { SIZE_MIB } from "@/features/service-protection/protocol";
+import { type Plan, SIZE_MIB, SSH_PORT } from "@/features/service-protection/protocol";
 import { LastCopyField } from "@/features/service-protection/ui/last-copy-field";
 import { HostingNote } from "@/features/ui-forms";
 import type { ClusterState } from "@/protocol/console-state";
@@ -17,8 +17,15 @@ import type { RequestOf } from "@/protocol/operation";
 
 export type Destination = Pick<
   RequestOf<"service.protect">,
-  "disk" | "address" | "sizeMib" | "lastCopySeconds"
-> & { name: string };
+  "disk" | "address" | "sizeMib" | "sshPort" | "lastCopySeconds"
+> & { name: string; store?: Plan["store"] };
+
+/** With a space, which no name of a disk has. */
+const NEW_STORES = new Map<string, Plan["store"] | undefined>([
+  ["the best", undefined],
+  ["a disk", "disk"],
+  ["a folder", "folder"],
+]);
 
 interface Props {
   cluster: ClusterState | null;
@@ -48,7 +55,7 @@ export function DestinationPage({ cluster, serverIds, destination, onChange }: P
   const t = useTranslations("serviceProtection.destination");
   const nameError = useNameError();
   const servers = useConsole((state) => state.servers) ?? {};
-  const { disk, address, name, sizeMib, lastCopySeconds } = destination;
+  const { disk, address, name, store, sshPort, sizeMib, lastCopySeconds } = destination;
   const change = (changes: Partial<Destination>) => onChange({ ...destination, ...changes });
   const networks = cluster
     ? Object.values(cluster.networks).filter(({ enabled, role }) => enabled && role !== "private")
@@ -73,11 +80,20 @@ export function DestinationPage({ cluster, serverIds, destination, onChange }: P
       {cluster ? null : <HostingNote />}
       <Choice
         label={t("disk")}
-        hint={t(isReplicated ? "replicated" : "shared")}
-        options={[...freeDisks(cluster), ""]}
-        textOf={(resource) => cluster?.resources[resource]?.group ?? t("newDisk")}
-        value={disk ?? ""}
-        onChange={(resource) => change({ disk: resource || null, sizeMib: undefined })}
+        hint={t(
+          disk === null && store !== "disk" ? (store ?? "best") : isReplicated ? "replicated" : "shared",
+        )}
+        options={[...freeDisks(cluster), ...NEW_STORES.keys()]}
+        textOf={(option) => cluster?.resources[option]?.group ?? t(`new.${NEW_STORES.get(option) ?? "best"}`)}
+        value={disk ?? (store ? `a ${store}` : "the best")}
+        onChange={(option) =>
+          change({
+            disk: NEW_STORES.has(option) ? null : option,
+            store: NEW_STORES.get(option),
+            sshPort: undefined,
+            sizeMib: undefined,
+          })
+        }
       />
       {disk === null ? (
         <>
@@ -89,11 +105,21 @@ export function DestinationPage({ cluster, serverIds, destination, onChange }: P
               onChange={(event) => change({ name: event.target.value.trim() })}
             />
           </Field>
-          <Checkbox
-            label={t("ownSize")}
-            checked={sizeMib !== undefined}
-            onChange={(event) => change({ sizeMib: event.target.checked ? 1024 : undefined })}
-          />
+          {store === "folder" ? (
+            <NumberField
+              {...SSH_PORT}
+              label={t("sshPort")}
+              error={t("sizeError", SSH_PORT)}
+              value={sshPort ?? 22}
+              onChange={(port) => change({ sshPort: port })}
+            />
+          ) : (
+            <Checkbox
+              label={t("ownSize")}
+              checked={sizeMib !== undefined}
+              onChange={(event) => change({ sizeMib: event.target.checked ? 1024 : undefined })}
+            />
+          )}
         </>
       ) : null}
       {sizeMib === undefined ? null : (

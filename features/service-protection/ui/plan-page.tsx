@@ -24,6 +24,9 @@ export function PlanPage({ plan, clusterId, group, node, lastCopySeconds }: Prop
         {clusterId && plan.refusals.some(({ code }) => code === "protection.needs-fencing") ? (
           <VerbButton id="watchdog-on" on={{ kind: "cluster", clusterId }} />
         ) : null}
+        {clusterId && plan.refusals.some(({ code }) => code === "protection.replicate-database") ? (
+          <VerbButton id="new-database" on={{ kind: "cluster", clusterId }} className="mt-2" />
+        ) : null}
       </div>
     );
   return (

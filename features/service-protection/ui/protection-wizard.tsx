@@ -63,13 +63,13 @@ export function ProtectionWizard({ serverId, found, serviceId }: Props) {
   });
   const { request, reset, operation, problem, sending } = useRequestOperation();
 
-  const { disk, name, address, sizeMib, lastCopySeconds } = destination;
+  const { disk, name, address, store, sshPort, sizeMib, lastCopySeconds } = destination;
   const group = cluster?.resources[disk ?? ""]?.group ?? name;
   const wishes = {
     address,
     services: selection.services,
     folders: foldersOf(found, selection),
-    ...(disk === null && { name, sizeMib }),
+    ...(disk === null && { name, store, sshPort, sizeMib }),
   };
   const onCluster = { ...wishes, node, disk };
   const onPair = { ...wishes, ...pair };
@@ -180,7 +180,7 @@ export function ProtectionWizard({ serverId, found, serviceId }: Props) {
       at={at}
       onGo={go}
       finish={t("action")}
-      onFinish={() => request({ ...draft, lastCopySeconds })}
+      onFinish={() => request({ ...draft, store: planned?.store, lastCopySeconds })}
       closing={closing ?? undefined}
     />
   );

@@ -6,6 +6,7 @@ import { useNodeReports } from "@/components/console/use-node-reports";
 import { OperationForm } from "@/components/dialogs/operation-form";
 import { Choice } from "@/components/ui/choice";
 import { serviceOfGroup } from "@/features/service-protection/model/data-resource";
+import { isSynced } from "@/features/service-protection/model/synced-store";
 import { DEFAULT_LAST_COPY_SECONDS } from "@/features/service-protection/protocol";
 import { LastCopyField } from "@/features/service-protection/ui/last-copy-field";
 
@@ -42,7 +43,9 @@ export function StopProtecting({ clusterId, group }: { clusterId: string; group:
         onChange={choose}
       />
       <LastCopyField value={lastCopySeconds} onChange={setLastCopySeconds} />
-      <p className="text-ink-soft">{t("stays")}</p>
+      <p className="break-words text-ink-soft">
+        {service && isSynced(service) ? t("copiesStay", { directory: service.directory }) : t("stays")}
+      </p>
     </OperationForm>
   );
 }

@@ -1,0 +1,170 @@
+// Long test: it protects a service twice, moves it, and crashes its owner.
+import { operationSucceeds } from "@/e2e/operation-succeeds";
+import { seen } from "@/e2e/seen";
+import { expect, test } from "@/e2e/stand";
+import { SYNCED_ROOT } from "@/features/service-protection/model/synced-store";
+import { Writer } from "@/features/service-protection/testing/writer";
+import type { LabHost } from "@/lab/host";
+import { installOffered } from "@/lab/install-offered";
+import { GALLERY_DATA, galleryLedger, setUpGallery } from "@/lab/plain-server/gallery";
+import { makeCluster } from "@/lab/stand/stand";
+import { groupAddress } from "@/lab/stand/web-cluster";
+
+test.use({ standName: "without-disk", labOptions: { servers: 2 } });
+
+const SLOW = { timeout: 120_000 };
+const sh = async (host: LabHost, script: string) =>
+  (await host.run(["sh", "-ec", script], { timeoutMs: SLOW.timeout })).trim();
+
+test("without DRBD, a service's files go to a synchronised folder, survive a crash, and are given back", async ({
+  signedIn: page,
+  stand,
+}) => {
+  test.setTimeout(1_500_000);
+  const { lab, client } = stand;
+  const [alpha, bravo] = [lab.host("alpha"), lab.host("bravo")];
+  const address = groupAddress(lab);
+  const dialog = page.getByRole("dialog");
+  const press = (name: string) => dialog.getByRole("button", { name, exact: true }).click(SLOW);
+
+  await setUpGallery(alpha);
+  const { id: clusterId } = await makeCluster(stand, { name: "pair", hosts: ["alpha", "bravo"] });
+  const cluster = async () => (await client.state()).clusters[clusterId];
+  const writer = new Writer(galleryLedger, alpha.addresses.public);
+  page.once("close", () => writer.stop());
+  const unitNow = () => sh(alpha, "systemctl is-enabled gallery; systemctl cat gallery");
+  const unitBefore = await unitNow();
+  const protect = (wishes: { store?: "folder"; sshPort?: number }) =>
+    client.operate(
+      {
+        type: "service.protect",
+        clusterId,
+        node: "alpha",
+        services: ["gallery.service"],
+        folders: [GALLERY_DATA],
+        disk: null,
+        address,
+        ...wishes,
+      },
+      { seconds: 400 },
+    );
+  async function runsAsBefore(): Promise<void> {
+    expect.soft(await writer.lostAt(alpha.addresses.public)).toEqual([]);
+    expect.soft(await unitNow()).toBe(unitBefore);
+    expect
+      .soft(await sh(alpha, "cibadmin --query --scope configuration; findmnt --list"))
+      .not.toMatch(/gallery/i);
+    await expect.poll(async () => (await cluster())?.groups).toEqual({});
+  }
+
+  await test.step("the plan refuses a missing SSH server, a database and a pipe", async () => {
+    await page.goto(`${stand.console.url}/servers/${(await cluster())?.nodes.alpha?.serverId}`);
+    await page.getByRole("tab", { name: "What runs here" }).click(SLOW);
+    await page
+      .locator('[data-service="gallery.service"]')
+      .getByRole("button", { name: "Protect This Service" })
+      .click(SLOW);
+    await expect(dialog.getByLabel(GALLERY_DATA)).toBeChecked(SLOW);
+    await press("Next");
+    await dialog.getByLabel("Address for clients").fill(address);
+    await dialog.getByLabel("Storage for the data").selectOption("a folder");
+    await seen(page, "folder-destination");
+    await dialog.getByLabel("Storage for the data").selectOption("the best");
+    await press("Next");
+    await expect(dialog.getByRole("alert")).toContainText("needs an SSH server on bravo", SLOW);
+    await Promise.all(
+      [alpha, bravo].map(async (host) => {
+        await installOffered(host, ["openssh-server"]);
+        await sh(host, "systemctl enable --now ssh");
+      }),
+    );
+    for (const [script, sentence] of [
+      [
+        `python3 -c "import sqlite3; sqlite3.connect('odd').execute('create table t(a)')"`,
+        "holds a database",
+      ],
+      ["mkfifo odd", "odd is a socket, pipe or device"],
+    ] as const) {
+      await sh(alpha, `cd ${GALLERY_DATA}; ${script}`);
+      await press("Check Again");
+      await expect(dialog.getByRole("alert")).toContainText(sentence, SLOW);
+      await sh(alpha, `rm ${GALLERY_DATA}/odd`);
+    }
+    await seen(page, "folder-refusal");
+  });
+
+  await test.step("a request that names no store does not fall back to a folder", async () => {
+    await expect(protect({})).rejects.toThrow("no DRBD module");
+  });
+
+  await test.step("a wrong SSH port undoes everything", async () => {
+    await expect(protect({ store: "folder", sshPort: 2222 })).rejects.toThrow("cannot be reached over SSH");
+    await runsAsBefore();
+    expect.soft(await sh(alpha, `ls -A ${SYNCED_ROOT}`)).toBe("");
+  });
+
+  await test.step("the standby has a complete copy when the wizard ends", async () => {
+    await press("Check Again");
+    await expect(dialog).toContainText(`${GALLERY_DATA}: after a crash`, SLOW);
+    await seen(page, "folder-plan");
+    writer.longestPauseMs = 0;
+    await press("Protect");
+    await operationSucceeds(dialog, 400_000);
+    const copied = await sh(bravo, `cd ${SYNCED_ROOT}/*/service-*; test -e current; ls data${GALLERY_DATA}`);
+    const original = await sh(alpha, `ls /var/lib/understudy-kept/*/original${GALLERY_DATA}`);
+    expect(copied.split("\n")).toEqual(expect.arrayContaining(original.split("\n")));
+    expect.soft(await writer.lostAt(address)).toEqual([]);
+    console.log(`the client paused for ${Math.round(writer.longestPauseMs)} ms`);
+    await seen(page, "folder-done");
+    await expect(
+      client.operate({ type: "folder.remove", clusterId, resource: "Gallery-Sync" }),
+    ).rejects.toThrow("Gallery-Sync");
+  });
+
+  await test.step("a move loses nothing, and ends only the processes that use the folder", async () => {
+    for (const [unit, folder] of Object.entries({ inside: GALLERY_DATA, outside: "/var/lib" }))
+      await sh(alpha, `systemd-run --unit=${unit} --working-directory=${folder} sleep 3600`);
+    await client.operate({ type: "group.move", clusterId, group: "Gallery", node: "bravo" });
+    expect.soft(await writer.lostAt(address)).toEqual([]);
+    expect.soft(await sh(alpha, "systemctl is-active inside outside")).toBe("failed\nactive");
+  });
+
+  await test.step("a crash loses only what no round has copied", async () => {
+    const early = await galleryLedger.list(address);
+    await expect
+      .poll(
+        async () => (await sh(alpha, `ls ${SYNCED_ROOT}/*/*/data${GALLERY_DATA}`)).split("\n").map(Number),
+        SLOW,
+      )
+      .toEqual(expect.arrayContaining(early));
+    await sh(bravo, "systemctl disable ssh; systemctl kill --signal=STOP 'understudy-folder-*'");
+    await writer.lostAt(address);
+    await bravo.crash();
+    const lost = await writer.lostAt(address);
+    expect(lost).not.toEqual([]);
+    expect(lost.filter((entry) => early.includes(entry))).toEqual([]);
+    if (!(await bravo.running())) await bravo.start();
+    await expect.poll(() => sh(bravo, "systemctl start pacemaker").catch(String), SLOW).toBe("");
+    await client.waitForState("bravo is back", 120, ({ clusters, servers }) => {
+      const node = clusters[clusterId]?.nodes.bravo;
+      return node?.state === "up" && servers[node.serverId ?? ""]?.connection === "connected";
+    });
+  });
+
+  await test.step("Stop Protecting waits for the files of the crashed node", async () => {
+    await page.goto(`${stand.console.url}/clusters/${clusterId}/groups/Gallery`);
+    await page.getByRole("button", { name: "Stop Protecting" }).first().click(SLOW);
+    await expect(dialog).toContainText(`Each node keeps a copy in ${SYNCED_ROOT}`);
+    await seen(page, "folder-stop");
+    await press("Stop Protecting");
+    await expect(dialog).toContainText("Wait until the owner has the files", SLOW);
+    expect.soft(await writer.lostAt(address)).not.toEqual([]);
+    await expect(dialog).not.toContainText("Copy the data while");
+    await sh(bravo, "systemctl start ssh");
+    await operationSucceeds(dialog, 300_000);
+    await seen(page, "folder-stopped");
+    await runsAsBefore();
+    for (const host of [alpha, bravo])
+      expect.soft(await sh(host, "cat /root/.ssh/authorized_keys || true")).not.toContain("synced-folder");
+  });
+});
