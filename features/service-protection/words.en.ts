@@ -202,6 +202,8 @@ export const phrases = {
   "protection.hard-link": "Hard links such as {path} become separate files on a standby.",
   "protection.has-acl":
     "{path} has an ACL, which a synchronised folder does not copy. Use owner and group instead, or choose a disk.",
+  "protection.move-may-lag":
+    "A planned move waits 10 s for the last round. If that takes longer, the service starts before its last files arrive.",
   "protection.no-first-copy":
     "A standby got no complete copy of {group}. The service runs as before. Check SSH and the free space on all nodes.",
   "protection.no-ssh":

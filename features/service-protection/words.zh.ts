@@ -172,6 +172,8 @@ const phrases: Record<keyof typeof en.phrases, string> = {
     "{folder}：节点崩溃后会缺少上一轮同步之后的更改，通常为几秒钟。持续写入的文件和扩展属性不会被复制。",
   "protection.hard-link": "{path} 等硬链接在备用节点上会变成各自独立的文件。",
   "protection.has-acl": "{path} 带有 ACL，同步文件夹不会复制它。请改用所有者和组权限，或选择磁盘。",
+  "protection.move-may-lag":
+    "计划内移动会为最后一轮同步等待 10 秒。若耗时更长，服务会在最后的文件到达之前启动。",
   "protection.no-first-copy":
     "备用节点未能获得 {group} 的完整副本。服务照常运行。请检查所有节点的 SSH 和可用空间。",
   "protection.no-ssh":

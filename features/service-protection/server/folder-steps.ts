@@ -35,7 +35,15 @@ export function folderSteps(
     leaves: Cancelled["leaves"],
   ): Promise<void> {
     const copies = () => folderNow()?.copies ?? [];
-    const isExtended = () => copies().some((each) => each.transfer) && !copies().some((each) => each.problem);
+    let shown = "";
+    function isExtended(): boolean {
+      const transfers = copies().flatMap(({ transfer }) => transfer ?? []);
+      if (!copies().some(({ problem }) => problem)) return transfers.length > 0;
+      // A problem stays shown during the next round. Once the service writes, rounds can advance and fail for ever.
+      const before = shown;
+      shown = JSON.stringify(transfers.filter(({ percent }) => percent !== null));
+      return code === "protection.no-first-copy" && shown !== before;
+    }
     const look = () => {
       run.mayEnd({ leaves });
       return isDone();

@@ -41,7 +41,10 @@ export async function planFolder(
     definition: withGroup(before, groupDefinitionSchema.parse({ name: group, resources: [] })),
     newFolder: { type: "folder.synchronise", group, settings, reason: "" },
     refusals: databaseRefusals(found, folders),
-    warnings: folders.map((folder) => phrase("protection.folder-may-lose", { folder })),
+    warnings: [
+      ...folders.map((folder) => phrase("protection.folder-may-lose", { folder })),
+      phrase("protection.move-may-lag"),
+    ],
     steps: [phrase("protection.will-synchronise", { directory: SYNCED_ROOT })],
   };
   if (before.nodes.length < 2) storage.refusals.push(phrase("folder.one-node"));

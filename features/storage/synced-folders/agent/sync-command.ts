@@ -160,6 +160,7 @@ async function keepEqual(
     await pause((problem ? RETRY_SECONDS : folder.settings.pauseSeconds) * 1000, null, { signal }).catch(
       () => null,
     );
-    if (signal.aborted && problem) return;
+    // A file that was being written may be complete by now.
+    if (signal.aborted && !isDelivered) return;
   }
 }
