@@ -83,7 +83,9 @@ it("a dead node is replaced from the screen, and then takes over its disk, datab
   await open();
   await screen.shows("alpha has no working disk", "replaced-server");
   await screen.press("Replace Failed Disk…");
-  await screen.dialog.getByLabel("Empty disk on alpha").selectOption({ label: "lab-fresh (128 MiB)" });
+  await screen.dialog
+    .getByLabel("Disk or free space on alpha")
+    .selectOption({ label: "lab-fresh (128 MiB)" });
   await screen.commit("Replace Disk");
   await screen.press("Add Standby…");
   await screen.commit("Add Standby");

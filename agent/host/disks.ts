@@ -38,6 +38,7 @@ const BY_ID = "/dev/disk/by-id";
 const OTHER_LINKS = [
   ...["path", "partuuid", "partlabel", "uuid", "label"].map((kind) => `/dev/disk/by-${kind}`),
   "/dev/md",
+  "/dev/disk-files",
 ];
 
 /** By the kernel's name of a device. */

@@ -168,6 +168,7 @@ export const endpointRules: Readonly<Record<EndpointName, Rule>> = {
 
   // The answers list users' files. That takes at least an operator, as logs do, so the live state has no such list.
   readCopies: administrator,
+  findDiskSpace: administrator,
   readDiskRoom: administrator,
   readNewestSiteFiles: administrator,
   compareFolder: operator,
@@ -333,6 +334,7 @@ export const operationRules: { readonly [T in OperationType]: OperationRule<T> }
   "replicated-disk.configure": definer,
   "replicated-disk.compare": operator,
   "replicated-disk.repair": { ...definer, dangerous: { "repair-disk": always } },
+  "replicated-disk.free-space": { ...definer, dangerous: { "erase-data": always } },
   "replicated-disk.grow": definer,
   "replicated-disk.replace": definer,
   "replicated-disk.keep-data": { ...definer, dangerous: { "keep-disk-data": always } },

@@ -54,7 +54,7 @@ export const storage = {
     question: "A cluster disk follows its group from node to node. Where do you keep the data?",
     replicated: {
       title: "Each server has its own disk, mirrored",
-      text: "You need no disk array. Every write goes to both servers, so the data survives the loss of either.",
+      text: "You need no disk array and no spare disk. Every write goes to both servers, so the data survives the loss of either.",
     },
     shared: {
       title: "One array that all servers see",
@@ -62,6 +62,7 @@ export const storage = {
     },
   },
   unfinished: {
+    removed: "{device} on {node} is removed, and its space is freed.",
     erased: "{device} on {node} becomes empty again.",
     kept: "{device} on {node} keeps its data.",
     notice: "The set-up of the disk {name} was interrupted. Undo it, then create the disk again.",

@@ -55,7 +55,7 @@ const storage: typeof en = {
     question: "群集磁盘随组在节点之间转移。数据存放在哪里？",
     replicated: {
       title: "每台服务器各有一块磁盘，实时镜像",
-      text: "无需磁盘阵列。每次写入同时到达两台服务器，任意一台损坏都不会丢失数据。",
+      text: "无需磁盘阵列，也无需备用磁盘。每次写入同时到达两台服务器，任意一台损坏都不会丢失数据。",
     },
     shared: {
       title: "所有服务器共用一台磁盘阵列",
@@ -63,6 +63,7 @@ const storage: typeof en = {
     },
   },
   unfinished: {
+    removed: "{node} 上的 {device} 将被删除，其空间将被释放。",
     erased: "{node} 上的 {device} 将恢复为空。",
     kept: "{node} 上的 {device} 保留其数据。",
     notice: "磁盘 {name} 的创建过程已中断。请先撤销，再重新创建。",

@@ -16,7 +16,7 @@ it("two empty disks become one that follows its group, and a crash of its owner 
   await screen.shows("Each server has its own disk, mirrored", "new-cluster-disk");
   await screen.press("New Replicated Disk…");
   for (const node of ["alpha", "bravo"]) {
-    const choice = screen.dialog.getByLabel(`Empty disk on ${node}`);
+    const choice = screen.dialog.getByLabel(`Disk or free space on ${node}`);
     expect(await choice.inputValue()).toBe("");
     await choice.selectOption(`/dev/disk/by-id/lab-${node}-own0`);
   }

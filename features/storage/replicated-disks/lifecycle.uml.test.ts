@@ -70,7 +70,9 @@ async function giveDisk({ name }: LabHost): Promise<void> {
   await open("");
   await screen.shows(`${name} has no working disk`, `needs-disk-${name}`);
   await screen.press("Replace Failed Disk…");
-  await screen.dialog.getByLabel(`Empty disk on ${name}`).selectOption({ label: "lab-fresh (96 MiB)" });
+  await screen.dialog
+    .getByLabel(`Disk or free space on ${name}`)
+    .selectOption({ label: "lab-fresh (96 MiB)" });
   await screen.commit("Replace Disk");
 }
 

@@ -184,7 +184,7 @@ it("a disk with data is never overwritten, but is taken over and copied, althoug
   await screen.create("New Cluster Disk…");
   await screen.press("New Replicated Disk…");
   await screen.dialog.getByLabel("Existing data").selectOption("bravo");
-  await screen.dialog.getByLabel("Empty disk on alpha").selectOption({ label: "lab-data (96 MiB)" });
+  await screen.dialog.getByLabel("Disk or free space on alpha").selectOption({ label: "lab-data (96 MiB)" });
   const source = screen.dialog.getByLabel("Disk with data on bravo");
   expect(await source.inputValue()).toBe("");
   await source.selectOption({ label: "lab-data (96 MiB)" });

@@ -1,7 +1,8 @@
 import { z } from "zod";
 import { devicePathSchema, mountPointSchema, SMALLEST_DISK_BYTES } from "@/protocol/disk-paths";
 import { fileSystemSchema } from "@/protocol/file-system";
-import { objectNameSchema } from "@/protocol/names";
+import { idSchema, nodeNameSchema, objectNameSchema, textSchema } from "@/protocol/names";
+import { operationEntry } from "@/protocol/operation-entry";
 
 /** The first agent protocol that makes volumes and files for copies. */
 export const DISK_SPACE_SINCE = 23;
@@ -37,6 +38,51 @@ const foundSpaceSchema = z.strictObject({
   spaces: z.array(freeSpaceSchema).describe("best first"),
 });
 
+/** In a server's report: a volume or file that the console made. */
+export const diskSpaceSchema = z.strictObject({
+  device: z.string().max(500),
+  bytes: z.number().min(0).nullable().describe("null: the device is missing"),
+  drbd: z.string().max(200).nullable().describe("null: no replicated disk uses it"),
+  file: z
+    .strictObject({
+      path: z.string().max(500),
+      state: z
+        .enum(["allocated", "holes", "no-room", "missing"])
+        .describe("no-room: its holes cannot be filled"),
+    })
+    .optional(),
+});
+export type DiskSpace = z.infer<typeof diskSpaceSchema>;
+
+export const spaceApi = {
+  /** Where a node can make a volume or file for a replicated disk. Changes nothing. */
+  findDiskSpace: {
+    audit: "run.read",
+    method: "get",
+    path: "/api/v1/clusters/{id}/nodes/{name}/disk-space",
+    params: z.strictObject({ id: idSchema, name: nodeNameSchema }),
+    query: z.strictObject({}),
+    body: z.strictObject({}),
+    answer: foundSpaceSchema,
+  },
+} as const;
+
+export const spaceOperations = [
+  /** Deletes the volume or file that a deleted disk or a replaced copy has left, with its data. */
+  operationEntry({
+    request: z.strictObject({
+      id: idSchema,
+      clusterId: idSchema,
+      type: z.literal("replicated-disk.free-space"),
+      node: nodeNameSchema,
+      device: devicePathSchema,
+      reason: textSchema.max(500).default(""),
+    }),
+    cancellation: "short",
+    commands: "commands.none-drbd-steps",
+  }),
+] as const;
+
 const newSpace = { drbd: objectNameSchema, place: spacePlaceSchema, sizeMib: spaceMibSchema };
 
 export const spaceTasks = {
@@ -58,6 +104,7 @@ export const spaceTasks = {
       ...newSpace,
       id: z.string().regex(/^[0-9a-f]{8}$/),
       sectorBytes: z.number().int().min(512).max(65_536).optional().describe("of the other copy"),
+      seenElsewhere: z.array(z.string()).describe("identifiers of the disks that other nodes see"),
       isSetUp: z.boolean().describe("of a new disk, which `drbd.remove-copy` undoes"),
     }),
     result: z.strictObject({}),

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { COPIES, copySchema, peerSecretSchema } from "@/features/storage/replicated-disks/protocol-new-disk";
+import { deviceOrPlace } from "@/features/storage/replicated-disks/protocol-space";
 import { devicePathSchema } from "@/protocol/disk-paths";
 import { cibIdSchema, idSchema, nodeNameSchema, objectNameSchema, textSchema } from "@/protocol/names";
 import { operationEntry } from "@/protocol/operation-entry";
@@ -71,7 +72,7 @@ const volumeName = z.string().regex(/^[\w+.][\w+.-]{0,127}$/);
 /** How far the device below a copy can grow. */
 export const roomSchema = z.strictObject({
   deviceBytes: bytes,
-  largestBytes: bytes.describe("its present size unless it is a linear or thin LVM volume"),
+  largestBytes: bytes.describe("its present size unless it is a file, or a linear or thin LVM volume"),
   /** LVM does not enlarge an active volume that has classic snapshots. */
   snapshots: z.array(z.strictObject({ name: z.string(), isOpen: z.boolean() })),
 });
@@ -125,7 +126,7 @@ export const upkeepOperations = [
         .min(1)
         .max(1024 ** 3)
         .optional()
-        .describe("first enlarges smaller LVM volumes to this size"),
+        .describe("first enlarges smaller LVM volumes and files to this size"),
       deleteSnapshots: z
         .array(z.strictObject({ node: nodeNameSchema, name: volumeName }))
         .max(1000)
@@ -141,7 +142,7 @@ export const upkeepOperations = [
       ...ofDisk,
       type: z.literal("replicated-disk.replace"),
       node: nodeNameSchema,
-      device: devicePathSchema,
+      ...deviceOrPlace,
     }),
     cancellation: "all-or-nothing",
     commands: "commands.none-drbd-steps",

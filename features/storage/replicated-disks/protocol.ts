@@ -4,7 +4,12 @@ import {
   newDiskPackages,
   newDiskTasks,
 } from "@/features/storage/replicated-disks/protocol-new-disk";
-import { spaceTasks } from "@/features/storage/replicated-disks/protocol-space";
+import {
+  diskSpaceSchema,
+  spaceApi,
+  spaceOperations,
+  spaceTasks,
+} from "@/features/storage/replicated-disks/protocol-space";
 import {
   copySetupSchema,
   roomSchema,
@@ -85,6 +90,7 @@ export type DrbdCopy = z.infer<typeof drbdCopySchema>;
 /** In a server's report. null: DRBD does not run here; missing from an agent that does not look. */
 const drbdReport = {
   drbd: z.array(drbdVolumeSchema).max(1000).nullable().optional(),
+  diskSpaces: z.array(diskSpaceSchema).max(1000).optional(),
   drbdCopies: z.array(drbdCopySchema).max(1000).optional(),
 } as const;
 
@@ -172,6 +178,7 @@ export const undecidedStates: readonly Protection[] = ["both-changed", "old-only
 /** Kind of an attention item, and the kind that it is listed after. */
 export const replicatedDiskAttention = {
   "disk-not-protected": "node-down",
+  "disk-file": "fence-device-untested",
   "disk-settings": "fence-device-untested",
   "timeout-too-short": "fence-device-untested",
 } as const;
@@ -274,8 +281,8 @@ const replicatedDiskTasks = {
 } as const;
 
 export const replicatedDiskProtocol = {
-  api: replicatedDiskApi,
-  operations: [...replicatedDiskOperations, ...newDiskOperations, ...upkeepOperations],
+  api: { ...replicatedDiskApi, ...spaceApi },
+  operations: [...replicatedDiskOperations, ...newDiskOperations, ...upkeepOperations, ...spaceOperations],
   tasks: { ...replicatedDiskTasks, ...newDiskTasks, ...upkeepTasks, ...spaceTasks },
   packages: newDiskPackages,
   report: drbdReport,

@@ -31,9 +31,14 @@ export const replicatedDisks = {
     needsFencing:
       "A replicated disk needs fencing: without it, one network failure makes both nodes write. Switch fencing on first.",
     twoNodes: "A replicated disk needs a cluster with exactly two nodes.",
-    diskOf: "Empty disk on {node}",
+    diskOf: "Disk or free space on {node}",
     choose: "Choose a disk",
-    none: "This node reports no empty disk with a persistent name. On a disk without a serial number, create a GPT partition or an LVM volume.",
+    none: "This node has no empty disk with a persistent name, and no free space in a volume group or on a local ext4 or XFS file system. Add a disk, or free some space.",
+    size: "Size (MiB)",
+    sizeHint: "There is room for {max} MiB. The disk can grow later, but not shrink.",
+    range: "Enter a whole number from {min} to {max}.",
+    sameSize: "The new volume or file gets the size of the other node's disk: {size}.",
+    noRoom: "The other node's disk has {size}, which does not fit into this free space.",
     network: "Replication network",
     networkHint: "Writes wait for this network, so choose a fast one between the nodes.",
     source: "Existing data",
@@ -46,6 +51,21 @@ export const replicatedDisks = {
       "A chosen disk is an EC2 instance store. Each fencing erases it, and stopping both nodes erases all data. Choose an EBS volume.",
     sourceHint:
       "Back the disk up first. Its file system shrinks by 32 MiB per TiB, and is then copied to the other node.",
+  },
+  space: {
+    volume: "New volume in the volume group {place} ({size} free)",
+    file: "New file in {place} ({size} free)",
+    searching: "Looking for free space…",
+    unknown: "Its free space is unknown. {why}",
+    fileCost:
+      "Prefer a disk or a volume group. In a file, small synchronous writes such as a database's commits run at about half the rate. LINBIT, the maker of DRBD, advises against files, because writes could hang when memory runs out. The file takes its whole size at once.",
+  },
+  kept: {
+    notice: "{node} keeps a copy that no replicated disk uses: {device} ({size}).",
+    missing: "{node} keeps the settings of {device}, which is missing. No replicated disk uses it.",
+    title: "Delete the kept copy on {node}",
+    action: "Delete Kept Copy",
+    text: "{device} on {node} is deleted with all its data and snapshots, and its space is freed. It may be the last copy of that data. This cannot be undone.",
   },
   mayLose: "asynchronous, a failover may lose up to {size}, more if the network fails first",
   mayLoseUnknown: "asynchronous, a failover may lose the last writes",
@@ -113,7 +133,7 @@ export const replicatedDisks = {
     notInUse: "Both nodes must answer, and one of them must use the disk.",
   },
   grow: {
-    extends: "The LVM volumes, the replicated disk and its file system grow while they stay in use.",
+    extends: "The volumes or files, the replicated disk and its file system grow while they stay in use.",
     size: "New size (MiB)",
     sizeHint: "Both nodes have room for {size}. Leave some space for snapshots.",
     range: "Enter a whole number from {min} to {max}.",
@@ -133,13 +153,15 @@ export const replicatedDisks = {
     text: "{node} has no working copy. All data is copied from the other node to the disk that you choose. Services keep running, and the old disk is not changed.",
     node: "Node",
     noneFailed: "The disks of both nodes work.",
-    none: "This node reports no empty disk that can hold {size}. Add one, then choose Rescan Disks.",
+    none: "This node has no empty disk or free space that can hold {size}. Add a disk and choose Rescan Disks, or free some space.",
   },
   delete: {
     title: "Delete the replicated disk {disk}",
     action: "Delete Replicated Disk",
     text: "The group {disk} is stopped and deleted, and the disk is not copied between the nodes any more.",
     data: "The data is not deleted.",
+    space:
+      "The disk's volumes or files keep their space until you choose Delete Kept Copy on the Storage page.",
     good: "{node} keeps all data on an ordinary disk.",
     old: "{node} may have old or incomplete data. Its disk stays marked as a DRBD copy.",
   },
@@ -208,16 +230,21 @@ export const replicatedDiskPhrases = {
     "{place} on {node} has {free} MiB free after the reserve for the system, but {needed} MiB are needed. Nothing was changed.",
   "space.no-direct-io":
     "The file system of {folder} does not allow direct I/O. The file was removed again. Choose another place.",
-  "space.has-snapshot":
-    "{device} was not deleted, because it has the LVM snapshot {snapshot}. Delete the snapshot first.",
   "space.not-made-here": "{device} is not a volume or file that the console made. Nothing was changed.",
   "field.space.device-or-place": "name either a device or a place",
   "field.space.no-data": "a new volume or file has no data to keep",
   "field.space.covered": "would hide the disk's own file",
   "field.space.size": "needed with a place, and only then",
+  "step.free-space": "Delete {device} on {node}",
+  "attention.disk-file": "A file that holds the disk of {disk} is not fully allocated, or is missing.",
+  "attention.disk-file-holes": "{file} on {node} has holes. The node tries to allocate them every minute.",
+  "attention.disk-file-no-room":
+    "{file} on {node} has holes, and its file system has no room to fill them. This copy fails if the file system runs full. Free some space there.",
+  "attention.disk-file-missing":
+    "{file} on {node} was deleted, moved or replaced, so this copy does not survive a restart. Back the data up first. If the other node has its copy, restart {node} and choose Replace Failed Disk.",
   "step.shrink": "Check and shrink the file system of {device} on {node}",
   "step.set-secret": "Set a new secret on both nodes",
-  "step.extend-volume": "Enlarge the volume on {node}",
+  "step.extend-volume": "Enlarge the volume or file on {node}",
   "disk.choose-by-hand":
     "The console cannot choose among more than two DRBD nodes. Nothing was changed. To keep the data of {node}, follow Resolve a split brain by hand in the manual. The name of the disk in DRBD is {drbd}.",
   "disk.file-exists": "{file} already exists on this server. Nothing was changed. Choose another name.",
@@ -421,6 +448,7 @@ export const replicatedDiskOperationTypes = {
   "replicated-disk/repair": "Repair differences",
   "replicated-disk/grow": "Grow replicated disk",
   "replicated-disk/replace": "Replace failed disk",
+  "replicated-disk/free-space": "Delete kept copy",
   "replicated-disk/delete": "Delete replicated disk",
   "replicated-disk/keep-data": "Choose data to keep",
 };

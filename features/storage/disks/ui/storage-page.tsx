@@ -13,6 +13,7 @@ import { DataTable } from "@/features/storage/disks/ui/data-table";
 import { UnfinishedDisks } from "@/features/storage/disks/ui/unfinished-disks";
 import { useStorageRows } from "@/features/storage/disks/ui/use-storage-rows";
 import { TargetPanels } from "@/features/storage/iscsi-target/ui/target-panels";
+import { KeptSpaces } from "@/features/storage/replicated-disks/ui/kept-spaces";
 import { TransportPanel } from "@/features/storage/shared-disks/ui/transport-panel";
 import type { ClusterState } from "@/protocol/console-state";
 
@@ -53,6 +54,7 @@ export function StoragePage({ clusterId, tab = "data" }: { clusterId: string; ta
           </WarningNotice>
         ) : null}
         <UnfinishedDisks clusterId={clusterId} />
+        <KeptSpaces clusterId={clusterId} />
         <div className="min-h-0 flex-1">
           <TabPane pages={pages} value={tab} onChange={(id) => go({ ...here, tab: id as StorageTab })} />
         </div>

@@ -6,6 +6,7 @@ import { OperationForm } from "@/components/dialogs/operation-form";
 import { hasEnded } from "@/components/operation/operation-progress";
 import { WarningNotice } from "@/components/ui/warning-notice";
 import { DialogButton } from "@/components/verbs/dialog-button";
+import { spaceKindOf } from "@/features/storage/replicated-disks/model/space-names";
 
 /** A notice for each disk whose set-up was interrupted. */
 export function UnfinishedDisks({ clusterId }: { clusterId: string }) {
@@ -28,7 +29,9 @@ export function UnfinishedDisks({ clusterId }: { clusterId: string }) {
         {disks
           .filter((disk) => disk.name === name)
           .map(({ node, device, kind }) => (
-            <li key={node}>{t(kind === "source" ? "kept" : "erased", { node, device })}</li>
+            <li key={node}>
+              {t(kind === "source" ? "kept" : spaceKindOf(device) ? "removed" : "erased", { node, device })}
+            </li>
           ))}
       </ul>
     </OperationForm>

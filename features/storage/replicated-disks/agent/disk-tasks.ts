@@ -30,7 +30,7 @@ import {
   requireTakeover,
 } from "@/features/storage/replicated-disks/agent/existing-data";
 import { writeHandler, writeOwnFile } from "@/features/storage/replicated-disks/agent/own-file";
-import { removeSpace } from "@/features/storage/replicated-disks/agent/space/remove-space";
+import { hasSnapshots, removeSpace } from "@/features/storage/replicated-disks/agent/space/remove-space";
 import { isConnected, volumesOf } from "@/features/storage/replicated-disks/agent/volumes";
 import { drbdFile } from "@/features/storage/replicated-disks/compiler/drbd-file";
 import {
@@ -122,7 +122,7 @@ const releaseCopy: Executor<"drbd.release-copy"> = async ({ drbd, data, device: 
   await forgetUnfinished(drbd);
   if (data === "erase" && !isErased)
     throw problemError({ code: "disk.not-erased", params: { device: device ?? drbd } });
-  if (isErased) await removeSpace(own);
+  if (isErased && !(await hasSnapshots(own))) await removeSpace(own);
   return {};
 };
 

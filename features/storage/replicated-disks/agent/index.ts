@@ -6,12 +6,17 @@ import { replicatedDiskFollower } from "@/features/storage/replicated-disks/agen
 import { guardCommand } from "@/features/storage/replicated-disks/agent/guard-command";
 import { readDrbdCopies } from "@/features/storage/replicated-disks/agent/read-copies";
 import { drbdService, readDrbd } from "@/features/storage/replicated-disks/agent/read-drbd";
+import { readDiskSpaces } from "@/features/storage/replicated-disks/agent/space/read-spaces";
 import { spaceExecutors } from "@/features/storage/replicated-disks/agent/space/space-tasks";
 import { upkeepExecutors } from "@/features/storage/replicated-disks/agent/upkeep-tasks";
 
 export const replicatedDiskAgent = {
   executors: { ...replicatedDiskExecutors, ...newDiskExecutors, ...upkeepExecutors, ...spaceExecutors },
-  readers: { drbd: { units: [], read: readDrbd }, drbdCopies: { units: [], read: readDrbdCopies } },
+  readers: {
+    drbd: { units: [], read: readDrbd },
+    drbdCopies: { units: [], read: readDrbdCopies },
+    diskSpaces: { units: [], read: readDiskSpaces },
+  },
   followers: { "replicated-disk": replicatedDiskFollower },
   commands: [guardCommand, compareCommand],
   sleepingService: drbdService,

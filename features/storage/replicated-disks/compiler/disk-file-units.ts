@@ -10,6 +10,10 @@ set -eu
 file=$1 device=$2 sector=$3
 size=$(stat --format=%s "$file")
 loop=$(losetup --noheadings --output NAME --associated "$file" | head -n 1)
+if [ -z "$loop" ] && grep -qsxF "$file (deleted)" /sys/block/loop*/loop/backing_file; then
+  echo "$file was replaced while it was attached." >&2
+  exit 1
+fi
 [ -n "$loop" ] || loop=$(losetup --find --show --direct-io=on --sector-size "$sector" "$file")
 # A discard would punch a hole into the file.
 discard=/sys/block/\${loop#/dev/}/queue/discard_max_bytes

@@ -1,3 +1,4 @@
+import { spaceKindOf } from "@/features/storage/replicated-disks/model/space-names";
 import { isSeenAmong } from "@/protocol/device-names";
 import { diskContent } from "@/protocol/disk-content";
 import { persistentPathOf } from "@/protocol/disk-names";
@@ -34,13 +35,20 @@ export const disksWithData = (
 
 const isRaid = ({ type }: HostDisk) => /^(raid\d+|linear|md)$/.test(type);
 
+const fileDeviceOf = ({ links }: HostDisk) => links?.find((link) => spaceKindOf(link) === "file");
+
 const offersAmong = (devices: readonly Device[]): DiskOffer[] =>
   devices
-    .filter(({ disk }) => isRaid(disk) || ["disk", "part", "lvm", "crypt", "mpath"].includes(disk.type))
+    .filter(
+      ({ disk }) =>
+        isRaid(disk) || fileDeviceOf(disk) || ["disk", "part", "lvm", "crypt", "mpath"].includes(disk.type),
+    )
     .filter(({ disk }) => disk.size >= SMALLEST_DISK_BYTES && !disk.readOnly && !disk.name.startsWith("drbd"))
     .flatMap((offered) => {
       const { disk } = offered;
-      const device = persistentPathOf(disk) ?? (isRaid(disk) ? disk.path : null);
+      const device = fileDeviceOf(disk) ?? persistentPathOf(disk) ?? (isRaid(disk) ? disk.path : null);
       const isOnInstanceStore = withParents(offered).some(isInstanceStore);
-      return device ? [{ device, name: disk.name, bytes: disk.size, isOnInstanceStore }] : [];
+      return device
+        ? [{ device, name: fileDeviceOf(disk) ?? disk.name, bytes: disk.size, isOnInstanceStore }]
+        : [];
     });

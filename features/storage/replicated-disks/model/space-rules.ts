@@ -1,5 +1,12 @@
 import { type Device, isInstanceStore, withParents } from "@/protocol/node-devices";
 
+/** A place that suits. `identities`: of the disks below it. */
+export interface PlaceFacts {
+  freeBytes: number;
+  sectorBytes: number;
+  identities: string[];
+}
+
 const GIB = 1024 ** 3;
 
 /** What a file must leave free: a tenth of its file system, from 1 to 20 GiB. */

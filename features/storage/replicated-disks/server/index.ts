@@ -4,7 +4,9 @@ import { groupsOnDisk } from "@/features/storage/replicated-disks/model/drbd-res
 import { copyHandlers } from "@/features/storage/replicated-disks/server/copy-handlers";
 import { replicatedDiskOperations } from "@/features/storage/replicated-disks/server/data-operations";
 import { deleteDiskOperations } from "@/features/storage/replicated-disks/server/delete-disk";
+import { diskFileAtRisk } from "@/features/storage/replicated-disks/server/disk-file-at-risk";
 import { diskNotProtected } from "@/features/storage/replicated-disks/server/disk-not-protected";
+import { freeSpaceOperations } from "@/features/storage/replicated-disks/server/free-space";
 import { replicatedDiskLifecycle } from "@/features/storage/replicated-disks/server/lifecycle";
 import { newDiskOperations } from "@/features/storage/replicated-disks/server/new-disk";
 import { replicatedDisksPart } from "@/features/storage/replicated-disks/server/replicated-disk-state";
@@ -19,10 +21,11 @@ export const replicatedDiskServer = {
     ...replicatedDiskOperations(parts, requireNoInitiators),
     ...newDiskOperations(parts, requireUnusedDisks),
     ...deleteDiskOperations,
+    ...freeSpaceOperations(requireUnusedDisks),
     ...upkeepOperations(parts, requireUnusedDisks),
   }),
   states: { replicatedDisks: replicatedDisksPart },
-  troubles: [diskNotProtected, shortTimeouts, unsafeSettings],
+  troubles: [diskNotProtected, shortTimeouts, unsafeSettings, diskFileAtRisk],
   lifecycles: { "replicated-disk": replicatedDiskLifecycle },
   provides: { groupsOnDisk },
 } as const satisfies FeatureServer;

@@ -143,7 +143,8 @@ async function createDisk(
           ? run.task(node, "drbd.release-copy", { drbd: group }, 90)
           : run.task(node, "drbd.remove-copy", { drbd: group, device }, SPACE_TASK_S),
       );
-      if (space) await makeSpace(run, node, { drbd: group, ...space, sectorBytes, isSetUp: true });
+      const peers = copies.map((copy) => copy.node).filter((other) => other !== node);
+      if (space) await makeSpace(run, node, peers, { drbd: group, ...space, sectorBytes, isSetUp: true });
       const title = phrase("step.make-copy", { device, node: node.name });
       await run.step(title, { node: node.name }, () =>
         run.task(

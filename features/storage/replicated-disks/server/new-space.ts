@@ -2,6 +2,8 @@ import { randomBytes } from "node:crypto";
 import { placeName, spaceDevice } from "@/features/storage/replicated-disks/model/space-names";
 import { DISK_SPACE_SINCE, type SpacePlace } from "@/features/storage/replicated-disks/protocol-space";
 import type { TaskInput } from "@/protocol/agent-task";
+import { identitiesOf } from "@/protocol/device-names";
+import { devicesOf } from "@/protocol/node-devices";
 import { phrase, problemError } from "@/protocol/phrase";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
 
@@ -28,9 +30,19 @@ export function planBacking(
   return { device: spaceDevice(place, drbd, id), space: { place, sizeMib, id } };
 }
 
-export const makeSpace = (run: OperationRun, node: Participant, input: TaskInput<"disk-space.make">) =>
+/** `peers`: the nodes with the other copies, which must not see the disks below the place. */
+export const makeSpace = (
+  run: OperationRun,
+  node: Participant,
+  peers: readonly Participant[],
+  input: Omit<TaskInput<"disk-space.make">, "seenElsewhere">,
+) =>
   run.step(
     phrase(`step.make-space-${input.place.kind}`, { place: placeName(input.place), node: node.name }),
     { node: node.name },
-    () => run.task(node, "disk-space.make", input, SPACE_TASK_S),
+    async () => {
+      const reports = await Promise.all(peers.map((peer) => run.task(peer, "host.report", {})));
+      const seenElsewhere = reports.flatMap(({ disks }) => devicesOf(disks)).flatMap(identitiesOf);
+      await run.task(node, "disk-space.make", { ...input, seenElsewhere }, SPACE_TASK_S);
+    },
   );

@@ -1,6 +1,7 @@
 import type { RequireUnusedDisks } from "@/features/storage/disks/server/require-unused-disks";
 import { nodesWithoutCopy, withoutCopyOn } from "@/features/storage/replicated-disks/compiler/follow-nodes";
 import { drbdResources } from "@/features/storage/replicated-disks/model/drbd-resources";
+import { deviceMibFor } from "@/features/storage/replicated-disks/model/usable-bytes";
 import { COPIES, SAFE_SET_UP_SINCE } from "@/features/storage/replicated-disks/protocol-new-disk";
 import {
   type ReportOf,
@@ -8,6 +9,7 @@ import {
 } from "@/features/storage/replicated-disks/server/check-new-disk";
 import { inspectOn } from "@/features/storage/replicated-disks/server/inspect-copies";
 import { prepareCopy } from "@/features/storage/replicated-disks/server/new-copy";
+import { makeSpace, planBacking, SPACE_TASK_S } from "@/features/storage/replicated-disks/server/new-space";
 import type { RequestOf } from "@/protocol/operation";
 import { phrase, problemError } from "@/protocol/phrase";
 import { revisionReason } from "@/protocol/revision-summary";
@@ -19,10 +21,10 @@ import { changeDefinition } from "@/server/operations/steps/change-definition";
 
 const TASK_S = 200;
 
-/** Gives a node an empty disk for its copy: in place of a failed one, or as its first after it replaced another server or node. */
+/** Gives a node an empty disk or new space for its copy: in place of a failed one, or as its first after it replaced another server or node. */
 export async function replaceDisk(
   run: OperationRun,
-  { clusterId, resource: disk, node: name, device }: RequestOf<"replicated-disk.replace">,
+  { clusterId, resource: disk, node: name, ...wanted }: RequestOf<"replicated-disk.replace">,
   parts: ExecutorParts,
   reportOf: ReportOf,
   requireUnused: RequireUnusedDisks,
@@ -54,22 +56,28 @@ export async function replaceDisk(
   if (own?.usable) throw problemError({ code: "disk.not-failed", params: { drbd } });
   if (own && !own.isUp && own.deviceBytes !== null && !state?.needDisk?.includes(name))
     throw problemError({ code: "disk.not-known-failed", params });
-  requireDifferentDisks([source, { node, device }], reportOf);
-  await requireUnused(run, parts, clusterId, [{ node: name, device }]);
+  const { device, space } = planBacking(run, node, drbd, { ...wanted, sizeMib: deviceMibFor(source.bytes) });
+  if (!space) {
+    requireDifferentDisks([source, { node, device }], reportOf);
+    await requireUnused(run, parts, clusterId, [{ node: name, device }]);
+  }
 
   const hostname = parts.hostnameOf(node.serverId);
   const isNew = !own || banned.includes(name);
   const planned = isNew ? await prepareCopy(run, parts, definition, { disk, drbd, source, node }) : null;
   const { bytes, sectorBytes } = source;
   const input = { drbd, device, bytes, ...(!run.isOlderThan(node, SAFE_SET_UP_SINCE) && { sectorBytes }) };
+  const rollback = new Rollback();
+  const undo = async (thrown: unknown): Promise<never> => {
+    if (!own) rollback.add(() => run.task(node, "drbd.release-copy", { drbd, data: "old" }));
+    throw await rollback.after(thrown);
+  };
+  if (space) {
+    await makeSpace(run, node, [source.node], { drbd, ...space, sectorBytes, isSetUp: false }).catch(undo);
+    rollback.add(() => run.task(node, "disk-space.remove", { device }, SPACE_TASK_S));
+  }
   await run.step(phrase("step.make-copy", { device, node: name }), { node: name }, async () => {
-    const { device: stored = device } = await run
-      .task(node, "drbd.replace", input, TASK_S)
-      .catch(async (thrown) => {
-        const rollback = new Rollback();
-        if (!own) rollback.add(() => run.task(node, "drbd.release-copy", { drbd, data: "old" }));
-        throw await rollback.after(thrown);
-      });
+    const { device: stored = device } = await run.task(node, "drbd.replace", input, TASK_S).catch(undo);
     // The other node's file still names the former peer if an earlier attempt was interrupted.
     const layout = planned ?? own?.layout?.copies;
     const both = layout?.map((copy) => (copy.hostname === hostname ? { ...copy, device: stored } : copy));

@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
+import { problemsOf, requireNone } from "@/compiler/field-problems";
 import type { RequireUnusedDisks } from "@/features/storage/disks/server/require-unused-disks";
 import type { upkeepOperations as entries } from "@/features/storage/replicated-disks/protocol-upkeep";
 import { checkResource } from "@/features/storage/replicated-disks/server/data-operations";
@@ -67,7 +68,11 @@ export const upkeepOperations = (
   },
   "replicated-disk.grow": { check: checkResource, execute: growDisk },
   "replicated-disk.replace": {
-    check: checkResource,
+    check(request, parts, stored) {
+      checkResource(request, parts, stored);
+      if (!request.device === !request.place)
+        requireNone(problemsOf((report) => report("device", "space.device-or-place")));
+    },
     execute: (run, request, parts) =>
       replaceDisk(run, request, parts, (serverId) => clusters.report(serverId).host, requireUnused),
   },

@@ -20,6 +20,12 @@ import {
   notWholeNumbers,
 } from "@/protocol/testing/bad-values";
 
+const badPlace = (at: string) => ({
+  [`${at}.kind`]: [...notTexts, MISSING, "disk"],
+  [`${at}.group`]: [...notTexts, "", "-f", "a/b", ".."],
+  [`${at}.folder`]: [...notTexts, "", "srv", "/", "/tmp/x", "/srv/../etc", "/srv/a b", "/srv/%n"],
+});
+
 export const replicatedDiskCases = {
   requests: (clusterId) => ({
     "replicated-disk.create": {
@@ -29,7 +35,11 @@ export const replicatedDiskCases = {
         network: "Private",
         mountPoint: "/srv/data",
         failoverLimit: { threshold: 10, periodHours: 6 },
-        disks: ["alpha", "beta"].map((node) => ({ node, device: "/dev/sdb" })),
+        disks: [
+          { node: "alpha", place: { kind: "file", folder: "/var/lib/understudy-disks" } },
+          { node: "beta", device: "/dev/sdb" },
+        ],
+        sizeMib: 200,
       },
       bad: {
         ...badCluster,
@@ -38,9 +48,28 @@ export const replicatedDiskCases = {
         disks: [...notLists, MISSING, []],
         "disks.*.node": [...notAnyNode, MISSING],
         ...badNewDisk,
-        source: notNull(notAnyNode),
-        "disks.*.device": [...notTexts, MISSING, "", "sdb", "/etc/passwd", "/dev/../etc/passwd", "/dev/a b"],
-        mountPoint: [...notTexts, MISSING, "", "srv", "/", "/etc/x", "/srv/../etc"],
+        source: [...notNull(notAnyNode), "alpha"],
+        ...badPlace("disks.*.place"),
+        sizeMib: [...notWholeNumbers(64, 1024 ** 3), MISSING],
+        "disks.*.device": [
+          ...notTexts,
+          "/dev/sdb",
+          "",
+          "sdb",
+          "/etc/passwd",
+          "/dev/../etc/passwd",
+          "/dev/a b",
+        ],
+        mountPoint: [
+          ...notTexts,
+          MISSING,
+          "",
+          "srv",
+          "/",
+          "/etc/x",
+          "/var/lib/understudy-disks",
+          "/srv/../etc",
+        ],
       },
     },
     "replicated-disk.delete": {
@@ -87,11 +116,21 @@ export const replicatedDiskCases = {
       bad: { ...badCluster, ...badNode, ...badRequiredReason, resource: [...notIds, MISSING, unknownName] },
     },
     "replicated-disk.replace": {
-      good: { clusterId, resource: "Server", node: "alpha", device: "/dev/sdc" },
+      good: { clusterId, resource: "Server", node: "alpha", place: { kind: "volume", group: "vg0" } },
       bad: {
         ...badCluster,
         ...badNode,
         resource: [...notIds, MISSING, unknownName],
+        ...badPlace("place"),
+        device: [...notTexts, "/dev/sdc", "", "sdb", "/dev/../etc/passwd"],
+      },
+    },
+    "replicated-disk.free-space": {
+      good: { clusterId, node: "alpha", device: "/dev/disk-files/Data-0123abcd", reason: "Not needed" },
+      bad: {
+        ...badCluster,
+        ...badNode,
+        ...badRequiredReason,
         device: [...notTexts, MISSING, "", "sdb", "/dev/../etc/passwd"],
       },
     },
@@ -128,7 +167,10 @@ export const replicatedDiskCases = {
     "replicated-disk.delete": excuses.ownTests,
     "replicated-disk.configure": excuses.ownTests,
     "replicated-disk.repair": excuses.ownTests,
+    "replicated-disk.free-space": excuses.ownTests,
     "replicated-disk.grow": excuses.ownTests,
   },
-  excusedEndpoints: { "they return what only real nodes can tell": ["readCopies", "readDiskRoom"] },
+  excusedEndpoints: {
+    "they return what only real nodes can tell": ["readCopies", "readDiskRoom", "findDiskSpace"],
+  },
 } satisfies FeatureCases;

@@ -3,13 +3,17 @@ import { useTranslations } from "use-intl";
 import { StandingBadge } from "@/components/applications/copy-facts";
 import { useCluster } from "@/components/console/use-console";
 import { OperationForm } from "@/components/dialogs/operation-form";
+import { spaceKindOf } from "@/features/storage/replicated-disks/model/space-names";
+import { useDisk } from "@/features/storage/replicated-disks/ui/use-disk";
 import { applicationWith, isUpToDate } from "@/protocol/application";
 
 /** Asks before a replicated disk is removed from the cluster, and names the copies that stay usable. */
 export function DeleteDisk({ clusterId, group }: { clusterId: string; group: string }) {
   const t = useTranslations("replicatedDisks.delete");
   const application = applicationWith(useCluster(clusterId)?.applications ?? {}, group);
-  const copies = application?.dataSets.find(({ kind }) => kind === "replicated-disk")?.copies ?? [];
+  const dataSet = application?.dataSets.find(({ kind }) => kind === "replicated-disk");
+  const copies = dataSet?.copies ?? [];
+  const disk = useDisk({ clusterId, resource: dataSet?.resource ?? "" });
   const draft = { type: "replicated-disk.delete", clusterId, name: group } as const;
   return (
     <OperationForm
@@ -31,6 +35,7 @@ export function DeleteDisk({ clusterId, group }: { clusterId: string; group: str
             </li>
           ))}
       </ul>
+      {disk?.copies.some(({ setup }) => setup && spaceKindOf(setup.device)) ? <p>{t("space")}</p> : null}
     </OperationForm>
   );
 }

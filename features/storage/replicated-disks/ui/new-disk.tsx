@@ -5,13 +5,21 @@ import { useCluster, useConsole } from "@/components/console/use-console";
 import { OperationForm } from "@/components/dialogs/operation-form";
 import { useNewDiskFields } from "@/components/forms/new-disk-fields";
 import { Field, Select } from "@/components/ui/field";
+import { NumberField } from "@/components/ui/number-field";
 import { sizeText } from "@/components/ui/size-text";
 import { VerbButton } from "@/components/verbs/verb-button";
 import { disksWithData, emptyDisks } from "@/features/storage/replicated-disks/model/empty-disks";
+import { MIB } from "@/features/storage/replicated-disks/model/growth";
 import { COPIES } from "@/features/storage/replicated-disks/protocol-new-disk";
+import { SMALLEST_SPACE_MIB } from "@/features/storage/replicated-disks/protocol-space";
+import {
+  type BackingChoice,
+  BackingField,
+  BackingWarnings,
+} from "@/features/storage/replicated-disks/ui/backing-field";
 import { DEFAULT_FAILOVER_LIMIT } from "@/protocol/failover-limit";
 
-/** Makes a replicated disk out of a disk of each node. */
+/** Makes a replicated disk out of a disk or free space of each node. */
 export function NewDisk({ clusterId }: { clusterId: string }) {
   const t = useTranslations("replicatedDisks.create");
   const locale = useLocale();
@@ -20,7 +28,8 @@ export function NewDisk({ clusterId }: { clusterId: string }) {
   const nodes = Object.values(cluster?.nodes ?? {});
   const networks = Object.values(cluster?.networks ?? {}).sort((a, b) => a.priority - b.priority);
   const [source, setSource] = useState<string | null>(null);
-  const [chosen, choose] = useState<Record<string, string>>({});
+  const [chosen, choose] = useState<Partial<Record<string, BackingChoice>>>({});
+  const [entered, setEntered] = useState<number | null>(null);
   const [network, setNetwork] = useState(networks[0]?.name ?? "");
   const { fields, answers } = useNewDiskFields(clusterId, "Data", source ? "ext4" : undefined);
 
@@ -29,11 +38,18 @@ export function NewDisk({ clusterId }: { clusterId: string }) {
     const { name } = node;
     const elsewhere = nodes.filter((other) => other !== node).map(disksOf);
     const disks = name === source ? disksWithData(disksOf(node), elsewhere) : emptyDisks(disksOf(node));
-    const disk = disks.find(({ device }) => device === chosen[name]);
-    return { node: name, disks, device: disk?.device, isOnInstanceStore: disk?.isOnInstanceStore };
+    return { node: name, disks, choice: chosen[name] };
   });
-  const disks = offers.flatMap(({ node, device }) => (device ? [{ node, device }] : []));
-  const isComplete = answers && network !== "" && disks.length === COPIES;
+  const disks = offers.flatMap(({ node, choice }) => (choice ? [{ node, ...choice.request }] : []));
+  const choices = offers.flatMap(({ choice }) => choice ?? []);
+  const spaces = choices.filter(({ request }) => request.place);
+  const existing = choices.find(({ request }) => request.device);
+  const max = Math.floor(Math.min(...spaces.map(({ bytes }) => bytes)) / MIB);
+  // New space beside an existing disk gets that disk's size.
+  const wantedMib = existing ? Math.ceil(existing.bytes / MIB) : entered;
+  const fits = wantedMib !== null && wantedMib <= max;
+  const sizeMib = spaces.length > 0 && fits ? wantedMib : undefined;
+  const isComplete = answers && network !== "" && disks.length === COPIES && fits;
   if (nodes.length !== COPIES || cluster?.fencing.enabled === false)
     return (
       <OperationForm title={t("title")} action={t("action")} draft={null}>
@@ -52,6 +68,7 @@ export function NewDisk({ clusterId }: { clusterId: string }) {
               clusterId,
               ...answers,
               disks,
+              sizeMib,
               network,
               source,
               failoverLimit: DEFAULT_FAILOVER_LIMIT,
@@ -70,36 +87,35 @@ export function NewDisk({ clusterId }: { clusterId: string }) {
           ))}
         </Select>
       </Field>
-      <div className="grid grid-cols-2 items-start gap-3 max-md:grid-cols-1">
-        {offers.map(({ node, disks: free, device }) => (
-          <Field
-            key={node}
-            hint={<span className="break-all">{device}</span>}
-            label={t(node === source ? "sourceOf" : "diskOf", { node })}
-            error={free.length === 0 ? t(node === source ? "noneWithData" : "none") : null}
-            required
-          >
-            <Select
-              value={device ?? ""}
-              onChange={(event) => choose({ ...chosen, [node]: event.target.value })}
-            >
-              <option value="" disabled>
-                {t("choose")}
-              </option>
-              {free.map((disk) => (
-                <option key={disk.device} value={disk.device}>
-                  {disk.name} ({sizeText(disk.bytes, locale)})
-                </option>
-              ))}
-            </Select>
-          </Field>
-        ))}
-      </div>
-      {offers.some(({ isOnInstanceStore }) => isOnInstanceStore) ? (
-        <p role="alert" className="text-bad">
-          {t("instanceStore")}
+      {offers.map(({ node, disks: free, choice }) => (
+        <BackingField
+          key={node}
+          clusterId={clusterId}
+          node={node}
+          label={t(node === source ? "sourceOf" : "diskOf", { node })}
+          none={t(node === source ? "noneWithData" : "none")}
+          disks={free}
+          spaceBytes={node === source ? null : 0}
+          value={choice}
+          onChange={(next) => choose((before) => ({ ...before, [node]: next }))}
+        />
+      ))}
+      <BackingWarnings choices={choices} />
+      {spaces.length === 0 ? null : existing ? (
+        <p className={fits ? undefined : "text-bad"}>
+          {t(fits ? "sameSize" : "noRoom", { size: sizeText(existing.bytes, locale) })}
         </p>
-      ) : null}
+      ) : (
+        <NumberField
+          label={t("size")}
+          hint={t("sizeHint", { max })}
+          value={entered === null || fits ? entered : Number.NaN}
+          min={SMALLEST_SPACE_MIB}
+          max={max}
+          error={t("range", { min: SMALLEST_SPACE_MIB, max })}
+          onChange={setEntered}
+        />
+      )}
       {fields}
       <Field label={t("network")} hint={t("networkHint")}>
         <Select value={network} onChange={(event) => setNetwork(event.target.value)}>

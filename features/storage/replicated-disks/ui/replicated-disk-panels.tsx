@@ -27,8 +27,9 @@ export function ReplicatedDiskPanels({ cluster, resources }: DataPanelProps) {
   const stateText = useStateText();
   const text = usePhrase();
   const faultsOf = ({ name }: ReplicatedDisk) =>
-    cluster.attention.find(({ kind, about }) => kind === "disk-settings" && about.name === name)?.causes ??
-    [];
+    cluster.attention
+      .filter(({ kind, about }) => (kind === "disk-settings" || kind === "disk-file") && about.name === name)
+      .flatMap(({ causes }) => causes);
   return cluster.replicatedDisks
     .filter(({ name }) => resources.includes(name))
     .map((disk) => (

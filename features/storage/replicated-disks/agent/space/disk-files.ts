@@ -32,7 +32,7 @@ export const fileBelow = async (device: string): Promise<string | null> =>
     : null;
 
 /** Empty if the device is not attached. */
-const readLoop = (device: string, attribute: "dio" | "backing_file"): Promise<string> =>
+export const readLoop = (device: string, attribute: "dio" | "backing_file"): Promise<string> =>
   realpath(device)
     .then((loop) => readFile(`/sys/block/${basename(loop)}/loop/${attribute}`, "utf8"))
     .then((text) => text.trim(), ifMissing(""));

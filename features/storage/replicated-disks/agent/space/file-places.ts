@@ -8,9 +8,10 @@ import { ifMissing } from "@/common/if-missing";
 import {
   isLocalStorage,
   keepsAllocation,
+  type PlaceFacts,
   reserveOf,
 } from "@/features/storage/replicated-disks/model/space-rules";
-import { findDevice } from "@/protocol/device-names";
+import { findDevice, identitiesBelow } from "@/protocol/device-names";
 import { mountPointSchema } from "@/protocol/disk-paths";
 import { problemError } from "@/protocol/phrase";
 
@@ -51,7 +52,7 @@ export async function freeForFiles(path: string): Promise<number> {
 }
 
 /** @throws ProblemError unless an allocated file in this folder is as dependable as a disk */
-export async function inspectFolder(folder: string): Promise<{ freeBytes: number; sectorBytes: number }> {
+export async function inspectFolder(folder: string): Promise<PlaceFacts> {
   const mount = (await readMounts("--kernel"))
     .filter((each) => contains(each, folder))
     .sort((a, b) => a.target.length - b.target.length)
@@ -75,7 +76,11 @@ export async function inspectFolder(folder: string): Promise<{ freeBytes: number
   if (!(await listFolders()).includes(folder))
     throw problemError({ code: "space.unknown", params: { place: folder } });
   await requireOnlyRoot(folder);
-  return { freeBytes: await freeForFiles(mount.target), sectorBytes: device.disk.sectorBytes ?? 512 };
+  return {
+    freeBytes: await freeForFiles(mount.target),
+    sectorBytes: device.disk.sectorBytes ?? 512,
+    identities: identitiesBelow(device),
+  };
 }
 
 /** Another user could exchange the file, which root attaches at the next boot. */

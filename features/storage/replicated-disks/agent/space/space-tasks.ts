@@ -18,11 +18,13 @@ import { removeSpace } from "@/features/storage/replicated-disks/agent/space/rem
 import { inspectGroup, listGroups } from "@/features/storage/replicated-disks/agent/space/volume-places";
 import { MIB } from "@/features/storage/replicated-disks/model/growth";
 import { placeName, spaceDevice, spaceKindOf } from "@/features/storage/replicated-disks/model/space-names";
+import type { PlaceFacts } from "@/features/storage/replicated-disks/model/space-rules";
 import {
   type FreeSpace,
   type SpacePlace,
   spacePlaceSchema,
 } from "@/features/storage/replicated-disks/protocol-space";
+import { pathOfDisk } from "@/protocol/disk-names";
 import { SMALLEST_DISK_BYTES } from "@/protocol/disk-paths";
 import { problemError } from "@/protocol/phrase";
 import { toProblem } from "@/protocol/problem";
@@ -63,9 +65,9 @@ const find: Executor<"disk-space.find"> = async () => ({
   ],
 });
 
-/** Returns the size of the place's sectors. */
-async function requireFree(place: SpacePlace, sizeMib: number): Promise<number> {
-  const { freeBytes, sectorBytes } = await inspect(place);
+async function requireFree(place: SpacePlace, sizeMib: number): Promise<PlaceFacts> {
+  const facts = await inspect(place);
+  const { freeBytes } = facts;
   if (freeBytes < sizeMib * MIB)
     throw problemError({
       code: `space.no-room-${place.kind}`,
@@ -76,21 +78,31 @@ async function requireFree(place: SpacePlace, sizeMib: number): Promise<number> 
         free: Math.floor(freeBytes / MIB),
       },
     });
-  return sectorBytes;
+  return facts;
 }
 
 const check: Executor<"disk-space.check"> = async ({ drbd, place, sizeMib, mountPoint, fileSystem }) => {
   const version = await requireDrbdForNewDisk();
-  const sectorBytes = await requireFree(place, sizeMib);
+  const { sectorBytes } = await requireFree(place, sizeMib);
   requireRoomFor(fileSystem, drbd, sizeMib * MIB);
   await requireEmptyFolder(mountPoint);
   const { minors, ports } = await requireFreeName(drbd);
   return { minors, ports, version, sectorBytes };
 };
 
-const make: Executor<"disk-space.make"> = async ({ drbd, id, place, sizeMib, sectorBytes, isSetUp }) => {
+const make: Executor<"disk-space.make"> = async ({
+  drbd,
+  id,
+  place,
+  sizeMib,
+  sectorBytes,
+  seenElsewhere,
+  isSetUp,
+}) => {
   const device = spaceDevice(place, drbd, id);
-  const own = await requireFree(place, sizeMib);
+  const { sectorBytes: own, identities } = await requireFree(place, sizeMib);
+  const shared = identities.find((each) => seenElsewhere.includes(each));
+  if (shared) throw problemError({ code: "disk.same-disk", params: { device: pathOfDisk(shared) } });
   if (sectorBytes && (place.kind === "file" ? own > sectorBytes : own !== sectorBytes))
     throw problemError({ code: "disk.sectors-differ", params: { one: `${sectorBytes}`, other: `${own}` } });
   if (existsSync(device) || (await fileBelow(device)))
@@ -119,6 +131,8 @@ const make: Executor<"disk-space.make"> = async ({ drbd, id, place, sizeMib, sec
 const remove: Executor<"disk-space.remove"> = async ({ device }) => {
   if (spaceKindOf(device) === null) throw problemError({ code: "space.not-made-here", params: { device } });
   await requireNotConfigured(device);
+  const atBoot = await runCommand("findmnt", ["--fstab", "--source", device], { accept: [0, 1] });
+  if (atBoot.exitCode === 0) throw problemError({ code: "disk.in-fstab", params: { device } });
   await removeSpace(device);
   return {};
 };

@@ -5,8 +5,8 @@ import { readDisks } from "@/agent/host/disks";
 import { paths } from "@/agent/paths";
 import { runCommand } from "@/agent/run-command";
 import { ifMissing } from "@/common/if-missing";
-import { isLocalStorage } from "@/features/storage/replicated-disks/model/space-rules";
-import { findDevice } from "@/protocol/device-names";
+import { isLocalStorage, type PlaceFacts } from "@/features/storage/replicated-disks/model/space-rules";
+import { findDevice, identitiesBelow } from "@/protocol/device-names";
 import { problemError } from "@/protocol/phrase";
 import { toProblem } from "@/protocol/problem";
 
@@ -37,20 +37,21 @@ export const listGroups = async (): Promise<string[]> => [
 ];
 
 /** @throws ProblemError unless the group belongs to this server alone, and is active after a boot */
-export async function inspectGroup(group: string): Promise<{ freeBytes: number; sectorBytes: number }> {
+export async function inspectGroup(group: string): Promise<PlaceFacts> {
   const rows = (await readPhysicalVolumes()).filter(({ vg_name }) => vg_name === group);
   const [first] = rows;
   if (!first) throw problemError({ code: "space.unknown", params: { place: group } });
   const disks = await readDisks();
-  const devices = rows.map(({ pv_name }) => findDevice(disks, pv_name));
-  if (!devices.every((device) => device && isLocalStorage(device)) || (await isOfCluster(group)))
+  const devices = rows.flatMap(({ pv_name }) => findDevice(disks, pv_name) ?? []);
+  if (devices.length < rows.length || !devices.every(isLocalStorage) || (await isOfCluster(group)))
     throw problemError({ code: "space.not-local", params: { place: group } });
   // Writable, and neither exported, partial nor shared.
   if (!/^w.--.-/.test(first.vg_attr) || first.vg_autoactivation === "")
     throw problemError({ code: "space.group-unfit", params: { group } });
   return {
     freeBytes: first.vg_free,
-    sectorBytes: Math.max(...devices.map((device) => device?.disk.sectorBytes ?? 512)),
+    sectorBytes: Math.max(...devices.map(({ disk }) => disk.sectorBytes ?? 512)),
+    identities: devices.flatMap(identitiesBelow),
   };
 }
 
