@@ -202,7 +202,7 @@ it("a deleted file raises a warning, and is replaced by a new one", async () => 
 
 it("a deleted disk keeps its data until a person deletes the kept copies (L4)", async () => {
   const device = await sh(bravo, "ls /dev/disk-files/*");
-  await expect(free("bravo", device)).rejects.toThrow(/Data/);
+  await expect(free("bravo", device)).rejects.toThrow(/DRBD resource Data|Data-Files/);
   await expect(free("bravo", "/dev/own0")).rejects.toThrow(/not a volume or file that the console made/);
   await screen.press("Delete Replicated Disk…");
   await screen.commit("Delete Replicated Disk");

@@ -23,7 +23,13 @@ const start = (host: LabHost, job: "hold" | "write") =>
     [
       "systemd-run",
       `--unit=${job}`,
-      ...(job === "hold" ? ["--property=Restart=always", "--property=OOMScoreAdjust=1000"] : []),
+      ...(job === "hold"
+        ? [
+            "--property=Restart=always",
+            "--property=StartLimitIntervalSec=0",
+            "--property=OOMScoreAdjust=1000",
+          ]
+        : []),
       "python3",
       PROGRAM,
       job,

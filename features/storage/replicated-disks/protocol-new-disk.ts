@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { deviceOrPlace, spaceMibSchema } from "@/features/storage/replicated-disks/protocol-space";
+import { spaceMibSchema, spacePlaceSchema } from "@/features/storage/replicated-disks/protocol-space";
 import { devicePathSchema, mountPointSchema, newDiskFields } from "@/protocol/disk-paths";
 import { fileSystemSchema } from "@/protocol/file-system";
 import { idSchema, ipAddressSchema, nodeNameSchema, objectNameSchema } from "@/protocol/names";
@@ -23,7 +23,17 @@ export const newDiskOperations = [
       clusterId: idSchema,
       type: z.literal("replicated-disk.create"),
       ...newDiskFields,
-      disks: z.array(z.strictObject({ node: nodeNameSchema, ...deviceOrPlace })).length(COPIES),
+      disks: z
+        .array(
+          z.union([
+            z.strictObject({ node: nodeNameSchema, device: devicePathSchema }),
+            z.strictObject({
+              node: nodeNameSchema,
+              place: spacePlaceSchema.describe("makes a volume or a file there"),
+            }),
+          ]),
+        )
+        .length(COPIES),
       sizeMib: spaceMibSchema.optional().describe("of each volume or file that is made"),
       network: objectNameSchema.describe("the network over which DRBD copies"),
       source: nodeNameSchema

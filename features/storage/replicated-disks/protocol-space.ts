@@ -14,12 +14,6 @@ export const spacePlaceSchema = z.discriminatedUnion("kind", [
 ]);
 export type SpacePlace = z.infer<typeof spacePlaceSchema>;
 
-/** A request names exactly one of them for a copy. */
-export const deviceOrPlace = {
-  device: devicePathSchema.optional(),
-  place: spacePlaceSchema.optional().describe("in place of a device: makes a volume or a file there"),
-};
-
 export const SMALLEST_SPACE_MIB = SMALLEST_DISK_BYTES / 1024 ** 2;
 export const spaceMibSchema = z
   .number()

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { COPIES, copySchema, peerSecretSchema } from "@/features/storage/replicated-disks/protocol-new-disk";
-import { deviceOrPlace } from "@/features/storage/replicated-disks/protocol-space";
+import { spacePlaceSchema } from "@/features/storage/replicated-disks/protocol-space";
 import { devicePathSchema } from "@/protocol/disk-paths";
 import { cibIdSchema, idSchema, nodeNameSchema, objectNameSchema, textSchema } from "@/protocol/names";
 import { operationEntry } from "@/protocol/operation-entry";
@@ -142,7 +142,9 @@ export const upkeepOperations = [
       ...ofDisk,
       type: z.literal("replicated-disk.replace"),
       node: nodeNameSchema,
-      ...deviceOrPlace,
+      // Released clients expect a text here.
+      device: devicePathSchema.or(z.literal("")).default("").describe("empty with a place"),
+      place: spacePlaceSchema.optional().describe("makes a volume or a file there"),
     }),
     cancellation: "all-or-nothing",
     commands: "commands.none-drbd-steps",

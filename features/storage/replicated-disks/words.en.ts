@@ -217,7 +217,7 @@ export const replicatedDiskPhrases = {
   "space.not-local":
     "{place} is on a cluster disk, or on network, thin or temporary storage. Nothing was changed. Choose space on this server's own disks.",
   "space.not-at-boot":
-    "{folder} is read-only, or is not mounted as /etc/fstab mounts it at boot. Nothing was changed. Choose another place.",
+    "{folder} is read-only, or is not mounted as `/etc/fstab` mounts it at boot. Nothing was changed. Choose another place.",
   "space.not-private":
     "{folder} is a link, or other users than root can change it. Nothing was changed. Choose another place.",
   "space.unknown":

@@ -208,7 +208,7 @@ const replicatedDiskPhrases: Record<keyof typeof enPhrases, string> = {
   "space.not-local":
     "{place} 位于群集磁盘、网络存储、精简配置存储或临时存储上。未做任何更改。请选择此服务器本地磁盘上的空间。",
   "space.not-at-boot":
-    "{folder} 为只读，或其当前挂载与 /etc/fstab 的开机挂载不一致。未做任何更改。请选择其他位置。",
+    "{folder} 为只读，或其当前挂载与 `/etc/fstab` 的开机挂载不一致。未做任何更改。请选择其他位置。",
   "space.not-private": "{folder} 是链接，或可被 root 以外的用户修改。未做任何更改。请选择其他位置。",
   "space.unknown": "此服务器未在 {place} 中提供空间。未做任何更改。请从其提供的位置中选择。",
   "space.group-unfit": "卷组 {group} 为只读、不完整、共享或开机时不会激活。未做任何更改。请选择其他位置。",

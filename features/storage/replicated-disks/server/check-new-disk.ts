@@ -34,13 +34,13 @@ const LARGEST_DIFFERENCE = 0.01;
 export const checkFields = ({ disks, sizeMib, source, mountPoint }: Request): void =>
   requireNone(
     problemsOf((report) => {
-      for (const [index, { node, device, place }] of disks.entries()) {
-        if (!device === !place) report(`disks.${index}.device`, "space.device-or-place");
-        if (place && node === source) report("source", "space.no-data");
-        if (place?.kind === "file" && `${place.folder}/`.startsWith(`${mountPoint}/`))
+      const spaces = disks.filter((disk) => "place" in disk);
+      for (const { node, place } of spaces) {
+        if (node === source) report("source", "space.no-data");
+        if (place.kind === "file" && `${place.folder}/`.startsWith(`${mountPoint}/`))
           report("mountPoint", "space.covered");
       }
-      if (disks.some(({ place }) => place) !== (sizeMib !== undefined)) report("sizeMib", "space.size");
+      if (spaces.length > 0 !== (sizeMib !== undefined)) report("sizeMib", "space.size");
     }),
   );
 

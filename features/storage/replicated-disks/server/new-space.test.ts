@@ -9,7 +9,7 @@ import type { RequestOf } from "@/protocol/operation";
 import { toProblem } from "@/protocol/problem";
 import type { UnfinishedDisk } from "@/protocol/unfinished-disk";
 import type { AgentHub } from "@/server/agents/agent-hub";
-import { ALPHA, sampleDefinition, sampleSecrets as secrets } from "@/server/clusters/sample-reports";
+import { ALPHA, sampleDefinition } from "@/server/clusters/sample-reports";
 import type { FeatureOperationParts } from "@/server/feature-parts";
 import type { ExecutorParts } from "@/server/operations/engine/operation-kind";
 import { OperationRun } from "@/server/operations/engine/operation-run";
@@ -35,7 +35,7 @@ async function create({ place = file, protocol, left, resumedWith }: Scene) {
     tasks.push({ type, input });
     if (type === "drbd.format") throw new Error("refused");
     if (type === "cib.read")
-      return { xml: `<cib>${compile(resumedWith ?? sampleDefinition, secrets).configuration}</cib>` };
+      return { xml: `<cib>${compile(resumedWith ?? sampleDefinition, {}).configuration}</cib>` };
     if (type === "host.report") return { disks: [], unfinishedDisks: left };
     return { minors: [], ports: [], sectorBytes: server === ALPHA ? 512 : 4096 };
   };
@@ -45,7 +45,7 @@ async function create({ place = file, protocol, left, resumedWith }: Scene) {
     return next;
   };
   const parts = {
-    definitions: { load: async () => ({ definition: sampleDefinition, secrets }), save },
+    definitions: { load: async () => ({ definition: sampleDefinition, secrets: {} }), save },
     hostnameOf: (server: string) => (server === ALPHA ? "alpha" : "beta"),
     commandNode: async () => "alpha",
     lifecycles: {},

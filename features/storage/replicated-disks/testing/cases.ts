@@ -51,15 +51,7 @@ export const replicatedDiskCases = {
         source: [...notNull(notAnyNode), "alpha"],
         ...badPlace("disks.*.place"),
         sizeMib: [...notWholeNumbers(64, 1024 ** 3), MISSING],
-        "disks.*.device": [
-          ...notTexts,
-          "/dev/sdb",
-          "",
-          "sdb",
-          "/etc/passwd",
-          "/dev/../etc/passwd",
-          "/dev/a b",
-        ],
+        "disks.*.device": [...notTexts, "/dev/sdb", "sdb", "/etc/passwd", "/dev/../etc/passwd", "/dev/a b"],
         mountPoint: [
           ...notTexts,
           MISSING,
@@ -122,7 +114,7 @@ export const replicatedDiskCases = {
         ...badNode,
         resource: [...notIds, MISSING, unknownName],
         ...badPlace("place"),
-        device: [...notTexts, "/dev/sdc", "", "sdb", "/dev/../etc/passwd"],
+        device: [...notTexts, "/dev/sdc", "sdb", "/dev/../etc/passwd"],
       },
     },
     "replicated-disk.free-space": {

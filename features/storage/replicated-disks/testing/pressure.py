@@ -8,7 +8,7 @@ import sys
 import time
 
 MIB = 1024 * 1024
-LEFT_MIB = 12
+LEFT_MIB = 20
 BURST_MIB = 24
 SLOTS = 32
 
@@ -34,7 +34,7 @@ def hold() -> None:
         with open("/var/tmp/pressure", "wb", buffering=0) as file:
             for _ in range(LEFT_MIB // 2):
                 file.write(block)
-        take(LEFT_MIB).close()
+        take(LEFT_MIB // 2).close()
         time.sleep(2)
 
 

@@ -14,7 +14,7 @@ import { toProblem } from "@/protocol/problem";
 /** A disk, or free space. `bytes`: the most that it holds. */
 export interface BackingChoice {
   key: string;
-  request: { device?: string; place?: SpacePlace };
+  request: { device: string; place?: never } | { place: SpacePlace; device?: never };
   bytes: number;
   isOnInstanceStore?: boolean;
 }
