@@ -68,7 +68,6 @@ const remainsOn = (host: LabHost) =>
   );
 const expectNothingLeft = async () =>
   expect(await Promise.all([alpha, bravo].map(remainsOn))).toEqual(["", ""]);
-const untilFileIsMade = () => until("bravo has its file", 120, () => sh(bravo, "ls /dev/disk-files/More-*"));
 
 it("a volume group is offered before a file, and places that guarantee nothing are refused", async () => {
   await sh(
@@ -104,9 +103,15 @@ it("a creation that fails removes its volume and its file", async () => {
 });
 
 it("Undo Set-Up removes the file of a node whose agent stopped halfway", async () => {
+  await alpha.writeFile("/root/mkfs", "#!/bin/sh\nmkfifo /run/mkfs; cat /run/mkfs; exit 1\n", 0o755);
+  await sh(alpha, "mount --bind /root/mkfs /usr/sbin/mke2fs");
   const creating = create(volume).catch((thrown) => thrown);
-  await untilFileIsMade();
+  await until("alpha makes the file system", 180, () => sh(alpha, "ls /run/mkfs"));
   await sh(bravo, "systemctl stop understudy-agent");
+  await stand.client.waitForState("the agent is gone", 60, ({ servers }) =>
+    Object.values(servers).some(({ connection }) => connection !== "connected"),
+  );
+  await sh(alpha, "echo >/run/mkfs; umount --lazy /usr/sbin/mke2fs");
   expect(await creating).toBeInstanceOf(Error);
   await sh(bravo, "systemctl start understudy-agent");
   await waitSettled(stand, clusterId);
@@ -117,7 +122,7 @@ it("Undo Set-Up removes the file of a node whose agent stopped halfway", async (
 
 it("a creation completes although the console is killed, and its disk grows and is erased without remains", async () => {
   create(volume).catch(() => {});
-  await untilFileIsMade();
+  await until("bravo has its file", 120, () => sh(bravo, "ls /dev/disk-files/More-*"));
   await stand.console.stop("SIGKILL");
   await stand.console.start();
   const ended = await stand.client.waitForState("the creation has ended", 240, ({ operations }) =>
