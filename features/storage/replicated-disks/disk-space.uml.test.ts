@@ -27,6 +27,7 @@ setDiskScene(
     ({ stand, screen, clusterId } = scene);
     [alpha, bravo] = [stand.lab.host("alpha"), stand.lab.host("bravo")];
     await alpha.run(["vgcreate", "lab", "/dev/own0"]);
+    for (const host of [alpha, bravo]) await sh(host, "ln -s $(realpath /dev/shared0) /dev/disk/by-id/wwn-1");
   },
   async (parts, name) =>
     (await makeCluster(parts, { name, hosts: diskNodes, timing: { ...diskTiming, tokenMs: 10_000 } })).id,

@@ -5,13 +5,14 @@ import { readClusterDisks } from "@/agent/disks/cluster-disks";
 import { readDisks } from "@/agent/host/disks";
 import { runCommand } from "@/agent/run-command";
 import { ifMissing } from "@/common/if-missing";
+import { deviceAt } from "@/features/storage/replicated-disks/agent/space/device-at";
 import {
   isLocalStorage,
   keepsAllocation,
   type PlaceFacts,
   reserveOf,
 } from "@/features/storage/replicated-disks/model/space-rules";
-import { findDevice, identitiesBelow } from "@/protocol/device-names";
+import { identitiesBelow } from "@/protocol/device-names";
 import { mountPointSchema } from "@/protocol/disk-paths";
 import { problemError } from "@/protocol/phrase";
 
@@ -59,7 +60,7 @@ export async function inspectFolder(folder: string): Promise<PlaceFacts> {
     .at(-1);
   if (!mount || !keepsAllocation(mount.fstype))
     throw problemError({ code: "space.file-system", params: { folder, type: mount?.fstype ?? "?" } });
-  const device = findDevice(await readDisks(), mount.source);
+  const device = await deviceAt(await readDisks(), mount.source);
   const isOfCluster = (await readClusterDisks()).some(({ mountPoint }) => mountPoint === mount.target);
   if (!device || !isLocalStorage(device) || isOfCluster)
     throw problemError({ code: "space.not-local", params: { place: folder } });

@@ -5,8 +5,9 @@ import { readDisks } from "@/agent/host/disks";
 import { paths } from "@/agent/paths";
 import { runCommand } from "@/agent/run-command";
 import { ifMissing } from "@/common/if-missing";
+import { deviceAt } from "@/features/storage/replicated-disks/agent/space/device-at";
 import { isLocalStorage, type PlaceFacts } from "@/features/storage/replicated-disks/model/space-rules";
-import { findDevice, identitiesBelow } from "@/protocol/device-names";
+import { identitiesBelow } from "@/protocol/device-names";
 import { problemError } from "@/protocol/phrase";
 import { toProblem } from "@/protocol/problem";
 
@@ -42,7 +43,9 @@ export async function inspectGroup(group: string): Promise<PlaceFacts> {
   const [first] = rows;
   if (!first) throw problemError({ code: "space.unknown", params: { place: group } });
   const disks = await readDisks();
-  const devices = rows.flatMap(({ pv_name }) => findDevice(disks, pv_name) ?? []);
+  const devices = (await Promise.all(rows.map(({ pv_name }) => deviceAt(disks, pv_name)))).flatMap(
+    (device) => device ?? [],
+  );
   if (devices.length < rows.length || !devices.every(isLocalStorage) || (await isOfCluster(group)))
     throw problemError({ code: "space.not-local", params: { place: group } });
   // Writable, and neither exported, partial nor shared.
