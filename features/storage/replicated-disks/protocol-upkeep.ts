@@ -143,7 +143,7 @@ export const upkeepOperations = [
       type: z.literal("replicated-disk.replace"),
       node: nodeNameSchema,
       // Released clients expect a text here.
-      device: devicePathSchema.or(z.literal("")).default("").describe("empty with a place"),
+      device: devicePathSchema.or(z.literal("")).describe("empty with a place"),
       place: spacePlaceSchema.optional().describe("makes a volume or a file there"),
     }),
     cancellation: "all-or-nothing",

@@ -51,7 +51,7 @@ export const replicatedDiskCases = {
         source: [...notNull(notAnyNode), "alpha"],
         ...badPlace("disks.*.place"),
         sizeMib: [...notWholeNumbers(64, 1024 ** 3), MISSING],
-        "disks.*.device": [...notTexts, "/dev/sdb", "sdb", "/etc/passwd", "/dev/../etc/passwd", "/dev/a b"],
+        "disks.*.device": [...notTexts, "", "sdb", "/etc/passwd", "/dev/../etc/passwd", "/dev/a b"],
         mountPoint: [
           ...notTexts,
           MISSING,
@@ -108,13 +108,19 @@ export const replicatedDiskCases = {
       bad: { ...badCluster, ...badNode, ...badRequiredReason, resource: [...notIds, MISSING, unknownName] },
     },
     "replicated-disk.replace": {
-      good: { clusterId, resource: "Server", node: "alpha", place: { kind: "volume", group: "vg0" } },
+      good: {
+        clusterId,
+        resource: "Server",
+        node: "alpha",
+        device: "",
+        place: { kind: "volume", group: "vg0" },
+      },
       bad: {
         ...badCluster,
         ...badNode,
         resource: [...notIds, MISSING, unknownName],
         ...badPlace("place"),
-        device: [...notTexts, "/dev/sdc", "sdb", "/dev/../etc/passwd"],
+        device: [...notTexts, MISSING, "/dev/sdc", "sdb", "/dev/../etc/passwd"],
       },
     },
     "replicated-disk.free-space": {

@@ -35,7 +35,7 @@ export function ReplaceDisk({ clusterId, resource }: DiskProps) {
       action={t("replace.action")}
       draft={
         node && backing
-          ? { type: "replicated-disk.replace", clusterId, resource, node, ...backing.request }
+          ? { type: "replicated-disk.replace", clusterId, resource, node, device: "", ...backing.request }
           : null
       }
     >
