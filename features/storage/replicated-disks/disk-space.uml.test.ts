@@ -212,6 +212,7 @@ it("a deleted disk keeps its data until a person deletes the kept copies (L4)", 
   await expect(free("bravo", "/dev/own0")).rejects.toThrow(/not a volume or file that the console made/);
   await screen.press("Delete Replicated Disk…");
   await screen.commit("Delete Replicated Disk");
+  expect(await sh(bravo, "systemctl list-timers")).not.toContain("understudy-disk-file");
   for (const host of [alpha, bravo])
     expect(await sh(host, "mount /dev/disk-files/* /mnt; cat /mnt/note")).toBe("kept");
   await expect(free("bravo", device)).rejects.toThrow(/is in use/);

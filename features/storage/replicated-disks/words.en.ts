@@ -242,6 +242,8 @@ export const replicatedDiskPhrases = {
     "{file} on {node} has holes, and its file system has no room to fill them. This copy fails if the file system runs full. Free some space there.",
   "attention.disk-file-missing":
     "{file} on {node} was deleted, moved or replaced, so this copy does not survive a restart. Back the data up first. If the other node has its copy, restart {node} and choose Replace Failed Disk.",
+  "space.snapshots-kept":
+    "{device} is erased, but its snapshots still hold the data. To delete them with the volume, choose Delete Kept Copy on the Storage page.",
   "step.shrink": "Check and shrink the file system of {device} on {node}",
   "step.set-secret": "Set a new secret on both nodes",
   "step.extend-volume": "Enlarge the volume or file on {node}",

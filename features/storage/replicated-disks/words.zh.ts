@@ -228,6 +228,8 @@ const replicatedDiskPhrases: Record<keyof typeof enPhrases, string> = {
     "{node} 上的 {file} 存在空洞，而所在文件系统没有足够空间填补。文件系统写满时此副本将故障。请释放一些空间。",
   "attention.disk-file-missing":
     "{node} 上的 {file} 已被删除、移动或替换，此副本在重启后将丢失。请先备份数据。如果另一节点的副本完好，请重启 {node}，然后选择“更换故障磁盘”。",
+  "space.snapshots-kept":
+    "{device} 已清除，但其快照中仍有数据。如需连同逻辑卷一起删除，请在“存储”页面选择“删除保留的副本”。",
   "step.shrink": "检查并缩小 {node} 上 {device} 的文件系统",
   "step.set-secret": "在两个节点上设置新密钥",
   "step.extend-volume": "扩大 {node} 上的逻辑卷或文件",

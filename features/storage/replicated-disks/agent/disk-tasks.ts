@@ -30,6 +30,7 @@ import {
   requireTakeover,
 } from "@/features/storage/replicated-disks/agent/existing-data";
 import { writeHandler, writeOwnFile } from "@/features/storage/replicated-disks/agent/own-file";
+import { switchRefill } from "@/features/storage/replicated-disks/agent/space/disk-files";
 import { hasSnapshots, removeSpace } from "@/features/storage/replicated-disks/agent/space/remove-space";
 import { isConnected, volumesOf } from "@/features/storage/replicated-disks/agent/volumes";
 import { drbdFile } from "@/features/storage/replicated-disks/compiler/drbd-file";
@@ -65,6 +66,7 @@ const makeCopy: Executor<"drbd.make-copy"> = async ({
       secret,
     ),
   );
+  await switchRefill(device, "enable");
   await drbdadm(["create-md", "--force", drbd], SLOW);
   await recordUnfinished({ ...record, uuid: (await readDrbdSignature(device))?.uuid });
   await drbdadm(["up", drbd], SLOW);
@@ -122,7 +124,9 @@ const releaseCopy: Executor<"drbd.release-copy"> = async ({ drbd, data, device: 
   await forgetUnfinished(drbd);
   if (data === "erase" && !isErased)
     throw problemError({ code: "disk.not-erased", params: { device: device ?? drbd } });
-  if (isErased && !(await hasSnapshots(own))) await removeSpace(own);
+  if (isErased && (await hasSnapshots(own)))
+    throw problemError({ code: "space.snapshots-kept", params: { device: own } });
+  if (isErased) await removeSpace(own);
   return {};
 };
 

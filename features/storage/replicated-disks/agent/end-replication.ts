@@ -5,6 +5,7 @@ import { drbdadm } from "@/features/storage/replicated-disks/agent/drbdadm";
 import { noteNetwork } from "@/features/storage/replicated-disks/agent/noted-network";
 import { fileOf, ownDisks, readOwnFile, setupIn } from "@/features/storage/replicated-disks/agent/own-file";
 import { isDrbdLoaded } from "@/features/storage/replicated-disks/agent/read-drbd";
+import { switchRefill } from "@/features/storage/replicated-disks/agent/space/disk-files";
 import { volumesIfUp } from "@/features/storage/replicated-disks/agent/volumes";
 import { FENCE_PEER_FILE } from "@/features/storage/replicated-disks/compiler/fence-peer";
 import { problemError } from "@/protocol/phrase";
@@ -35,6 +36,7 @@ export const hasMetadata = async (device: string): Promise<boolean> =>
 
 /** Removes the files of a disk that the console made. Its device is not changed. */
 export async function forgetDisk(drbd: string): Promise<void> {
+  await switchRefill((await setupIn((await readOwnFile(drbd)) ?? "")).device, "disable");
   await rm(fileOf(drbd), { force: true });
   await forgetComparison(drbd);
   await noteNetwork(drbd, null);

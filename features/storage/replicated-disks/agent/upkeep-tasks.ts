@@ -18,6 +18,7 @@ import {
   setupIn,
   writeOwnFile,
 } from "@/features/storage/replicated-disks/agent/own-file";
+import { switchRefill } from "@/features/storage/replicated-disks/agent/space/disk-files";
 import {
   isApart,
   isConnected,
@@ -155,6 +156,8 @@ const replace: Executor<"drbd.replace"> = async ({ drbd, device: given, bytes, s
     await writeOwnFile(drbd, file);
     throw thrown;
   }
+  await switchRefill((await setupIn(file)).device, "disable");
+  await switchRefill(device, "enable");
   return { device };
 };
 

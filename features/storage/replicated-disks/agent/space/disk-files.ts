@@ -51,13 +51,19 @@ export async function makeDiskFile(
   await mkdir(folder, { recursive: true, mode: 0o700 });
   await writeAtomically(file, "", 0o600);
   await allocate(file, bytes);
-  await runCommand("systemctl", ["enable", service, timer], SLOW);
-  await runCommand("systemctl", ["start", service, timer], SLOW);
-  // The links that enable the units must survive a crash.
+  await runCommand("systemctl", ["enable", service], SLOW);
+  await runCommand("systemctl", ["start", service], SLOW);
+  // The links that enable the unit must survive a crash.
   await runCommand("sync", ["--file-system", UNITS], SLOW);
   // Through the page cache, every write would need memory twice.
   if ((await readLoop(device, "dio")) !== "1")
     throw problemError({ code: "space.no-direct-io", params: { folder } });
+}
+
+/** The timer runs only while the file holds a copy (L5). Other devices have none. */
+export async function switchRefill(device: string, verb: "enable" | "disable"): Promise<void> {
+  if (await fileBelow(device))
+    await runCommand("systemctl", [verb, "--now", "--no-reload", unitOf(device, "timer")], SLOW);
 }
 
 /** DRBD finds its metadata by the size, so the size changes only after all space is allocated. */
