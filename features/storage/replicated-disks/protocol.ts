@@ -22,13 +22,6 @@ import { cibIdSchema, idSchema, nodeNameSchema, textSchema } from "@/protocol/na
 import { newestFilesSchema } from "@/protocol/newest-files";
 import { operationEntry } from "@/protocol/operation-entry";
 
-export {
-  DISK_SPACE_SINCE,
-  type FreeSpace,
-  type SpacePlace,
-  spacePlaceSchema,
-} from "@/features/storage/replicated-disks/protocol-space";
-
 /** Its resource agent in the cluster. */
 export const DRBD_AGENT = "ocf:linbit:drbd";
 
