@@ -65,6 +65,7 @@ export const curedFindings: Partial<Record<PhraseCode | "fencing.maker.notInstal
   "standby.no-tar": () => ({ kind: "install", software: "tar" }),
   "fault.no-nftables": () => ({ kind: "install", software: "nftables" }),
   "folder.no-ssh": ssh,
+  "protection.no-ssh": ssh,
   "site.no-ssh": ssh,
   "fencing.maker.notInstalled": () => ({ kind: "install", software: "fencing" }),
   "disk-witness.no-watchdog": () => ({ kind: "load-softdog" }),

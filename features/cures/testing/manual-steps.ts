@@ -86,7 +86,7 @@ export const manualSteps: Record<string, readonly string[]> = {
     "replication.other-version",
     "standby.package-incompatible",
     "disk.no-module",
-    "protection.no-drbd",
+
     "target.no-module",
     "disk-witness.watchdog-unstoppable",
     "check.os.remedy",
