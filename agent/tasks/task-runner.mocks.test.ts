@@ -87,6 +87,8 @@ async function inputOf(type: TaskType): Promise<unknown> {
     if (typeof value?.additionalProperties === "object" && !value.properties)
       return { ...value, properties: { alpha: value.additionalProperties }, required: ["alpha"] };
     // What the generator cannot make.
+    const folder = value?.allOf?.at(-1)?.pattern;
+    if (folder?.endsWith("\\/")) return { type: "string", pattern: `${folder}[a-z]{3,8}$` };
     if (key !== "pattern" || !value.includes("\\p{")) return value;
     return new RegExp(value, "u").test("name") ? "^[a-z]{3,8}$" : "^/[a-z]{3,8}$";
   });
