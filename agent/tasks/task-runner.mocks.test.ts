@@ -44,6 +44,7 @@ const freeTexts: Record<string, string> = {
   "service.check-configuration parameters.*": "a path that begins with /, behind the option that takes it",
   "resources.wait active.*": "compared with what the cluster runs",
   "resources.wait inactive.*": "compared with what the cluster runs",
+  "disk-space.make seenElsewhere.*": "compared with the identifiers of disks",
   "drbd.allow-only node": "escaped in XML on stdin",
   "iscsi.log-in chap.user": "a file, which iscsid reads",
   "iscsi.log-in chap.password": "a file, which iscsid reads",

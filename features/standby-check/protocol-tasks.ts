@@ -50,7 +50,7 @@ const treeSchema = z.strictObject({
 export type Tree = z.infer<typeof treeSchema>;
 
 /** A directory also has names such as `domain users`. */
-const anyName = z.string().regex(/^[^-:\p{Cc}][^:\p{Cc}]{0,254}$/u);
+const anyName = z.string().regex(/^[^-:;/\p{Cc}][^:;/\p{Cc}]{0,254}$/u);
 const groupSchema = z.strictObject({ name: anyName, id: count });
 const userSchema = groupSchema.extend({ group: anyName, home: passwdField, loginShell: passwdField });
 const accountKind = z.enum(["user", "group"]);
