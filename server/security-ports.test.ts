@@ -30,7 +30,7 @@ const portForms = [
   /(?<=\bports = \{[^}]*)\b(\d{2,5})\b/g,
 ];
 /** They name the ports of users' own services. */
-const ofServices = /^features\/(application-templates|load-balancing)\//;
+const ofServices = /^features\/(application-templates|cures|load-balancing)\//;
 const inCode = files
   .filter(({ path }) => !ofServices.test(path))
   .flatMap(({ path, text }) =>
