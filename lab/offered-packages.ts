@@ -51,7 +51,16 @@ const askedForByWizards = [
   "tomcat10",
   "wget",
 ];
-const ofPlainServers = ["busybox-static", "cron", "crun", "docker-compose", "php-cli", "php-fpm", "php-mysql", "sqlite3"];
+const ofPlainServers = [
+  "busybox-static",
+  "cron",
+  "crun",
+  "docker-compose",
+  "php-cli",
+  "php-fpm",
+  "php-mysql",
+  "sqlite3",
+];
 const otherClusterTools = ["crmsh", "pcs"];
 const onlyIn: Record<DebianSuite, string[]> = { bullseye: [], bookworm: [], trixie: ["valkey-server"] };
 

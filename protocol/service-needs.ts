@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { containerRefSchema, engineNameSchema } from "@/protocol/container";
 
 export const MAX_ENTRIES = 500;
 
@@ -16,6 +17,14 @@ export const serverPathSchema = z
   .string()
   .max(4096)
   .regex(/^(\/(?!\.\.?(\/|$))[^/\p{Cc}]+)+$/u);
+
+const neededContainerSchema = containerRefSchema.extend({
+  /** Its unit creates it at each start, so a standby needs only its volumes and networks. */
+  isMadeByUnit: z.boolean(),
+  volumes: listOf(engineNameSchema),
+  networks: listOf(engineNameSchema),
+});
+export type NeededContainer = z.infer<typeof neededContainerSchema>;
 
 /** What a server must have to run a service, apart from the service's data. */
 export const serviceNeedsSchema = z.strictObject({
@@ -42,6 +51,7 @@ export const serviceNeedsSchema = z.strictObject({
       name: z.string().regex(/^\w[\w.:@/-]{0,511}$/),
     }),
   ),
+  containers: listOf(neededContainerSchema).optional(),
   /** `address` is null for all addresses of the server. */
   ports: listOf(
     z.strictObject({
@@ -72,6 +82,7 @@ export function mergeNeeds(list: readonly ServiceNeeds[]): ServiceNeeds {
     (needs) => needs.files,
     ({ path }) => path,
   );
+  const containers = distinct((needs) => needs.containers);
   return {
     units: distinct(({ units }) => units),
     packages: distinct(({ packages }) => packages),
@@ -91,6 +102,7 @@ export function mergeNeeds(list: readonly ServiceNeeds[]): ServiceNeeds {
       }),
     emptyFolders: distinct(({ emptyFolders }) => emptyFolders),
     images: distinct(({ images }) => images),
+    ...(containers.length > 0 && { containers }),
     ports: distinct(({ ports }) => ports),
   };
 }

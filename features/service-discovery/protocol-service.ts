@@ -62,6 +62,25 @@ export const foundServiceSchema = z.strictObject({
       composeProject: z.string().nullable(),
     })
     .nullable(),
+  /** Why a standby could not run its container in the same way. `about` is a unit, an option or a name, if the kind has one. */
+  containerObstacle: z
+    .strictObject({
+      kind: z.enum([
+        "hidden",
+        "pod",
+        "other-unit",
+        "two-starters",
+        "id-in-unit",
+        "removes-itself",
+        "command-unknown",
+        "option",
+        "random-port",
+        "volume",
+        "network",
+      ]),
+      about: z.string(),
+    })
+    .optional(),
   /** Socket, path and other units that start it on demand or at boot. */
   startedBy: z.array(unitNameSchema),
   /** Part of the operating system, of the cluster's engine or of Understudy. */

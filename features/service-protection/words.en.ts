@@ -102,7 +102,31 @@ export const phrases = {
   "protection.dependant":
     "{unit} depends on these services, and would stop with them. Protect it too, or stop it first.",
   "protection.container":
-    "{service} is a container, which this wizard cannot take over. Use New Application.",
+    "{service} is a container, and its server's agent is too old to protect containers. Update the agent.",
+  "protection.container-command-unknown":
+    "{service} was not created by a plain `podman run`, so a standby cannot repeat it. Create it again with that command.",
+  "protection.container-hidden":
+    "{service} runs containers that are rootless, or that its unit does not name. Run each as root with a name, and protect the container itself.",
+  "protection.container-id-in-unit":
+    "{about} contains the id of {service}, which differs on a standby. Let the unit create the container, or use only its name.",
+  "protection.container-layer":
+    "{service} has written to {folder} outside its volumes. These files do not fail over. If they matter, move them to a volume first.",
+  "protection.container-network":
+    "The network {about} of {service} cannot be copied. Use the host's network, the default one, or a bridge of Docker or Podman 4 and later.",
+  "protection.container-option":
+    "{service} uses `{about}` in a way that ties it to this server. Create it again without that.",
+  "protection.container-other-unit":
+    "{about} would start {service} behind the cluster's back. Stop and disable that unit, and start the containers by hand or with Compose.",
+  "protection.container-pod":
+    "{service} is part of a pod or a swarm, which cannot be copied to a standby. Run it as a container of its own.",
+  "protection.container-random-port":
+    "{service} publishes a random port, which would change in a failover. Create it again with a fixed port.",
+  "protection.container-removes-itself":
+    "{service} was started with `--rm`, so stopping it would delete it. Create it again without that option.",
+  "protection.container-two-starters":
+    "{about} runs {service}, but its restart policy could also start it without its data. Remove the restart policy.",
+  "protection.container-volume":
+    "The volume {about} of {service} has a driver or device of its own, and cannot be moved. Use a plain volume or a bind mount.",
   "protection.cron-not-movable":
     "A job in {file} has just changed, or has no time of its own. Give it a line with a time in /etc/cron.d, and try again.",
   "protection.data-elsewhere": "The newest data is on the local disk of {node}. Choose that node.",
@@ -117,7 +141,7 @@ export const phrases = {
     "{program} (process {pid} on {node}) uses {folder}, and its writes would be lost. End it or leave the folder, then try again.",
   "protection.folder-left": "{folder} is left out, and will be missing after a failover.",
   "protection.mount-point":
-    "{mountPoint} on {node} is a file system of its own, which cannot be set aside. Choose folders inside it.",
+    "{mountPoint} on {node} is a file system of its own, which cannot be set aside. Choose folders inside it, or move the data into a subfolder there and point the service at it.",
   "protection.needs-unknown":
     "Not all packages and files of {service} could be found, so a standby would be incomplete. The server's list of services says why.",
   "protection.network-folder":

@@ -90,7 +90,29 @@ const phrases: Record<keyof typeof en.phrases, string> = {
   "protection.changed-meanwhile":
     "最后一次复制期间有其他程序写入了 {folder}。服务照常运行。请结束该程序后重试。",
   "protection.dependant": "{unit} 依赖这些服务，会随之停止。请一并保护，或先将其停止。",
-  "protection.container": "{service} 是容器，此向导无法接管。请使用“新建应用程序”。",
+  "protection.container": "{service} 是容器，但其服务器上的代理版本过旧，无法保护容器。请更新代理。",
+  "protection.container-command-unknown":
+    "{service} 不是用普通的 `podman run` 创建的，备用节点无法重建。请用该命令重新创建。",
+  "protection.container-hidden":
+    "{service} 运行的是无根（rootless）容器，或其单元未写明容器名称。请以 root 身份运行并命名各容器，然后保护容器本身。",
+  "protection.container-id-in-unit":
+    "{about} 中含有 {service} 的 ID，而该 ID 在备用节点上不同。请让单元创建容器，或只使用容器名称。",
+  "protection.container-layer":
+    "{service} 在卷之外的 {folder} 中写入了文件，这些文件不会随之故障转移。如需保留，请先移入卷中。",
+  "protection.container-network":
+    "无法复制 {service} 的网络 {about}。请使用主机网络、默认网络，或 Docker、Podman 4 及以上版本的桥接网络。",
+  "protection.container-option": "{service} 对 `{about}` 的用法使其依赖于本服务器。请去掉该用法后重新创建。",
+  "protection.container-other-unit":
+    "{about} 会绕过群集启动 {service}。请停止并禁用该单元，再手动或用 Compose 启动容器。",
+  "protection.container-pod": "{service} 属于 Pod 或 Swarm，无法复制到备用节点。请将其作为独立容器运行。",
+  "protection.container-random-port":
+    "{service} 发布了随机端口，故障转移后端口会改变。请用固定端口重新创建。",
+  "protection.container-removes-itself":
+    "{service} 是用 `--rm` 启动的，停止后即被删除。请去掉该选项后重新创建。",
+  "protection.container-two-starters":
+    "{service} 由 {about} 运行，但其重启策略也可能在没有数据时启动它。请去掉重启策略。",
+  "protection.container-volume":
+    "{service} 的卷 {about} 使用了专门的驱动或设备，无法移动。请使用普通卷或绑定挂载。",
   "protection.cron-not-movable":
     "{file} 中的任务刚被修改，或者没有自己的执行时间。请在 /etc/cron.d 中为其写一行带时间的任务后重试。",
   "protection.data-elsewhere": "最新数据位于 {node} 的本地磁盘上。请选择该节点。",
@@ -103,7 +125,8 @@ const phrases: Record<keyof typeof en.phrases, string> = {
   "protection.folder-in-use":
     "{program}（{node} 上的进程 {pid}）正在使用 {folder}，其写入将会丢失。请结束该进程或离开该文件夹后重试。",
   "protection.folder-left": "{folder} 已被排除，故障转移后将不可用。",
-  "protection.mount-point": "{node} 上的 {mountPoint} 是独立的文件系统，无法移开保留。请选择其中的文件夹。",
+  "protection.mount-point":
+    "{node} 上的 {mountPoint} 是独立的文件系统，无法移开保留。请选择其中的文件夹，或将数据移入其子文件夹并让服务改用该路径。",
   "protection.needs-unknown": "无法找全 {service} 的软件包和文件，备用节点将不完整。原因见服务器的服务列表。",
   "protection.network-folder": "{node} 上的 {folder} 位于网络文件系统。请将其排除，并在每个节点上挂载。",
   "protection.no-space":

@@ -83,6 +83,15 @@ const inventorySchema = z.strictObject({
   trees: z.array(treeSchema),
   certificates: z.array(certificateSchema),
   images: z.array(z.strictObject({ name: z.string(), id: z.string(), bytes: count })),
+  /** One for each needed container. `hasParts`: its volumes and networks exist. The digest must not reach the API. */
+  containers: z
+    .array(
+      z.strictObject({
+        hasParts: z.boolean(),
+        found: z.strictObject({ digest: z.string(), isRunning: z.boolean(), isHeld: z.boolean() }).nullable(),
+      }),
+    )
+    .optional(),
   units: z.array(
     z.strictObject({ name, isActive: z.boolean(), isEnabled: z.boolean(), isMasked: z.boolean() }),
   ),

@@ -14,7 +14,7 @@ export const standbyCheck = {
     accounts: "Users and groups",
     files: "Configuration and programs",
     certificates: "Certificates",
-    images: "Container images",
+    images: "Containers and images",
     units: "Units",
     ports: "Ports",
     space: "Space",
@@ -103,6 +103,16 @@ export const phrases = {
   "standby.set-rights": "Set the owner and mode of {path} to {wanted}.",
   "standby.certificate-expires": "The certificate {path} on {node} expires on {date}.",
   "standby.certificate-expired": "The certificate {path} on {node} expired on {date}.",
+  "standby.container-differs":
+    "{node} lacks the container {name} as it runs on {owner}, or one of its volumes or networks.",
+  "standby.container-taken":
+    "{node} has a container {name} of its own, or runs it. Stop and remove it there.",
+  "standby.container-not-made":
+    "The container {name} could not be created on {node}. The owner's container is unchanged. The details say why.",
+  "standby.copy-container": "Create the container {name} with its volumes and networks, and keep it stopped.",
+  "standby.copy-container-parts": "Create the volumes and networks of the container {name}.",
+  "standby.replace-container":
+    "Replace the stopped container {name}. What it wrote outside its volumes is deleted.",
   "standby.image-missing":
     "{node} lacks the version of the image {name} that runs on {owner}, or its container engine does not answer.",
   "standby.copy-podman-image": "Copy the image {name}.",

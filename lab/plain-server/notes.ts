@@ -32,12 +32,21 @@ const engines = {
   },
 };
 
+export async function installEngine(
+  host: LabHost,
+  engine: keyof typeof engines,
+  others: string[],
+): Promise<void> {
+  const { packages, file, settings } = engines[engine];
+  await host.writeFile(file, settings);
+  await installOffered(host, [...packages, ...others]);
+  if (engine === "docker") await host.run(["systemctl", "start", "docker"], SLOW);
+}
+
 /** The container `notes` with the volume `notes-data`. No unit runs it. */
 export async function setUpNotes(host: LabHost, engine: keyof typeof engines = "podman"): Promise<void> {
-  const { packages, file, settings, options } = engines[engine];
-  await host.writeFile(file, settings);
-  await installOffered(host, [...packages, "busybox-static"]);
-  if (engine === "docker") await host.run(["systemctl", "start", "docker"], SLOW);
+  const { options } = engines[engine];
+  await installEngine(host, engine, ["busybox-static"]);
   await host.writeFile(`${BUILD}/www/cgi-bin/notes`, script, 0o755);
   // The resource agents check a container by running /bin/true in it.
   for (const program of ["busybox", "true"])

@@ -1,3 +1,4 @@
+import { composeUnitsOf } from "@/features/service-discovery/agent/container-starts";
 import { usedBy } from "@/features/service-discovery/agent/examine";
 import type { Content, Findings } from "@/features/service-discovery/agent/findings";
 import { composeLabel } from "@/features/service-discovery/agent/host/containers";
@@ -25,16 +26,7 @@ function startersOf({ subject: { unit, container }, survey }: Findings): string[
       .filter((id) => id.endsWith(".service") && unit.words("PartOf").includes(id));
     return [...triggersOf(unit, survey).map(({ id }) => id), ...services];
   }
-  const folder = container && composeLabel(container, "project.working_dir");
-  if (!folder) return [];
-  return survey.units
-    .filter((each) =>
-      each.commands.some(
-        (command) =>
-          /compose .*\bup\b/.test(command) && (each.folder === folder || command.includes(`${folder}/`)),
-      ),
-    )
-    .map(({ id }) => id);
+  return container ? composeUnitsOf(container, survey.units).map(({ id }) => id) : [];
 }
 
 /** A folder with a database further down counts as that database's. */
@@ -70,6 +62,7 @@ export function describeService(
     container: container
       ? { engine: container.engine, name: container.Name, composeProject: composeLabel(container, "project") }
       : null,
+    ...(found.obstacle && { containerObstacle: found.obstacle }),
     startedBy: fitted([found], shape.startedBy.element, startersOf(found)),
     isSystem: found.isSystem,
     isRunByCluster: resource !== undefined,

@@ -5,6 +5,7 @@ import { allResources } from "@/agent/process-watch/watched-resources";
 import { runCommand } from "@/agent/run-command";
 import type { Executor } from "@/agent/tasks/task-context";
 import { ifMissing } from "@/common/if-missing";
+import { findObstacle } from "@/features/service-discovery/agent/container-obstacles";
 import { describeService } from "@/features/service-discovery/agent/describe-service";
 import { examine } from "@/features/service-discovery/agent/examine";
 import type { Findings } from "@/features/service-discovery/agent/findings";
@@ -78,10 +79,18 @@ function strayPorts(all: readonly Findings[], { sockets }: Survey): Gap[] {
   return [...stray].slice(0, MOST_NAMED).map((port) => ({ kind: "outside-units", about: String(port) }));
 }
 
+async function addObstacle(found: Findings): Promise<void> {
+  if (found.disk.isLate) return found.gap("list-incomplete");
+  found.obstacle = await findObstacle(found.subject, found.survey.units).catch(
+    () => void found.gap("list-incomplete"),
+  );
+}
+
 async function discover(searchMs: number): Promise<Discovery> {
   const survey = await readSurvey(searchMs);
   const subjects = await withResources(subjectsOf(survey), survey);
   const all = await examine(subjects.slice(0, MOST_SERVICES), survey);
+  for (const found of all) if (!found.isSystem && !found.subject.resource) await addObstacle(found);
   const isCut = subjects.length > MOST_SERVICES || survey.disk.isLate;
   const [owners, sizes] = await Promise.all([readPackagesOf(all), measure(all)]);
   return {

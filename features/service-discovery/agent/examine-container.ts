@@ -1,4 +1,5 @@
 import { resolve } from "node:path";
+import { lastingMounts, startedBefore } from "@/features/service-discovery/agent/container-starts";
 import type { Findings } from "@/features/service-discovery/agent/findings";
 import {
   addData,
@@ -10,6 +11,7 @@ import { programsOf } from "@/features/service-discovery/agent/follow-paths";
 import { type Container, composeLabel } from "@/features/service-discovery/agent/host/containers";
 import { portAt } from "@/features/service-discovery/agent/host/sockets";
 import { knownProgramOf } from "@/features/service-discovery/agent/known-programs";
+import { engineHelpers } from "@/features/service-discovery/agent/layouts";
 import {
   isCertificate,
   isCode,
@@ -32,7 +34,7 @@ const engineFiles = {
 
 async function addMount(
   found: Findings,
-  { Source, Destination, RW }: Container["Mounts"][number],
+  { Type, Source, Destination, RW }: Container["Mounts"][number],
 ): Promise<void> {
   if (RW && isTemporary(Source) && !isTemporary(Destination)) found.gap("data-in-shared-folder", Source);
   const entry = await found.reach(Source);
@@ -48,7 +50,8 @@ async function addMount(
     isInEtc(path) ||
     isOfPackages(path) ||
     (stats.isFile() && [isInEtc, isSettings, isCode, isCertificate].some((is) => is(Destination)));
-  if (isDisposable(entry) && !database) await addDisposable(found, entry);
+  if (Type === "volume") await addData(found, path, database);
+  else if (isDisposable(entry) && !database) await addDisposable(found, entry);
   else if (isOnlyRead && isShared(path)) found.gap("folder-not-searched", path);
   else if (isOnlyRead) found.need(entry, isCertificate(path) ? "certificate" : "configuration");
   else if (stats.isFile()) await addWritten(found, path);
@@ -59,8 +62,8 @@ async function addCompose(found: Findings, container: Container): Promise<void> 
   const project = composeLabel(container, "project");
   if (!project) return;
   // The containers of a project share a network, whose connections the server does not see.
-  found.offers.add(`compose ${project}`);
-  found.uses.add(`compose ${project}`);
+  for (const { Name } of startedBefore(container, found.survey.containers))
+    found.uses.add(`container ${Name}`);
   const folder = composeLabel(container, "project.working_dir");
   const files = composeLabel(container, "project.config_files")?.split(",") ?? [];
   if (folder)
@@ -76,9 +79,16 @@ export async function examineContainer(found: Findings, container: Container): P
     await programsOf(found, [...programs, container.OCIRuntime ?? ""].join("\n"), "/"),
     "program",
   );
+  await found.needAll(engineHelpers[container.engine], "program");
+  // Quadlet makes a unit of each volume and network that a container names.
+  const required = found.survey.units.filter(({ id }) => found.subject.unit?.words("Requires").includes(id));
+  await found.needAll(
+    required.map((unit) => unit.value("SourcePath")).filter((file) => /\.(volume|network|image)$/.test(file)),
+    "unit",
+  );
   const environmentFiles = captured(found.subject.unit?.commands.join("\n") ?? "", /--env-file[ =](\/\S+)/g);
   await found.needAll([...settings, ...environmentFiles], "configuration");
-  for (const mount of container.Mounts) await addMount(found, mount);
+  for (const mount of lastingMounts(container, found.subject.unit)) await addMount(found, mount);
   for (const [inside, bindings] of Object.entries(container.NetworkSettings.Ports ?? {}))
     for (const { HostIp, HostPort } of bindings ?? []) {
       found.ports.push(portAt(inside.endsWith("/udp") ? "udp" : "tcp", `${HostIp}:${HostPort}`));

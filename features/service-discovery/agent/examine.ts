@@ -153,7 +153,7 @@ async function examineOne(subject: Subject, survey: Survey): Promise<Findings> {
 /** The other services that one uses. Of several databases of a kind, a port or socket decides. */
 export function usedBy(found: Findings, all: readonly Findings[]): Findings[] {
   if (found.isSystem) return [];
-  const uses = [...found.uses].filter((each) => !found.offers.has(each) || each.startsWith("compose "));
+  const uses = [...found.uses].filter((each) => !found.offers.has(each));
   const offering = (endpoint: string) =>
     all.filter((other) => other !== found && !other.isSystem && other.offers.has(endpoint));
   const isKind = (endpoint: string) => /^[a-z]+$/.test(endpoint);

@@ -25,6 +25,7 @@ export class Findings {
   /** Of a known program. */
   name: string | null = null;
   isSystem = false;
+  obstacle: FoundService["containerObstacle"];
   readonly disk: Disk;
   readonly ownNames = [
     hostname(),

@@ -19,6 +19,17 @@ export const optionFiles = (name: string): string[] => [`/etc/default/${name}`, 
 export const postgresqlModules = (prefix: string): string =>
   prefix === "/usr" ? "/usr/lib64/pgsql/*.so" : `${prefix}/lib*/*.so`;
 
+/** Programs that an engine's package only recommends. */
+export const engineHelpers = {
+  podman: [
+    ...["podman/netavark", "podman/aardvark-dns", "podman/catatonit", "cni/bridge", "cni/dnsname"].map(
+      (file) => `/usr/lib*/${file}`,
+    ),
+    "/usr/sbin/xtables-nft-multi",
+  ],
+  docker: ["/usr/lib*/docker/cli-plugins/docker-compose", "/sbin/apparmor_parser"],
+} as const;
+
 export const cron = {
   programs: ["/usr/sbin/cron", "/usr/sbin/crond"],
   systemTables: ["/etc/crontab", "/etc/cron.d/*"],

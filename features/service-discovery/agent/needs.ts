@@ -1,4 +1,6 @@
 import type { z } from "zod";
+import { networksOf } from "@/agent/containers/inspect";
+import { isMadeBy, lastingMounts } from "@/features/service-discovery/agent/container-starts";
 import type { Findings, Role } from "@/features/service-discovery/agent/findings";
 import { type Owners, readOwners } from "@/features/service-discovery/agent/host/packages";
 import { isWithin, outermost } from "@/features/service-discovery/agent/places";
@@ -82,6 +84,24 @@ function accountsOf(all: readonly Findings[]): Pick<ServiceNeeds, "users" | "gro
   return { users, groups };
 }
 
+function containersOf(all: readonly Findings[]): Pick<ServiceNeeds, "containers"> {
+  const containers = all.flatMap(({ subject: { container, unit } }) =>
+    container
+      ? {
+          engine: container.engine,
+          name: container.Name,
+          isMadeByUnit: isMadeBy(unit, container),
+          volumes: lastingMounts(container, unit)
+            .flatMap(({ Name }) => Name || [])
+            .sort(),
+          networks: networksOf(container),
+        }
+      : [],
+  );
+  const { element } = serviceNeedsSchema.shape.containers.unwrap();
+  return containers.length > 0 ? { containers: fitted(all, element, containers) } : {};
+}
+
 /** What these services need together. Nothing in the folders `data` is needed, because they move with the services. */
 export function needsOf(
   all: readonly Findings[],
@@ -115,6 +135,7 @@ export function needsOf(
     files: fitted(all, shape.files.element, files),
     emptyFolders: fitted(all, serverPathSchema, emptyFolders),
     images: fitted(all, shape.images.element, images),
+    ...containersOf(all),
     ports: fitted(
       all,
       shape.ports.element,

@@ -29,6 +29,8 @@ export const readNeeds: Executor<"services.needs"> = async (input, context) => {
   for (const folder of input.resources.flatMap(foldersOf))
     data.push((await survey.disk.resolve(folder)).path);
   const needs = needsOf(all, await readPackagesOf(all), data);
+  // In other groups, the resources or the administrator create the containers.
+  if (!input.resources.some(({ type }) => type.endsWith(":service-data"))) delete needs.containers;
   const known = all
     .filter(({ gaps }) => !gaps.some(({ kind }) => kind === "list-incomplete" || kind === "packages-unknown"))
     .map(({ subject }) => subject.resource);

@@ -1,4 +1,5 @@
 import type { WatchedResource } from "@/agent/process-watch/watched-resources";
+import { starts } from "@/features/service-discovery/agent/container-starts";
 import type { Container } from "@/features/service-discovery/agent/host/containers";
 import { type Process, withDescendants } from "@/features/service-discovery/agent/host/processes";
 import type { Survey } from "@/features/service-discovery/agent/host/survey";
@@ -20,18 +21,12 @@ export const triggersOf = (unit: Unit, { units }: Survey): Unit[] =>
     (each) => !each.id.endsWith(".service") && each.isActive && each.words("Triggers").includes(unit.id),
   );
 
-function runs(unit: Unit, { engine, Name, Config }: Container): boolean {
-  if (!unit.isActive) return false;
-  const starts = (command: string) =>
-    new RegExp(`\\b${engine} (container )?(run|start) `).test(command) &&
-    command.split(/[\s=]/).includes(Name);
-  return Config.Labels?.PODMAN_SYSTEMD_UNIT === unit.id || unit.commands.some(starts);
-}
-
 /** Containers, and services that run or wait for their first client. */
 export function subjectsOf(survey: Survey): Subject[] {
   const { units, containers, processes } = survey;
-  const runners = containers.map((container) => units.find((unit) => runs(unit, container)));
+  const runners = containers.map((container) =>
+    units.find((unit) => unit.isActive && starts(unit, container)),
+  );
   const ofContainers = containers.map((container, index): Subject => {
     const isAlone = runners.filter((each) => each === runners[index]).length === 1;
     const unit = isAlone ? runners[index] : undefined;

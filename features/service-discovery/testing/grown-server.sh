@@ -67,7 +67,7 @@ busybox httpd -p 7071 -h /srv/intranet
 
 mkdir -p /srv/stack/db
 touch /srv/stack/compose.yml
-for name in web db; do
+for name in db web; do
   docker run --detach --name="stack-$name" --network=host --env=KEY=a-secret-6 --volume=/srv/stack/db:/db \
     --label=com.docker.compose.project=stack --label=com.docker.compose.project.working_dir=/srv/stack \
     --label=com.docker.compose.project.config_files=compose.yml \

@@ -1,10 +1,13 @@
 import { mkdir, readFile, rm, stat } from "node:fs/promises";
+import { hostname } from "node:os";
 import { dirname, join } from "node:path";
+import { readContainer } from "@/agent/containers/inspect";
 import { runCommand } from "@/agent/run-command";
 import type { Executor, TaskContext } from "@/agent/tasks/task-context";
 import { writeAtomically } from "@/agent/write-atomically";
 import { ifMissing } from "@/common/if-missing";
 import { withClusterCopy } from "@/features/service-protection/agent/cluster-copy";
+import { containersOf } from "@/features/service-protection/agent/container-units";
 import { JOBS_END_S, waitUnused } from "@/features/service-protection/agent/folder-users";
 import { keptPath, prepareKeeping, removeKept } from "@/features/service-protection/agent/kept-data";
 import { type Baseline, mirror } from "@/features/service-protection/agent/mirror";
@@ -113,6 +116,12 @@ async function catchUp(copy: Copy, limit: number, { signal, progress }: TaskCont
 
 export const copyData: Executor<"service.copy"> = async ({ service, to, lastCopySeconds }, context) => {
   await requireMode(service.id, to === "cluster" ? "own" : "cluster");
+  for (const container of containersOf(service))
+    if (!(await readContainer(container)))
+      throw problemError({
+        code: "protection.not-running",
+        params: { service: container.name, node: hostname() },
+      });
   await rm(runtimeFile(service.id, "copied"), { force: true });
   const record = await prepareKeeping(service);
   try {

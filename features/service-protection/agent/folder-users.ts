@@ -2,6 +2,7 @@ import { readFile } from "node:fs/promises";
 import { hostname } from "node:os";
 import { runCommand } from "@/agent/run-command";
 import { poll } from "@/common/poll";
+import { findMounter, isInContainer, seesAt } from "@/features/service-protection/agent/container-users";
 import { problemError } from "@/protocol/phrase";
 
 /** How long a running service waits for other processes to leave its folders, and how long a stopped one. */
@@ -46,13 +47,25 @@ export async function findUser(folders: readonly string[], units: readonly strin
   const { stdout } = await runCommand("find", args, { accept: [0, 1], timeoutMs: 60_000 });
   for (const found of new Set(stdout.match(/^\d+ \d+/gm))) {
     const [index, pid = ""] = found.split(" ");
-    const read = (name: string) => readFile(`/proc/${pid}/${name}`, "utf8").catch(() => "");
-    const groups = (await read("cgroup")).split(/[/\n]/);
-    const program = (await read("comm")).trim();
-    if (program && !units.some((unit) => groups.includes(unit)))
-      return { folder: folders[Number(index)] ?? "", program, pid, node: hostname() };
+    const folder = folders[Number(index)] ?? "";
+    // A container runs outside its unit, so it counts only once the service has stopped.
+    if ((await isInContainer(pid)) && (units.length > 0 || !(await seesAt(pid, folder, folder)))) continue;
+    // Podman's monitor keeps the working directory of `podman run`, but writes nothing there.
+    if ((await readOf(pid, "comm")) === "conmon\n") continue;
+    const groups = (await readOf(pid, "cgroup")).split(/[/\n]/);
+    const user = await userOf({ pid, folder });
+    if (user && !units.some((unit) => groups.includes(unit))) return user;
   }
-  return null;
+  const mounter = units.length === 0 && (await findMounter(folders));
+  return mounter ? userOf(mounter) : null;
+}
+
+const readOf = (pid: string, name: string) => readFile(`/proc/${pid}/${name}`, "utf8").catch(() => "");
+
+/** Null: it has ended. */
+async function userOf(found: Pick<User, "pid" | "folder">): Promise<User | null> {
+  const program = (await readOf(found.pid, "comm")).trim();
+  return program ? { ...found, program, node: hostname() } : null;
 }
 
 /** Such a process would keep writing to the old copy. A cron job may end in time. */

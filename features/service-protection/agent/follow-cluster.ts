@@ -1,10 +1,14 @@
 import { mkdir, rm } from "node:fs/promises";
 import { dirname } from "node:path";
+import { freeName, holdName, readHold } from "@/agent/containers/holds";
+import { log } from "@/agent/log";
 import type { ClusterFollower } from "@/agent/tasks/cluster-follower";
 import { callResourceAgent } from "@/features/service-protection/agent/cluster-copy";
+import { containersOf, returnToEngine } from "@/features/service-protection/agent/container-units";
 import { removeClusterTables, restoreCronJobs } from "@/features/service-protection/agent/cron-jobs";
 import { handBack } from "@/features/service-protection/agent/hand-back";
 import { keptFolders, removeKept } from "@/features/service-protection/agent/kept-data";
+import { guardMovedData } from "@/features/service-protection/agent/moved-data";
 import {
   modeLink,
   readMode,
@@ -31,15 +35,35 @@ export async function setMode(service: ProtectedService, mode: Exclude<Mode, "re
   if (!isStandby) return;
   await disableUnits(service);
   await callResourceAgent(service, mode === "cluster" ? "attach" : "detach");
+  for (const container of containersOf(service)) await holdName(container);
 }
 
-/** The record stays while the node keeps original data. Units without data stay disabled. */
+/** A hand-over may have been interrupted. */
+async function keepRunning(service: ProtectedService): Promise<void> {
+  await restoreCronJobs(service);
+  for (const container of containersOf(service))
+    if (await readHold(container)) await returnToEngine(container);
+}
+
+/** The node does not have the service's data (L4). */
+async function keepStopped(record: ServiceRecord): Promise<void> {
+  const { service } = record;
+  await disableUnits(service);
+  // A stopped engine must not keep the node in its cluster.
+  for (const container of containersOf(service))
+    await freeName(container).catch((err) => log.warn({ err }, "the container's name stays held"));
+  if (!record.isOrigin) return;
+  await callResourceAgent(service, "detach");
+  await guardMovedData(record);
+}
+
+/** The record stays while the node keeps original data. */
 async function forget(record: ServiceRecord): Promise<void> {
   const { service } = record;
   const mode = await readMode(service.id);
   if (mode === null) return;
   if (mode === "returning") await handBack(service);
-  await (mode === "own" || mode === "returning" ? restoreCronJobs(service) : disableUnits(service));
+  await (mode === "own" || mode === "returning" ? keepRunning(service) : keepStopped(record));
   await removeClusterTables(service.id);
   await unguardUnits(service);
   await removeKept(record, ["incoming"]);

@@ -10,6 +10,11 @@ import {
   requireOwner,
   withClusterCopy,
 } from "@/features/service-protection/agent/cluster-copy";
+import {
+  containersOf,
+  requireSettled,
+  takeFromEngine,
+} from "@/features/service-protection/agent/container-units";
 import { copyChanges, requireMode } from "@/features/service-protection/agent/copy-data";
 import { moveCronJobs } from "@/features/service-protection/agent/cron-jobs";
 import { JOBS_END_S, STRAGGLERS_END_S, waitUnused } from "@/features/service-protection/agent/folder-users";
@@ -74,6 +79,7 @@ async function stopAndCopy(record: ServiceRecord, cron: readonly CronLine[]): Pr
       await describeParents(service.folders, onDisk);
       await moveCronJobs(service, cron, onDisk);
       await waitUnused(service.folders, service.units, JOBS_END_S);
+      for (const container of containersOf(service)) await takeFromEngine(container);
       const stoppedAt = performance.now();
       await stopUnits(service);
       await waitUnused(service.folders, [], STRAGGLERS_END_S);
@@ -111,6 +117,7 @@ async function startOnClusterDisk(record: ServiceRecord): Promise<number | null>
   await startUnits(service);
   const startedAt = performance.now();
   await pause(SETTLES_MS);
+  for (const container of containersOf(service)) await requireSettled(container, SETTLES_MS);
   const active = await readActiveUnits(service.units);
   const unit = service.units.find((each) => !active.some((one) => one.unit === each));
   if (unit) throw problemError({ code: "protection.not-started", params: { unit } });

@@ -1,9 +1,23 @@
 import { mkdir, readdir, readlink, realpath, rm, rmdir, symlink, writeFile } from "node:fs/promises";
-import { dirname, join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { runCommand } from "@/agent/run-command";
 import { writeAtomically } from "@/agent/write-atomically";
-import { modeLink, recordOf, runtimeFile, updateRecord } from "@/features/service-protection/agent/records";
+import {
+  containersOf,
+  enableEngine,
+  returnToEngine,
+  stopContainer,
+  unitFileOf,
+} from "@/features/service-protection/agent/container-units";
+import {
+  modeLink,
+  readMode,
+  recordOf,
+  runtimeFile,
+  updateRecord,
+} from "@/features/service-protection/agent/records";
 import type { ProtectedService } from "@/features/service-protection/protocol";
+import { type ContainerRef, containerOfUnit, unitOfContainer } from "@/protocol/container";
 
 const SYSTEM = "/etc/systemd/system";
 
@@ -30,15 +44,20 @@ ConditionPathExists=!${runtimeFile(id, "held")}
   ];
 }
 
+const unitPathOf = (container: ContainerRef) => join(SYSTEM, unitOfContainer(container));
+
 export async function guardUnits(service: ProtectedService): Promise<void> {
   for (const [file, text] of dropInsOf(service)) {
     await mkdir(dirname(file), { recursive: true });
     await writeAtomically(file, text, 0o644);
   }
+  for (const container of containersOf(service))
+    await writeAtomically(unitPathOf(container), unitFileOf(container), 0o644);
   await systemctl("daemon-reload");
 }
 
 export async function unguardUnits(service: ProtectedService): Promise<void> {
+  for (const container of containersOf(service)) await rm(unitPathOf(container), { force: true });
   for (const [file] of dropInsOf(service)) {
     await rm(file, { force: true });
     // The folder may have other drop-ins.
@@ -51,14 +70,24 @@ export async function unguardUnits(service: ProtectedService): Promise<void> {
 export async function stopUnits({ id, units, jobUnits }: ProtectedService): Promise<void> {
   await mkdir(dirname(runtimeFile(id, "held")), { recursive: true });
   await writeFile(runtimeFile(id, "held"), "");
-  for (const unit of [...units, ...jobUnits].reverse()) await systemctl("stop", "--", unit);
+  for (const unit of [...units, ...jobUnits].reverse()) {
+    await systemctl("stop", "--", unit);
+    const container = containerOfUnit(unit);
+    if (container) await stopContainer(container);
+  }
 }
 
 /** Tries every unit, and throws the first failure. */
 export async function startUnits({ id, units }: ProtectedService): Promise<void> {
   await rm(runtimeFile(id, "held"), { force: true });
   const failures: unknown[] = [];
-  for (const unit of units) await systemctl("start", "--", unit).catch((thrown) => failures.push(thrown));
+  const isOwn = (await readMode(id)) === "own";
+  for (const unit of units) {
+    const container = isOwn && containerOfUnit(unit);
+    await (container ? returnToEngine(container) : systemctl("start", "--", unit)).catch((thrown) =>
+      failures.push(thrown),
+    );
+  }
   if (failures.length > 0) throw failures[0];
 }
 
@@ -123,9 +152,21 @@ export async function disableUnits(service: ProtectedService): Promise<void> {
 export async function enableUnits(service: ProtectedService): Promise<void> {
   const { bootLinks, isOrigin } = await recordOf(service);
   for (const [link, target] of Object.entries(bootLinks)) {
+    if (containerOfUnit(basename(link))) continue;
     await mkdir(dirname(link), { recursive: true });
     await rm(link, { force: true });
     await symlink(target, link);
   }
-  if (!isOrigin) await systemctl("enable", "--no-reload", "--", ...service.units);
+  if (isOrigin) return;
+  for (const unit of service.units) {
+    const container = containerOfUnit(unit);
+    if (container) await enableEngine(container);
+    else if (!(await isOfQuadlet(unit))) await systemctl("enable", "--no-reload", "--", unit);
+  }
 }
+
+/** Such a unit cannot be enabled. Its source file says whether it starts at boot. */
+const isOfQuadlet = async (unit: string) =>
+  (await systemctl("show", "--value", "--property=SourcePath", "--", unit)).stdout.includes(
+    "/containers/systemd/",
+  );

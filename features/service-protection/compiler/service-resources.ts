@@ -4,6 +4,7 @@ import { parametersOf, typeOfUnit } from "@/features/service-protection/model/da
 import { freeName } from "@/features/service-protection/model/names";
 import { DATA_AGENT, type ProtectedService } from "@/features/service-protection/protocol";
 import { addressResource } from "@/protocol/address-resource";
+import { containerOfUnit } from "@/protocol/container";
 import type { Definition, ResourceDefinition } from "@/protocol/definition";
 
 export const CHECK_AGENT = "ocf:understudy:answer";
@@ -31,7 +32,7 @@ export function serviceResources(
   { group, disk, address, port }: Place,
 ): ResourceDefinition[] {
   const ofUnit = (unit: string) => ({
-    name: unit.replace(/\.service$/, ""),
+    name: containerOfUnit(unit)?.name ?? unit.replace(/\.service$/, ""),
     type: typeOfUnit(unit),
     ...unitTimeouts,
   });

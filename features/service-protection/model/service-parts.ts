@@ -1,13 +1,17 @@
 import type { FoundService } from "@/features/service-discovery/protocol";
+import { unitOfContainer } from "@/protocol/container";
+
+/** The unit that the cluster runs for it. */
+export const unitOf = ({ unit, container }: FoundService): string | null =>
+  unit ?? (container && unitOfContainer(container));
 
 /** What the cluster takes over from these services, which come in start order. */
 export function partsOf(services: readonly FoundService[]) {
   const jobs = services.flatMap((each) => each.jobs);
   const timers = jobs.filter((job) => job.kind === "timer");
-  const own = services.flatMap(({ unit, startedBy }) => [
-    ...startedBy.filter((each) => /\.(socket|path)$/.test(each)),
-    ...(unit ? [unit] : []),
-  ]);
+  const own = services.flatMap((service) =>
+    service.startedBy.filter((each) => /\.(socket|path)$/.test(each)).concat(unitOf(service) ?? []),
+  );
   // Clients use the service that starts last.
   const ports = services.toReversed().flatMap(({ needs }) => needs.ports);
   return {

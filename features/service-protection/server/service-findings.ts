@@ -1,5 +1,6 @@
 import type { FoundService, Gap } from "@/features/service-discovery/protocol";
 import { areRelated, isProtectable } from "@/features/service-protection/model/related-services";
+import { unitOf } from "@/features/service-protection/model/service-parts";
 import type { Plan } from "@/features/service-protection/protocol";
 import { resourceTypeNameSchema } from "@/protocol/names";
 import { phrase } from "@/protocol/phrase";
@@ -40,8 +41,10 @@ const isInAny = (path: string, folders: readonly string[]) =>
   folders.some((folder) => isInDirectory(path, folder));
 
 function refusalsOf(found: FoundService, folders: readonly string[]): Phrase[] {
-  const { name: service, unit, container, needs, gaps, data } = found;
-  if (container) return [phrase("protection.container", { service })];
+  const { name: service, container, containerObstacle: obstacle, needs, gaps, data } = found;
+  const unit = unitOf(found);
+  if (obstacle) return [phrase(`protection.container-${obstacle.kind}`, { service, about: obstacle.about })];
+  if (container && !needs.containers) return [phrase("protection.container", { service })];
   if (!isProtectable(found) || !unit || !resourceTypeNameSchema.safeParse(`systemd:${unit}`).success)
     return [phrase("protection.not-protectable", { service })];
   return [
@@ -70,7 +73,10 @@ const warningsOf = ({ name: service, data, gaps }: FoundService, folders: readon
   ...data
     .filter(({ path, content }) => content === "files" && !isInAny(path, folders))
     .map(({ path: folder }) => phrase("protection.folder-left", { folder })),
-  ...(gaps.some(({ kind }) => !HARMFUL_GAPS.includes(kind))
+  ...gaps
+    .filter(({ kind }) => kind === "data-in-container")
+    .map(({ about }) => phrase("protection.container-layer", { service, folder: about ?? "" })),
+  ...(gaps.some(({ kind }) => kind !== "data-in-container" && !HARMFUL_GAPS.includes(kind))
     ? [phrase("protection.data-uncertain", { service })]
     : []),
 ];

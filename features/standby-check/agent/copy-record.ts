@@ -2,8 +2,10 @@ import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, rm, stat } from "node:fs/promises";
 import { writeAtomically } from "@/agent/write-atomically";
 import { ifMissing } from "@/common/if-missing";
+import type { Recipe } from "@/features/standby-check/agent/containers/recipe";
 import type { Image } from "@/features/standby-check/model/images";
 import { type AccountKind, type AccountWork, COPIES_FOLDER } from "@/features/standby-check/protocol-tasks";
+import type { NeededContainer } from "@/protocol/service-needs";
 
 const COPIES_KEPT = 10;
 
@@ -25,6 +27,7 @@ interface Changes {
   disabledUnits?: string[];
   /** `written`: the paths to delete before the kept files return. */
   files?: { written: string[]; hasKept: boolean; folders: string[] } | null;
+  containers?: { needed: NeededContainer; before: Recipe }[];
   images?: (Image & { previousId: string | null })[];
 }
 

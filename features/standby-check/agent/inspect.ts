@@ -1,6 +1,7 @@
 import { createHash, X509Certificate } from "node:crypto";
 import { readPackageManager } from "@/agent/distribution/package-managers";
 import type { Executor } from "@/agent/tasks/task-context";
+import { inspectContainer } from "@/features/standby-check/agent/containers/inventory";
 import { FileReader } from "@/features/standby-check/agent/file-reader";
 import { readForeignPaths } from "@/features/standby-check/agent/foreign-paths";
 import { readImage } from "@/features/standby-check/agent/images";
@@ -57,6 +58,7 @@ export const inspect: Executor<"standby.inspect"> = async ({ listed, ownWords, .
       ownWords,
     ),
     images: (await Promise.all(needs.images.map(readImage))).filter((image) => image !== null),
+    ...(needs.containers && { containers: await Promise.all(needs.containers.map(inspectContainer)) }),
     units: await readUnits(needs.units),
     listeners: await readListeners(needs.ports.map(({ port }) => port)),
     space: await readSpace([...trees.map(({ path }) => path), ...WORK_FOLDERS]),

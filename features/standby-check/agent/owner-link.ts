@@ -8,6 +8,7 @@ import { connect, type TLSSocket } from "node:tls";
 import { z } from "zod";
 import type { TaskContext } from "@/agent/tasks/task-context";
 import { retry } from "@/common/poll";
+import { type Recipe, recipeSchema } from "@/features/standby-check/agent/containers/recipe";
 import type { Question } from "@/features/standby-check/agent/serve-files";
 import { tlsOptions } from "@/features/standby-check/agent/tls-options";
 import { COPY_PORT, entrySchema, type Route, type Transfer } from "@/features/standby-check/protocol-tasks";
@@ -34,6 +35,11 @@ export class OwnerLink {
 
   async list(): Promise<z.infer<typeof listSchema>> {
     return listSchema.parse(await this.#ask({ ask: "list" }, json));
+  }
+
+  /** `index`: among the needed containers. */
+  async recipe(index: number): Promise<Recipe> {
+    return recipeSchema.parse(await this.#ask({ ask: "container", index }, json));
   }
 
   download(question: Question, file: string, total: number | null): Promise<void> {

@@ -1,6 +1,7 @@
 import { rm } from "node:fs/promises";
 import type { Executor } from "@/agent/tasks/task-context";
 import { MINUTE_MS } from "@/common/time-units";
+import { copyContainers, restoreContainers } from "@/features/standby-check/agent/containers/copy-containers";
 import { copyFiles, restoreFiles } from "@/features/standby-check/agent/copy-files";
 import { CopyRecord, deleteOldCopies } from "@/features/standby-check/agent/copy-record";
 import { createAccounts, removeAccounts } from "@/features/standby-check/agent/create-accounts";
@@ -30,6 +31,7 @@ export const prepare: Executor<"standby.prepare"> = async ({ id, accounts, group
     await copyFiles(transfer, owner, record);
     await systemctl("daemon-reload");
     await copyImages(needs.images, owner, record);
+    await copyContainers(needs.containers ?? [], owner, record);
   } finally {
     clearInterval(keepOffer);
     await rm(record.incoming, { force: true });
@@ -52,10 +54,12 @@ export const undo: Executor<"standby.undo"> = async ({ id }) => {
   const { accounts, packages, disabledUnits } = record.changes;
   await settleMove(record);
   await requireStandby(record);
+  // The engine still needs its copied settings for these.
+  await restoreContainers(record);
+  await restoreImages(record);
   await restoreFiles(record);
   await systemctl("daemon-reload");
   if (disabledUnits) await systemctl("enable", ...disabledUnits);
-  await restoreImages(record);
   if (accounts && !packages) await removeAccounts(accounts);
   await rm(record.folder, { recursive: true });
   return {};

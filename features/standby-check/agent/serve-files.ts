@@ -7,6 +7,7 @@ import type { TLSSocket } from "node:tls";
 import { z } from "zod";
 import { log } from "@/agent/log";
 import { startCommand } from "@/agent/run-command";
+import { readRecipe } from "@/features/standby-check/agent/containers/recipe";
 import { FileReader } from "@/features/standby-check/agent/file-reader";
 import { nameList, packArguments } from "@/features/standby-check/agent/tar";
 import { tlsOptions } from "@/features/standby-check/agent/tls-options";
@@ -17,6 +18,7 @@ const questionSchema = z.discriminatedUnion("ask", [
   z.strictObject({ ask: z.enum(["ping", "list"]) }),
   z.strictObject({ ask: z.literal("files"), paths: z.array(z.string()) }),
   z.strictObject({ ask: z.literal("image"), id: z.string() }),
+  z.strictObject({ ask: z.literal("container"), index: z.number() }),
 ]);
 export type Question = z.infer<typeof questionSchema>;
 
@@ -59,6 +61,10 @@ function answerer(transfer: Transfer) {
       const image = transfer.needs.images.find(({ id }) => id === question.id);
       if (!image) throw new Error("the image is not offered");
       await sendOutput(response, image.engine, ["save", image.id]);
+    } else if (question.ask === "container") {
+      const needed = transfer.needs.containers?.[question.index];
+      if (!needed) throw new Error("the container is not offered");
+      response.write(JSON.stringify(await readRecipe(needed)));
     }
     response.end();
   };

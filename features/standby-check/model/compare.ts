@@ -1,4 +1,5 @@
 import { compareAccounts } from "@/features/standby-check/model/compare-accounts";
+import { compareContainers } from "@/features/standby-check/model/compare-containers";
 import { compareFiles } from "@/features/standby-check/model/compare-files";
 import { comparePackages, compareSystems } from "@/features/standby-check/model/compare-packages";
 import { compareSpace } from "@/features/standby-check/model/compare-space";
@@ -22,6 +23,7 @@ export const compare = (pair: Pair, now: number): Difference[] => [
   ...compareFiles(pair),
   ...expiringCertificates(pair, now),
   ...compareImages(pair),
+  ...compareContainers(pair),
   ...compareUnits(pair),
   ...takenPorts(pair),
   ...compareSpace(pair),

@@ -1,5 +1,6 @@
 import { dirname } from "node:path";
 import { z } from "zod";
+import { containerSchema, type Inspected } from "@/agent/containers/inspect";
 import { runCommand } from "@/agent/run-command";
 import type { Process } from "@/features/service-discovery/agent/host/processes";
 import {
@@ -16,22 +17,7 @@ type Engine = (typeof engines)[number];
 
 const daemons: Record<Engine, string> = { podman: "conmon", docker: "dockerd" };
 
-const bindingsSchema = z.array(z.object({ HostIp: z.string(), HostPort: z.string() }));
-const inspectedSchema = z.object({
-  Id: z.string(),
-  Name: z.string().transform((name) => name.replace(/^\//, "")),
-  Image: z.string(),
-  OCIRuntime: z.string().optional(),
-  State: z.object({ Pid: z.number() }),
-  Config: z.object({
-    Image: z.string(),
-    Env: z.array(z.string()).nullish(),
-    Labels: z.record(z.string(), z.string()).nullish(),
-  }),
-  Mounts: z.array(z.object({ Source: z.string().default(""), Destination: z.string(), RW: z.boolean() })),
-  NetworkSettings: z.object({ Ports: z.record(z.string(), bindingsSchema.nullable()).nullish() }),
-});
-export type Container = z.infer<typeof inspectedSchema> & { engine: Engine };
+export type Container = Inspected & { engine: Engine };
 
 export const composeLabel = ({ Config }: Container, name: string): string | null =>
   Config.Labels?.[`com.docker.compose.${name}`] ?? null;
@@ -48,7 +34,7 @@ export async function readContainers(
     if (ids.length === 0) return [];
     const { stdout } = await runCommand(engine, ["container", "inspect", ...ids]);
     return z
-      .array(inspectedSchema)
+      .array(containerSchema)
       .parse(JSON.parse(stdout))
       .map((each) => ({ ...each, engine }));
   } catch {

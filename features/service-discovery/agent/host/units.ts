@@ -20,6 +20,7 @@ const properties = [
     "FragmentPath",
     "SourcePath",
     "DropInPaths",
+    "PIDFile",
   ] as const),
   ...([
     "User",

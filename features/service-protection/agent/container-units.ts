@@ -1,0 +1,88 @@
+import { holdName, releaseHold } from "@/agent/containers/holds";
+import { hasRestartPolicy, readContainer } from "@/agent/containers/inspect";
+import { PODMAN_BOOT_UNIT } from "@/agent/containers/podman-boot";
+import { runCommand } from "@/agent/run-command";
+import { poll } from "@/common/poll";
+import { MINUTE_MS } from "@/common/time-units";
+import type { ProtectedService } from "@/features/service-protection/protocol";
+import { type ContainerRef, containerOfUnit, unitOfContainer } from "@/protocol/container";
+import { problemError } from "@/protocol/phrase";
+
+const run = (program: string, ...args: string[]) => runCommand(program, args, { timeoutMs: 0 });
+
+/** Those that have no unit of their own. */
+export const containersOf = ({ units }: ProtectedService): ContainerRef[] =>
+  units.flatMap((unit) => containerOfUnit(unit) ?? []);
+
+const bootUnits = { docker: "docker.service", podman: PODMAN_BOOT_UNIT };
+
+/** Its stop ends before the resource's timeout. */
+export const unitFileOf = ({ engine, name }: ContainerRef): string => `# Stop Protecting removes this unit.
+[Unit]
+Description=Container ${name}
+Wants=${engine === "docker" ? bootUnits.docker : "network-online.target"}
+After=network-online.target ${bootUnits[engine]}
+
+[Service]
+Type=notify
+ExecStart=/usr/lib/ocf/lib/understudy/run-container ${engine} ${name}
+ExecStopPost=-/usr/bin/env ${engine} stop -t 0 ${name}
+KillMode=mixed
+Delegate=yes
+TasksMax=infinity
+TimeoutStartSec=540
+TimeoutStopSec=90
+
+[Install]
+WantedBy=multi-user.target
+`;
+
+/** It keeps running. After a crash, its unit starts it if the mode is still `own`. */
+export async function takeFromEngine(container: ContainerRef): Promise<void> {
+  await run("systemctl", "enable", "--no-reload", unitOfContainer(container));
+  await holdName(container);
+}
+
+export async function stopContainer({ engine, name }: ContainerRef): Promise<void> {
+  await run(engine, "stop", "--", name);
+}
+
+/** Runs it without a unit, and with its restart policy. Can be repeated. */
+export async function returnToEngine(container: ContainerRef): Promise<void> {
+  const unit = unitOfContainer(container);
+  await run("systemctl", "stop", unit);
+  try {
+    // Podman may leave its processes in the caller's control group, which ends with this job.
+    await run(
+      "systemd-run",
+      "--quiet",
+      "--scope",
+      "--collect",
+      "--",
+      container.engine,
+      "start",
+      container.name,
+    );
+  } finally {
+    await releaseHold(container);
+    await run("systemctl", "disable", "--no-reload", unit);
+  }
+}
+
+/** A standby's packages were installed with their units disabled. */
+export async function enableEngine(container: ContainerRef): Promise<void> {
+  const found = await readContainer(container);
+  if (found && hasRestartPolicy(found))
+    await run("systemctl", "enable", "--no-reload", bootUnits[container.engine]);
+}
+
+/** An active unit proves nothing at first, because it restarts its container. */
+export async function requireSettled(container: ContainerRef, settlesMs: number): Promise<void> {
+  const hasSettled = async () => {
+    const askedAt = Date.now();
+    const state = (await readContainer(container))?.State;
+    return state?.Running && askedAt - Date.parse(state.StartedAt) >= settlesMs;
+  };
+  if (!(await poll(hasSettled, { withinMs: MINUTE_MS, everyMs: 1000 })))
+    throw problemError({ code: "protection.not-started", params: { unit: container.name } });
+}

@@ -1,0 +1,194 @@
+// Long test: it installs two container engines on two hosts, and crashes one.
+import { readFile } from "node:fs/promises";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { Writer } from "@/features/service-protection/testing/writer";
+import { ledgerAt } from "@/lab/plain-server/ledger";
+import { installEngine, notesLedger, setUpNotes } from "@/lab/plain-server/notes";
+import { makeDiskCluster, makeReplicatedDisk, makeVolumes, waitProtected } from "@/lab/stand/disk-cluster";
+import { openStand, type Stand } from "@/lab/stand/stand";
+import { until } from "@/lab/stand/until";
+import { groupAddress } from "@/lab/stand/web-cluster";
+
+const LONG = { seconds: 400 };
+const MEMO_NOTE = "/var/lib/containers/storage/volumes/memo/_data/DATA-MOVED.txt";
+const services = {
+  Notes: ["podman:notes"],
+  Board: ["docker:board", "docker:board-store", "podman:side", "memo.service"],
+};
+type Group = keyof typeof services;
+
+let stand: Stand;
+let clusterId: string;
+let writers: Record<Group, Writer[]>;
+
+const shellOf = (name: string) => async (script: string) =>
+  (await stand.lab.host(name).run(["sh", "-ec", script], { timeoutMs: 200_000 })).trim();
+const [alpha, bravo] = [shellOf("alpha"), shellOf("bravo")];
+const running = (on: typeof alpha) =>
+  on("for engine in podman docker; do $engine ps --format '{{.Names}}'; done | sort | xargs");
+const ownAddress = (node: string) => stand.lab.host(node).addresses.public;
+const addressOf = (group: Group) =>
+  groupAddress(stand.lab).replace(/\d+$/, (last) => `${Number(last) + Number(group === "Board")}`);
+const lostAt = async (group: Group, address = addressOf(group)) =>
+  (await Promise.all(writers[group].map((writer) => writer.lostAt(address)))).flat();
+
+async function choiceOf(group: Group, node = "alpha", ids = services[group]) {
+  const { clusters } = (await stand.client.call("getState", {})).state;
+  const found = await stand.client.call("listServerServices", {
+    params: { id: clusters[clusterId]?.nodes[node]?.serverId ?? "" },
+  });
+  const folders = found.services
+    .filter(({ id }) => ids.includes(id))
+    .flatMap(({ data }) => data.map(({ path }) => path));
+  return { node, services: ids, folders, disk: `${group}-Files`, address: addressOf(group) };
+}
+
+const protect = async (group: Group, node?: string) =>
+  stand.client.operate(
+    { type: "service.protect", clusterId, lastCopySeconds: 60, ...(await choiceOf(group, node)) },
+    LONG,
+  );
+const stopProtecting = (group: Group, node: string) =>
+  stand.client.operate(
+    { type: "service.stop-protecting", clusterId, lastCopySeconds: 60, group, node },
+    LONG,
+  );
+
+async function differences(name: Group): Promise<string[]> {
+  const { standbys } = await stand.client.call("getStandbyCheck", { params: { id: clusterId, name } });
+  expect(standbys).toMatchObject([{ unknown: null }]);
+  return standbys.flatMap(({ findings }) =>
+    findings.flatMap(({ level, phrase }) => (level === "note" ? [] : phrase.fallback)),
+  );
+}
+
+beforeAll(async () => {
+  stand = await openStand({ name: `containers-${process.pid}`, servers: 2, kernel: "uml" });
+  await setUpNotes(stand.lab.host("alpha"));
+  await installEngine(stand.lab.host("alpha"), "docker", ["docker-compose"]);
+  await alpha(await readFile("features/service-protection/testing/containers.sh", "utf8"));
+  for (const host of stand.lab.hosts) await makeVolumes(host, { Notes: 64, Board: 64 });
+  clusterId = await makeDiskCluster(stand, "pair");
+  for (const name of Object.keys(services))
+    await makeReplicatedDisk(stand, {
+      clusterId,
+      name,
+      device: `/dev/lab/${name}`,
+      mountPoint: `/mnt/${name}`,
+    });
+  writers = { Notes: [new Writer(notesLedger, ownAddress("alpha"))], Board: [] };
+}, 900_000);
+
+afterAll(async () => {
+  for (const writer of Object.values(writers ?? {}).flat()) writer.stop();
+  await stand?.close();
+}, 120_000);
+
+describe("Protect This Service, on containers", { timeout: 900_000 }, () => {
+  it("refuses a container that deletes itself, and warns of files outside volumes", async () => {
+    const body = await choiceOf("Notes", "alpha", ["podman:brief", ...services.Board]);
+    const plan = await stand.client.call("planProtection", { params: { id: clusterId }, body });
+    expect(plan.refusals).toMatchObject([{ code: "protection.container-removes-itself" }]);
+    expect(plan.warnings.map(({ params }) => params)).toContainEqual({ service: "side", folder: "/www" });
+  });
+
+  it("undoes everything if the last copy fails", async () => {
+    const failing =
+      '#!/bin/sh\nls /run/understudy-services/*/held >/dev/null 2>&1 && exit 11\nexec /usr/bin/rsync "$@"\n';
+    await stand.lab.host("alpha").writeFile("/usr/sbin/rsync", failing, 0o755);
+    await expect(protect("Notes").finally(() => alpha("rm /usr/sbin/rsync"))).rejects.toThrow("rsync");
+    expect(await lostAt("Notes", ownAddress("alpha"))).toEqual([]);
+    for (const on of [alpha, bravo])
+      expect(await on("find /etc/systemd/system -path '*podman*' -name '*understudy*'")).toBe("");
+    expect(await bravo("podman ps --all --quiet; podman volume ls --quiet; podman images --quiet")).toBe("");
+  });
+
+  it("protects a container that was started by hand, with a pause of at most 10 s", async () => {
+    const writer = writers.Notes[0] as Writer;
+    writer.longestPauseMs = 0;
+    await protect("Notes");
+    expect(await lostAt("Notes")).toEqual([]);
+    console.info(`the client paused for ${Math.round(writer.longestPauseMs)} ms`);
+    expect(writer.longestPauseMs).toBeLessThan(10_000);
+    expect(await differences("Notes")).toEqual([]);
+  });
+
+  it("protects a Compose project and a unit's container, without secrets in arguments or logs", async () => {
+    writers.Board = [8083, 8084].map(
+      (port) => new Writer(ledgerAt(port, "/cgi-bin/notes"), ownAddress("alpha")),
+    );
+    await protect("Board");
+    expect(await lostAt("Board")).toEqual([]);
+    expect(await differences("Board")).toEqual([]);
+    expect(await running(bravo)).toBe("");
+    expect(
+      await bravo(
+        "podman inspect --format '{{.Config.CreateCommand}}' side; cibadmin -Q; journalctl -u 'understudy*'",
+      ),
+    ).not.toContain("planted-secret");
+  });
+
+  it("notices a changed container, and replaces the standby's", async () => {
+    await alpha("docker network connect board_front board-store");
+    expect(await differences("Board")).toEqual([expect.stringContaining("lacks the container board-store")]);
+    await stand.client.operate({ type: "standby.copy", clusterId, group: "Board", node: "bravo" }, LONG);
+    expect(await differences("Board")).toEqual([]);
+  });
+
+  it("loses nothing in a crash, after which the engines start only other containers", async () => {
+    await waitProtected(stand, clusterId);
+    await stand.lab.host("alpha").crash();
+    expect([...(await lostAt("Notes")), ...(await lostAt("Board"))]).toEqual([]);
+    expect(await bravo("docker exec board /bin/busybox env")).toContain("KEY=planted-secret-1");
+    expect(await bravo(`podman exec side /bin/busybox sh -c 'echo "$KEY $PEM" /anonymous/*'`)).toBe(
+      "planted-secret-2 planted-secret-3\nend /anonymous/kept",
+    );
+    await waitProtected(stand, clusterId);
+    await alpha("systemctl start podman-restart docker");
+    expect(await running(alpha)).toBe("notes2");
+    expect(await differences("Board")).toEqual([]);
+  });
+
+  it("gives the original container back, and it starts at boot again", async () => {
+    const id = await alpha("podman inspect --format '{{.Id}}' notes");
+    await stopProtecting("Notes", "alpha");
+    expect(await lostAt("Notes", ownAddress("alpha"))).toEqual([]);
+    expect(await alpha("podman ps --quiet --no-trunc")).toContain(id);
+    await alpha("podman stop notes; systemctl restart podman-restart");
+    expect(await running(alpha)).toBe("notes notes2");
+  });
+
+  it("gives containers to the former standby with their restart policies, and guards the origin", async () => {
+    await stopProtecting("Board", "bravo");
+    expect(await lostAt("Board", ownAddress("bravo"))).toEqual([]);
+    expect(
+      await bravo("docker inspect --format '{{.HostConfig.RestartPolicy.Name}}' board board-store"),
+    ).toBe("unless-stopped\nalways");
+    await bravo("systemctl is-enabled podman-restart; podman stop side; systemctl restart podman-restart");
+    expect(await running(bravo)).toBe("board board-store memo side");
+    await expect(alpha("systemctl start memo")).rejects.toThrow("Assertion failed");
+    await alpha("systemctl restart podman-restart docker");
+    expect(await running(alpha)).toBe("notes notes2");
+  });
+
+  it("keeps the origin of a destroyed cluster from starting without data, until a person decides (L4)", async () => {
+    await stand.client.operate(
+      {
+        type: "service.protect",
+        clusterId,
+        lastCopySeconds: 60,
+        ...(await choiceOf("Board", "bravo", ["memo.service"])),
+      },
+      LONG,
+    );
+    await stand.client.operate({ type: "group.take-offline", clusterId, group: "Board" }, LONG);
+    await stand.client.operate(
+      { type: "cluster.destroy", clusterId, confirmName: "pair", reason: "test" },
+      LONG,
+    );
+    await expect(bravo("systemctl start memo")).rejects.toThrow("Assertion failed");
+    expect(await bravo(`cat ${MEMO_NOTE}`)).toContain("understudy-kept");
+    await bravo(`rm ${MEMO_NOTE}; systemctl start memo`);
+    await until("memo runs", 60, async () => (await running(bravo)).includes("memo"));
+  });
+});

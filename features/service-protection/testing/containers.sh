@@ -1,0 +1,49 @@
+# More containers beside `notes`, from its image: a Compose project in Docker, and some in Podman.
+docker import /root/notes.tar localhost/board:1
+mkdir -p /srv/board/entries /srv/side/files
+cd /srv/board
+cat >docker-compose.yml <<'END'
+version: "3"
+services:
+  web:
+    image: localhost/board:1
+    container_name: board
+    command: /bin/busybox sh -c "/bin/busybox wget -qO- http://store/cgi-bin/notes && exec /bin/busybox httpd -f -p 80 -h /www"
+    restart: unless-stopped
+    stop_signal: KILL
+    depends_on: [store]
+    environment: { KEY: planted-secret-1 }
+    ports: ["8083:80"]
+    networks: [front, back]
+    volumes: ["./entries:/data"]
+  store:
+    image: localhost/board:1
+    container_name: board-store
+    command: /bin/busybox httpd -f -p 80 -h /www
+    restart: always
+    stop_signal: KILL
+    networks: [back]
+    volumes: ["/data", "index:/index"]
+networks: { front: {}, back: {} }
+volumes: { index: {} }
+END
+docker-compose up --detach
+
+cat >/etc/systemd/system/memo.service <<'END'
+[Service]
+ExecStart=/usr/bin/podman run --rm --replace --name memo --network host --volume memo:/data localhost/notes:1 /bin/busybox httpd -f -p 8084 -h /www
+ExecStop=/usr/bin/podman stop -t 0 memo
+SuccessExitStatus=137
+[Install]
+WantedBy=multi-user.target
+END
+systemctl enable --now memo podman-restart
+
+cd /srv/side
+idle="--stop-signal KILL localhost/notes:1 /bin/busybox sleep 1d"
+podman network create --internal inner
+podman run -dit --name side --restart always --network inner -e KEY=planted-secret-2 -e "PEM=planted-secret-3
+end" -v ./files:/srv/side/files -w /srv/side/files -v /anonymous $idle
+podman exec side /bin/busybox touch /anonymous/kept /www/outside
+podman run -d --name notes2 --restart always --network none $idle
+podman run -d --name brief --rm --network none $idle
