@@ -21,6 +21,7 @@ export const serverPathSchema = z
 const neededContainerSchema = containerRefSchema.extend({
   /** Its unit creates it at each start, so a standby needs only its volumes and networks. */
   isMadeByUnit: z.boolean(),
+  dataFolders: listOf(serverPathSchema),
   volumes: listOf(engineNameSchema),
   networks: listOf(engineNameSchema),
 });

@@ -76,6 +76,7 @@ export const foundServiceSchema = z.strictObject({
         "option",
         "random-port",
         "volume",
+        "anonymous-volume",
         "network",
       ]),
       about: z.string(),

@@ -181,7 +181,13 @@ describe("Protect This Service, on containers", { timeout: 900_000 }, () => {
       },
       LONG,
     );
+    await bravo("podman run -d --name stray --network none -v memo:/data localhost/notes:1");
     await stand.client.operate({ type: "group.take-offline", clusterId, group: "Board" }, LONG);
+    await until(
+      "the stop has ended a container outside the units",
+      60,
+      async () => !(await running(bravo)).includes("stray"),
+    );
     await stand.client.operate(
       { type: "cluster.destroy", clusterId, confirmName: "pair", reason: "test" },
       LONG,

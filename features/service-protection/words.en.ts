@@ -103,6 +103,9 @@ export const phrases = {
     "{unit} depends on these services, and would stop with them. Protect it too, or stop it first.",
   "protection.container":
     "{service} is a container, and its server's agent is too old to protect containers. Update the agent.",
+  "protection.container-anonymous-volume":
+    "{service} has files in {about}, in a volume without a name that its next restart would lose. Copy them to a named volume first.",
+  "protection.container-folder-left": "{service} mounts {folder}, so it cannot be left out.",
   "protection.container-command-unknown":
     "{service} was not created by a plain `podman run`, so a standby cannot repeat it. Create it again with that command.",
   "protection.container-hidden":
@@ -110,7 +113,7 @@ export const phrases = {
   "protection.container-id-in-unit":
     "{about} contains the id of {service}, which differs on a standby. Let the unit create the container, or use only its name.",
   "protection.container-layer":
-    "{service} has written to {folder} outside its volumes. These files do not fail over. If they matter, move them to a volume first.",
+    "{service} has written to {folder} outside its volumes. These files do not fail over. If a unit creates the container, the restart deletes them. If they matter, move them to a volume first.",
   "protection.container-network":
     "The network {about} of {service} cannot be copied. Use the host's network, the default one, or a bridge of Docker or Podman 4 and later.",
   "protection.container-option":

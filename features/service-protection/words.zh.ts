@@ -91,20 +91,23 @@ const phrases: Record<keyof typeof en.phrases, string> = {
     "最后一次复制期间有其他程序写入了 {folder}。服务照常运行。请结束该程序后重试。",
   "protection.dependant": "{unit} 依赖这些服务，会随之停止。请一并保护，或先将其停止。",
   "protection.container": "{service} 是容器，但其服务器上的代理版本过旧，无法保护容器。请更新代理。",
+  "protection.container-anonymous-volume":
+    "{service} 在 {about} 中有文件，但该卷是匿名卷，下次重启即会丢失。请先将文件复制到命名卷。",
+  "protection.container-folder-left": "{service} 挂载了 {folder}，因此不能将其排除。",
   "protection.container-command-unknown":
     "{service} 不是用普通的 `podman run` 创建的，备用节点无法重建。请用该命令重新创建。",
   "protection.container-hidden":
-    "{service} 运行的是无根（rootless）容器，或其单元未写明容器名称。请以 root 身份运行并命名各容器，然后保护容器本身。",
+    "{service} 运行的是无根容器，或其单元未写明容器名称。请以 root 身份运行并命名各容器，然后保护容器本身。",
   "protection.container-id-in-unit":
     "{about} 中含有 {service} 的 ID，而该 ID 在备用节点上不同。请让单元创建容器，或只使用容器名称。",
   "protection.container-layer":
-    "{service} 在卷之外的 {folder} 中写入了文件，这些文件不会随之故障转移。如需保留，请先移入卷中。",
+    "{service} 在卷之外的 {folder} 中写入了文件，这些文件不会随之故障转移。如果容器由单元创建，重启会删除这些文件。如需保留，请先移入卷中。",
   "protection.container-network":
     "无法复制 {service} 的网络 {about}。请使用主机网络、默认网络，或 Docker、Podman 4 及以上版本的桥接网络。",
   "protection.container-option": "{service} 对 `{about}` 的用法使其依赖于本服务器。请去掉该用法后重新创建。",
   "protection.container-other-unit":
     "{about} 会绕过群集启动 {service}。请停止并禁用该单元，再手动或用 Compose 启动容器。",
-  "protection.container-pod": "{service} 属于 Pod 或 Swarm，无法复制到备用节点。请将其作为独立容器运行。",
+  "protection.container-pod": "{service} 属于 `pod` 或 `swarm`，无法复制到备用节点。请将其作为独立容器运行。",
   "protection.container-random-port":
     "{service} 发布了随机端口，故障转移后端口会改变。请用固定端口重新创建。",
   "protection.container-removes-itself":

@@ -103,6 +103,8 @@ export const phrases = {
   "standby.set-rights": "Set the owner and mode of {path} to {wanted}.",
   "standby.certificate-expires": "The certificate {path} on {node} expires on {date}.",
   "standby.certificate-expired": "The certificate {path} on {node} expired on {date}.",
+  "standby.container-data-left":
+    "The container {name} keeps data in {folder}, which does not fail over. Stop protecting it, and protect it again.",
   "standby.container-differs":
     "{node} lacks the container {name} as it runs on {owner}, or one of its volumes or networks.",
   "standby.container-taken":

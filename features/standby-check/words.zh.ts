@@ -101,6 +101,8 @@ const phrases: Record<keyof typeof en.phrases, string> = {
   "standby.set-rights": "将 {path} 的属主和权限设为 {wanted}。",
   "standby.certificate-expires": "{node} 上的证书 {path} 将于 {date} 过期。",
   "standby.certificate-expired": "{node} 上的证书 {path} 已于 {date} 过期。",
+  "standby.container-data-left":
+    "容器 {name} 在 {folder} 中存有数据，但该文件夹不会随之故障转移。请先停止保护，再重新保护。",
   "standby.container-differs": "{node} 缺少与 {owner} 上一致的容器 {name}，或缺少它的某个卷或网络。",
   "standby.container-taken": "{node} 上已有自己的容器 {name}，或正在运行该容器。请在该节点上停止并删除它。",
   "standby.container-not-made":

@@ -34,6 +34,12 @@ it.each([
     "two-starters",
   ],
   ["a unit with its id", {}, "podman start 0123456789ab", "id-in-unit"],
+  [
+    "files in an anonymous volume of its unit",
+    { Mounts: [{ Name: "a".repeat(64), Source: "." }] },
+    "podman run --name web web",
+    "anonymous-volume",
+  ],
   ["a stored secret", { run: "run --secret key" }, null, "option"],
   ["another container's network", { HostConfig: { NetworkMode: "container:1" } }, null, "option"],
   ["Podman's API", { run: "system service" }, null, "command-unknown"],

@@ -1,9 +1,11 @@
+import { readdir } from "node:fs/promises";
 import { hasRestartPolicy, networksOf, readNetwork, readVolume } from "@/agent/containers/inspect";
 import { parsePodmanCommand } from "@/agent/containers/podman-command";
 import {
   composeUnitsOf,
   hasIdOf,
   isMadeBy,
+  lastingMounts,
   starts,
 } from "@/features/service-discovery/agent/container-starts";
 import type { Container } from "@/features/service-discovery/agent/host/containers";
@@ -65,8 +67,11 @@ function obstacleOfSettings(container: Container, unit: Unit | undefined, units:
   if (option) return { kind: option.startsWith("publish") ? "random-port" : "option", about: `--${option}` };
 }
 
-async function obstacleOfParts(container: Container): Promise<Obstacle> {
+async function obstacleOfParts(container: Container, unit: Unit | undefined): Promise<Obstacle> {
   const { engine, Mounts } = container;
+  for (const mount of Mounts)
+    if (!lastingMounts(container, unit).includes(mount) && (await readdir(mount.Source)).length > 0)
+      return { kind: "anonymous-volume", about: mount.Destination };
   for (const name of Mounts.flatMap(({ Name }) => Name || [])) {
     const volume = await readVolume({ engine, name });
     if (volume?.Driver !== "local" || volume.Options?.device || volume.Options?.type)
@@ -83,7 +88,7 @@ export async function findObstacle(
   { container, unit, processes }: Subject,
   units: readonly Unit[],
 ): Promise<Obstacle> {
-  if (container) return obstacleOfSettings(container, unit, units) ?? obstacleOfParts(container);
+  if (container) return obstacleOfSettings(container, unit, units) ?? obstacleOfParts(container, unit);
   if (processes.some(({ name }) => /^(conmon|rootlesskit|(docker|podman)(-compose)?)$/.test(name)))
     return { kind: "hidden", about: "" };
 }

@@ -85,12 +85,13 @@ function accountsOf(all: readonly Findings[]): Pick<ServiceNeeds, "users" | "gro
 }
 
 function containersOf(all: readonly Findings[]): Pick<ServiceNeeds, "containers"> {
-  const containers = all.flatMap(({ subject: { container, unit } }) =>
+  const containers = all.flatMap(({ data, subject: { container, unit } }) =>
     container
       ? {
           engine: container.engine,
           name: container.Name,
           isMadeByUnit: isMadeBy(unit, container),
+          dataFolders: outermost(data.keys()),
           volumes: lastingMounts(container, unit)
             .flatMap(({ Name }) => Name || [])
             .sort(),

@@ -44,7 +44,10 @@ export async function takeFromEngine(container: ContainerRef): Promise<void> {
 }
 
 export async function stopContainer({ engine, name }: ContainerRef): Promise<void> {
-  await run(engine, "stop", "--", name);
+  // Some versions of Podman refuse to stop a container that has not run since the boot.
+  await run(engine, "stop", "--", name).catch(async (thrown) => {
+    if ((await readContainer({ engine, name }))?.State.Running) throw thrown;
+  });
 }
 
 /** Runs it without a unit, and with its restart policy. Can be repeated. */

@@ -8,7 +8,7 @@ import { containersOf, returnToEngine } from "@/features/service-protection/agen
 import { removeClusterTables, restoreCronJobs } from "@/features/service-protection/agent/cron-jobs";
 import { handBack } from "@/features/service-protection/agent/hand-back";
 import { keptFolders, removeKept } from "@/features/service-protection/agent/kept-data";
-import { guardMovedData } from "@/features/service-protection/agent/moved-data";
+import { guardMovedData, unguardMovedData } from "@/features/service-protection/agent/moved-data";
 import {
   modeLink,
   readMode,
@@ -19,7 +19,12 @@ import {
   updateRecord,
   writeMode,
 } from "@/features/service-protection/agent/records";
-import { disableUnits, guardUnits, unguardUnits } from "@/features/service-protection/agent/units";
+import {
+  disableUnits,
+  guardUnits,
+  isOfQuadlet,
+  unguardUnits,
+} from "@/features/service-protection/agent/units";
 import { protectionsOf } from "@/features/service-protection/compiler/protections";
 import { isSynced, SYNCED_ROOT } from "@/features/service-protection/model/synced-store";
 import type { Mode, ProtectedService } from "@/features/service-protection/protocol";
@@ -31,6 +36,7 @@ export async function setMode(service: ProtectedService, mode: Exclude<Mode, "re
   if (now === null) await updateRecord(service, { isOrigin: mode === "own" });
   const isStandby = mode !== "own" && now !== "own" && now !== "returning";
   if (now === null || isStandby) await writeMode(service.id, mode);
+  if (isStandby && mode === "cluster") await unguardMovedData(service);
   await guardUnits(service);
   if (!isStandby) return;
   await disableUnits(service);
@@ -52,7 +58,10 @@ async function keepStopped(record: ServiceRecord): Promise<void> {
   // A stopped engine must not keep the node in its cluster.
   for (const container of containersOf(service))
     await freeName(container).catch((err) => log.warn({ err }, "the container's name stays held"));
-  if (!record.isOrigin) return;
+  const startsAtBoot =
+    (await readMode(service.id)) === "cluster" &&
+    (await Promise.all(service.units.map(isOfQuadlet))).includes(true);
+  if (!record.isOrigin && !record.wasOrigin && !startsAtBoot) return;
   await callResourceAgent(service, "detach");
   await guardMovedData(record);
 }

@@ -12,7 +12,6 @@ import { noteReturnedCron, restoreCronJobs } from "@/features/service-protection
 import { STRAGGLERS_END_S, waitUnused } from "@/features/service-protection/agent/folder-users";
 import { prepareKeeping, putIncomingInPlace } from "@/features/service-protection/agent/kept-data";
 import { flush } from "@/features/service-protection/agent/mirror";
-import { unguardMovedData } from "@/features/service-protection/agent/moved-data";
 import { readMode, recordOf, writeMode } from "@/features/service-protection/agent/records";
 import { enableUnits, resetFailures, startUnits, stopUnits } from "@/features/service-protection/agent/units";
 import type { ProtectedService } from "@/features/service-protection/protocol";
@@ -28,7 +27,6 @@ export async function handBack(service: ProtectedService): Promise<void> {
   if (mode === "cluster") await stopAndCopy(service);
   if (mode !== "own") {
     await callResourceAgent(service, "detach");
-    await unguardMovedData(service);
     await putIncomingInPlace(await recordOf(service));
   }
   await runOnOwnData(service);

@@ -4,7 +4,7 @@ import { dirname, join } from "node:path";
 import { writeAtomically } from "@/agent/write-atomically";
 import { ifMissing } from "@/common/if-missing";
 import { keptFolders } from "@/features/service-protection/agent/kept-data";
-import type { ServiceRecord } from "@/features/service-protection/agent/records";
+import { type ServiceRecord, updateRecord } from "@/features/service-protection/agent/records";
 import type { ProtectedService } from "@/features/service-protection/protocol";
 import { containerOfUnit } from "@/protocol/container";
 
@@ -46,8 +46,10 @@ export async function guardMovedData(record: ServiceRecord): Promise<void> {
   }
 }
 
-/** The data comes back to this server. */
+/** The cluster brings the data to this server again. */
 export async function unguardMovedData(service: ProtectedService): Promise<void> {
+  if (service.folders.some((folder) => existsSync(join(folder, NOTE))))
+    await updateRecord(service, { wasOrigin: true });
   for (const file of [...service.folders.map((folder) => join(folder, NOTE)), ...guardsOf(service)])
     await rm(file).catch(ifMissing(null));
 }

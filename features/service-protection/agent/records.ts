@@ -17,6 +17,8 @@ const RECORDS = join(paths.state, "services");
 const recordSchema = z.object({
   service: protectedServiceSchema,
   isOrigin: z.boolean().default(false),
+  /** It gave its data away in an earlier protection, or before an eviction. */
+  wasOrigin: z.boolean().default(false),
   /** The links that started its units at boot, with their targets. */
   bootLinks: z.record(z.string(), z.string()).default({}),
   /** The cron tables in which its jobs are commented out, with their users. */

@@ -165,8 +165,8 @@ export async function enableUnits(service: ProtectedService): Promise<void> {
   }
 }
 
-/** Such a unit cannot be enabled. Its source file says whether it starts at boot. */
-const isOfQuadlet = async (unit: string) =>
+/** Such a unit cannot be enabled or disabled. Its source file says whether it starts at boot. */
+export const isOfQuadlet = async (unit: string): Promise<boolean> =>
   (await systemctl("show", "--value", "--property=SourcePath", "--", unit)).stdout.includes(
     "/containers/systemd/",
   );

@@ -64,8 +64,13 @@ function refusalsOf(found: FoundService, folders: readonly string[]): Phrase[] {
         : [],
     ),
     ...data
-      .filter(({ path, content }) => content !== "files" && !isInAny(path, folders))
-      .map(({ path: folder }) => phrase("protection.database-left", { service, folder })),
+      .filter(({ path, content }) => (container || content !== "files") && !isInAny(path, folders))
+      .map(({ path: folder }) =>
+        phrase(container ? "protection.container-folder-left" : "protection.database-left", {
+          service,
+          folder,
+        }),
+      ),
   ];
 }
 

@@ -1,4 +1,5 @@
 # More containers beside `notes`, from its image: a Compose project in Docker, and some in Podman.
+# The hosts' kernel cannot filter packets, which Docker's name service and Podman's bridges need.
 docker import /root/notes.tar localhost/board:1
 mkdir -p /srv/board/entries /srv/side/files
 cd /srv/board
@@ -8,7 +9,7 @@ services:
   web:
     image: localhost/board:1
     container_name: board
-    command: /bin/busybox sh -c "/bin/busybox wget -qO- http://store/cgi-bin/notes && exec /bin/busybox httpd -f -p 80 -h /www"
+    command: /bin/busybox sh -c "/bin/busybox wget -qO- http://172.29.0.9/cgi-bin/notes && exec /bin/busybox httpd -f -p 80 -h /www"
     restart: unless-stopped
     stop_signal: KILL
     depends_on: [store]
@@ -22,9 +23,9 @@ services:
     command: /bin/busybox httpd -f -p 80 -h /www
     restart: always
     stop_signal: KILL
-    networks: [back]
+    networks: { back: { ipv4_address: 172.29.0.9 } }
     volumes: ["/data", "index:/index"]
-networks: { front: {}, back: {} }
+networks: { front: {}, back: { ipam: { config: [{ subnet: 172.29.0.0/24 }] } } }
 volumes: { index: {} }
 END
 docker-compose up --detach
@@ -41,8 +42,7 @@ systemctl enable --now memo podman-restart
 
 cd /srv/side
 idle="--stop-signal KILL localhost/notes:1 /bin/busybox sleep 1d"
-podman network create --internal inner
-podman run -dit --name side --restart always --network inner -e KEY=planted-secret-2 -e "PEM=planted-secret-3
+podman run -dit --name side --restart always --network none -e KEY=planted-secret-2 -e "PEM=planted-secret-3
 end" -v ./files:/srv/side/files -w /srv/side/files -v /anonymous $idle
 podman exec side /bin/busybox touch /anonymous/kept /www/outside
 podman run -d --name notes2 --restart always --network none $idle

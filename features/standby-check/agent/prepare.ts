@@ -31,7 +31,7 @@ export const prepare: Executor<"standby.prepare"> = async ({ id, accounts, group
     await copyFiles(transfer, owner, record);
     await systemctl("daemon-reload");
     await copyImages(needs.images, owner, record);
-    await copyContainers(needs.containers ?? [], owner, record);
+    await copyContainers(transfer, owner, record);
   } finally {
     clearInterval(keepOffer);
     await rm(record.incoming, { force: true });

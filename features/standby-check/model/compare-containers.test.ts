@@ -10,10 +10,14 @@ it.each([
   ["a running one", { digest: "a", isHeld: true, isRunning: true }, ["refused"]],
 ])("a container whose standby has %s", (_, found, expected) => {
   const pair = {
-    needs: { containers: [{ name: "web" }] },
+    needs: { containers: [{ name: "web", dataFolders: ["/srv/web"] }] },
+    except: ["/srv/web"],
     owner: { name: "alpha", containers: [{ found: { digest: "a" } }] },
     standby: { name: "bravo", containers: [{ hasParts: true, found }] },
   } as Pair;
+  expect(compareContainers({ ...pair, except: [] })).toMatchObject([
+    { phrase: { code: "standby.container-data-left" } },
+  ]);
   expect(
     compareContainers(pair).map(({ isRefusal, change }) => (isRefusal ? "refused" : change?.code)),
   ).toEqual(expected);

@@ -1,9 +1,10 @@
 import { existsSync } from "node:fs";
-import { mkdir, readdir, rmdir } from "node:fs/promises";
+import { readdir } from "node:fs/promises";
 import { hostname } from "node:os";
 import { freeName, isHeld, readHold, writeHold } from "@/agent/containers/holds";
 import { type Inspected, readContainer, readVolume } from "@/agent/containers/inspect";
 import { runCommand } from "@/agent/run-command";
+import { requireSources, withSources } from "@/features/standby-check/agent/containers/bind-sources";
 import { dockerMaker } from "@/features/standby-check/agent/containers/docker-maker";
 import { podmanMaker } from "@/features/standby-check/agent/containers/podman-maker";
 import { digestOf, type Recipe, readRecipe } from "@/features/standby-check/agent/containers/recipe";
@@ -12,17 +13,16 @@ import { readImage } from "@/features/standby-check/agent/images";
 import type { OwnerLink } from "@/features/standby-check/agent/owner-link";
 import { systemctl } from "@/features/standby-check/agent/units";
 import { bareId } from "@/features/standby-check/model/images";
-import { parentsOf } from "@/features/standby-check/model/scope";
+import type { Scope } from "@/features/standby-check/protocol-tasks";
 import { type ContainerRef, unitOfContainer } from "@/protocol/container";
 import { problemError } from "@/protocol/phrase";
 import { toProblem } from "@/protocol/problem";
-import type { NeededContainer } from "@/protocol/service-needs";
 
 const makers = { docker: dockerMaker, podman: podmanMaker };
 
 /** Creates the owner's volumes, networks and containers, without data. The containers stay stopped and held. */
 export async function copyContainers(
-  list: readonly NeededContainer[],
+  { needs: { containers: list = [] }, except }: Scope,
   owner: OwnerLink,
   record: CopyRecord,
 ): Promise<void> {
@@ -33,9 +33,9 @@ export async function copyContainers(
     if (!noted[index]) await record.note({ containers: [...noted, { needed, before }] });
     await explained(needed, async () => {
       await makeParts(needed, wanted, before);
-      if (needed.isMadeByUnit) return;
       if (!wanted.container) throw new Error("the owner no longer has it");
-      await replaceContainer(needed, wanted.container);
+      await requireSources(wanted.container, except);
+      if (!needed.isMadeByUnit) await replaceContainer(needed, wanted.container);
     });
   }
 }
@@ -97,19 +97,4 @@ async function create(ref: ContainerRef, wanted: Inspected): Promise<void> {
   const made = await readContainer(ref);
   if (!made || digestOf(made) !== digestOf(wanted))
     throw new Error("the copy has other settings than the original");
-}
-
-/** An engine requires the sources of bind mounts, but data folders arrive only with a failover. */
-async function withSources({ Mounts }: Inspected, work: () => Promise<unknown>): Promise<void> {
-  const paths = Mounts.filter(({ Type }) => Type === "bind").flatMap(({ Source }) => [
-    ...parentsOf(Source),
-    Source,
-  ]);
-  const missing = [...new Set(paths)].filter((path) => !existsSync(path));
-  for (const path of missing) await mkdir(path);
-  try {
-    await work();
-  } finally {
-    for (const path of missing.reverse()) await rmdir(path);
-  }
 }
