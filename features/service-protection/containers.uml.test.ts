@@ -74,7 +74,7 @@ beforeAll(async () => {
       clusterId,
       name,
       device: `/dev/lab/${name}`,
-      mountPoint: `/mnt/${name}`,
+      mountPoint: `/srv/disk-${name}`,
     });
   writers = { Notes: [new Writer(notesLedger, ownAddress("alpha"))], Board: [] };
 }, 900_000);

@@ -9,7 +9,7 @@ import { assignments, type Maker } from "@/features/standby-check/agent/containe
 const ENVIRONMENT_FILE = "/run/understudy/container.env";
 /** Options that are replaced, or that concern only the first start. */
 const DROPPED =
-  /^(env(-file|-host|-merge)?|name|pull|authfile|creds|cert-dir|decryption-key|cidfile|(conmon-)?pidfile|detach(-keys)?|attach|sig-proxy|replace|requires)$/;
+  /^(env(-file|-host|-merge)?|(host)?name|pull|authfile|creds|cert-dir|decryption-key|cidfile|(conmon-)?pidfile|detach(-keys)?|attach|sig-proxy|replace|requires)$/;
 
 const podman = (args: string[], environment = {}) =>
   runCommand("podman", args, { timeoutMs: 0, environment });
