@@ -27,8 +27,7 @@ const [alpha, bravo] = [shellOf("alpha"), shellOf("bravo")];
 const running = (on: typeof alpha) =>
   on("for engine in podman docker; do $engine ps --format '{{.Names}}'; done | sort | xargs");
 const ownAddress = (node: string) => stand.lab.host(node).addresses.public;
-const addressOf = (group: Group) =>
-  groupAddress(stand.lab).replace(/\d+$/, (last) => `${Number(last) + Number(group === "Board")}`);
+const addressOf = (group: Group) => groupAddress(stand.lab, Object.keys(services).indexOf(group));
 const lostAt = async (group: Group, address = addressOf(group)) =>
   (await Promise.all(writers[group].map((writer) => writer.lostAt(address)))).flat();
 

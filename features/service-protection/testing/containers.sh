@@ -1,5 +1,8 @@
+#!/bin/sh
 # More containers beside `notes`, from its image: a Compose project in Docker, and some in Podman.
 # The hosts' kernel cannot filter packets, which Docker's name service and Podman's bridges need.
+set -eu
+
 docker import /root/notes.tar localhost/board:1
 mkdir -p /srv/board/entries /srv/side/files
 cd /srv/board
@@ -41,9 +44,9 @@ END
 systemctl enable --now memo podman-restart
 
 cd /srv/side
-idle="--stop-signal KILL localhost/notes:1 /bin/busybox sleep 1d"
-podman run -dit --name side --restart always --network none -e KEY=planted-secret-2 -e "PEM=planted-secret-3
-end" -v ./files:/srv/side/files -w /srv/side/files -v /anonymous $idle
+idle() { podman run "$@" --stop-signal KILL localhost/notes:1 /bin/busybox sleep 1d; }
+idle -dit --name side --restart always --network none -e KEY=planted-secret-2 -e "PEM=planted-secret-3
+end" -v ./files:/srv/side/files -w /srv/side/files -v /anonymous
 podman exec side /bin/busybox touch /anonymous/kept /www/outside
-podman run -d --name notes2 --restart always --network none $idle
-podman run -d --name brief --rm --network none $idle
+idle -d --name notes2 --restart always --network none
+idle -d --name brief --rm --network none
