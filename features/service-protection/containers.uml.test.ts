@@ -32,13 +32,12 @@ const lostAt = async (group: Group, address = addressOf(group)) =>
   (await Promise.all(writers[group].map((writer) => writer.lostAt(address)))).flat();
 
 async function choiceOf(group: Group, node = "alpha", ids = services[group]) {
-  const { clusters } = (await stand.client.call("getState", {})).state;
-  const found = await stand.client.call("listServerServices", {
-    params: { id: clusters[clusterId]?.nodes[node]?.serverId ?? "" },
-  });
-  const folders = found.services
-    .filter(({ id }) => ids.includes(id))
-    .flatMap(({ data }) => data.map(({ path }) => path));
+  const inspections = ids.map((id) =>
+    id
+      .replace("memo.service", "podman:memo")
+      .replace(":", " container inspect --format '{{range .Mounts}}{{.Source}} {{end}}' "),
+  );
+  const folders: string[] = (await shellOf(node)(inspections.join("\n"))).match(/\S+/g) ?? [];
   return { node, services: ids, folders, disk: `${group}-Files`, address: addressOf(group) };
 }
 
@@ -64,8 +63,6 @@ async function differences(name: Group): Promise<string[]> {
 beforeAll(async () => {
   stand = await openStand({ name: `containers-${process.pid}`, servers: 2, kernel: "uml" });
   await setUpNotes(stand.lab.host("alpha"));
-  await installEngine(stand.lab.host("alpha"), "docker", ["docker-compose"]);
-  await alpha(await readFile("features/service-protection/testing/containers.sh", "utf8"));
   for (const host of stand.lab.hosts) await makeVolumes(host, { Notes: 64, Board: 64 });
   clusterId = await makeDiskCluster(stand, "pair");
   for (const name of Object.keys(services))
@@ -84,18 +81,20 @@ afterAll(async () => {
 }, 120_000);
 
 describe("Protect This Service, on containers", { timeout: 900_000 }, () => {
-  it("refuses a container that deletes itself, and warns of files outside volumes", async () => {
-    const body = await choiceOf("Notes", "alpha", ["podman:brief", ...services.Board]);
-    const plan = await stand.client.call("planProtection", { params: { id: clusterId }, body });
-    expect(plan.refusals).toMatchObject([{ code: "protection.container-removes-itself" }]);
-    expect(plan.warnings.map(({ params }) => params)).toContainEqual({ service: "side", folder: "/www" });
+  it("refuses a container that deletes itself", async () => {
+    await alpha("podman run -d --name brief --rm --network none localhost/notes:1");
+    const choice = await choiceOf("Notes", "alpha", ["podman:brief"]);
+    await expect(
+      stand.client.operate({ type: "service.protect", clusterId, ...choice }, LONG),
+    ).rejects.toThrow("stopping it would delete it");
+    await alpha("podman kill brief");
   });
 
   it("undoes everything if the last copy fails", async () => {
     const failing =
       '#!/bin/sh\nls /run/understudy-services/*/held >/dev/null 2>&1 && exit 11\nexec /usr/bin/rsync "$@"\n';
     await stand.lab.host("alpha").writeFile("/usr/sbin/rsync", failing, 0o755);
-    await expect(protect("Notes").finally(() => alpha("rm /usr/sbin/rsync"))).rejects.toThrow("rsync");
+    await expect(protect("Notes").finally(() => alpha("rm /usr/sbin/rsync"))).rejects.toThrow(/^rsync/);
     expect(await lostAt("Notes", ownAddress("alpha"))).toEqual([]);
     for (const on of [alpha, bravo])
       expect(await on("find /etc/systemd/system -path '*podman*' -name '*understudy*'")).toBe("");
@@ -113,6 +112,8 @@ describe("Protect This Service, on containers", { timeout: 900_000 }, () => {
   });
 
   it("protects a Compose project and a unit's container, without secrets in arguments or logs", async () => {
+    await installEngine(stand.lab.host("alpha"), "docker", ["docker-compose"]);
+    await alpha(await readFile("features/service-protection/testing/containers.sh", "utf8"));
     writers.Board = [8083, 8084].map(
       (port) => new Writer(ledgerAt(port, "/cgi-bin/notes"), ownAddress("alpha")),
     );

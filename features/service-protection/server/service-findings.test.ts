@@ -33,6 +33,13 @@ it.each([
   expect(refusals.map(({ code }) => code)).toEqual(codes.map((code) => `protection.${code}`));
 });
 
+it("warns of files that a container wrote outside its volumes", () => {
+  const shop = found("shop", { gaps: [{ kind: "data-in-container", about: "/www" }] });
+  expect(serviceFindings([shop], [shop], []).warnings).toMatchObject([
+    { code: "protection.container-layer", params: { folder: "/www" } },
+  ]);
+});
+
 it("a service comes with those that it works with, the used ones first", () => {
   const all = [
     found("web", { talksTo: ["php"] }),

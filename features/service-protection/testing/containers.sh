@@ -47,6 +47,5 @@ cd /srv/side
 idle() { podman run "$@" --stop-signal KILL localhost/notes:1 /bin/busybox sleep 1d; }
 idle -dit --name side --restart always --network none -e KEY=planted-secret-2 -e "PEM=planted-secret-3
 end" -v ./files:/srv/side/files -w /srv/side/files -v /anonymous
-podman exec side /bin/busybox touch /anonymous/kept /www/outside
+podman exec side /bin/busybox touch /anonymous/kept
 idle -d --name notes2 --restart always --network none
-idle -d --name brief --rm --network none
