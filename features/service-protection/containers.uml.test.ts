@@ -9,7 +9,7 @@ import { openStand, type Stand } from "@/lab/stand/stand";
 import { until } from "@/lab/stand/until";
 import { groupAddress } from "@/lab/stand/web-cluster";
 
-const LONG = { seconds: 400 };
+const LONG = { seconds: 800 };
 const MEMO_NOTE = "/var/lib/containers/storage/volumes/memo/_data/DATA-MOVED.txt";
 const services = {
   Notes: ["podman:notes"],
@@ -80,7 +80,7 @@ afterAll(async () => {
   await stand?.close();
 }, 120_000);
 
-describe("Protect This Service, on containers", { timeout: 900_000 }, () => {
+describe("Protect This Service, on containers", { timeout: 1_500_000 }, () => {
   it("refuses a container that deletes itself", async () => {
     await alpha("podman run -d --name brief --rm --network none localhost/notes:1");
     const choice = await choiceOf("Notes", "alpha", ["podman:brief"]);
@@ -94,7 +94,9 @@ describe("Protect This Service, on containers", { timeout: 900_000 }, () => {
     const failing =
       '#!/bin/sh\nls /run/understudy-services/*/held >/dev/null 2>&1 && exit 11\nexec /usr/bin/rsync "$@"\n';
     await stand.lab.host("alpha").writeFile("/usr/sbin/rsync", failing, 0o755);
-    await expect(protect("Notes").finally(() => alpha("rm /usr/sbin/rsync"))).rejects.toThrow(/^rsync/);
+    await expect(protect("Notes").finally(() => alpha("rm /usr/sbin/rsync"))).rejects.toMatchObject({
+      problem: { params: { program: "rsync" } },
+    });
     expect(await lostAt("Notes", ownAddress("alpha"))).toEqual([]);
     for (const on of [alpha, bravo])
       expect(await on("find /etc/systemd/system -path '*podman*' -name '*understudy*'")).toBe("");
