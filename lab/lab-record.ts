@@ -18,6 +18,7 @@ const recordSchema = z.object({
     .object({ kernel: z.string(), disk: z.string(), security: z.enum(["selinux", "apparmor"]).optional() })
     .optional(),
   hasSpareDisk: z.boolean().optional(),
+  memoryMiB: z.number().optional(),
   hosts: z.array(
     z.object({ name: z.string(), clusterPackages: z.boolean(), sharesKernel: z.boolean().optional() }),
   ),

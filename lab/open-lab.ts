@@ -34,6 +34,8 @@ export interface LabOptions {
   security?: UmlCache["security"];
   /** For hosts with their own kernel. false: they have only their root disk, ext4 with about 6 GB free. */
   hasSpareDisk?: boolean;
+  /** Of each host with its own kernel. Corosync and SBD lock about half of the default. */
+  memoryMiB?: number;
   /** Which hosts have the cluster's packages: all (true, the default), none, or the named ones. */
   clusterPackages?: boolean | string[];
   /** "cluster": does not wait for the packages that hosts can install; see {@link debianCache}. */
@@ -103,6 +105,7 @@ async function build(
     cache,
     uml,
     hasSpareDisk: options.hasSpareDisk,
+    memoryMiB: options.memoryMiB,
     hosts: hostNames.slice(0, servers).map((host) => ({
       name: host,
       clusterPackages: Array.isArray(having) ? having.includes(host) : having,

@@ -61,7 +61,7 @@ async function differences(name: Group): Promise<string[]> {
 }
 
 beforeAll(async () => {
-  stand = await openStand({ name: `containers-${process.pid}`, servers: 2, kernel: "uml" });
+  stand = await openStand({ name: `containers-${process.pid}`, servers: 2, kernel: "uml", memoryMiB: 2048 });
   await setUpNotes(stand.lab.host("alpha"));
   for (const host of stand.lab.hosts) await makeVolumes(host, { Notes: 64, Board: 64 });
   clusterId = await makeDiskCluster(stand, "pair");

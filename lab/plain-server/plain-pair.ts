@@ -5,7 +5,12 @@ import { joinServers } from "@/lab/stand/join-servers";
 import type { Stand } from "@/lab/stand/stand";
 
 /** Two virtual servers as a provider hands them out. */
-export const plainPair = { servers: 2, kernel: "uml", hasSpareDisk: false } as const satisfies LabOptions;
+export const plainPair = {
+  servers: 2,
+  kernel: "uml",
+  hasSpareDisk: false,
+  memoryMiB: 2048,
+} as const satisfies LabOptions;
 
 /** Joins both and the console's machine, and sets services up on alpha. Returns the ids of alpha and bravo. */
 export async function setUpPlainPair(

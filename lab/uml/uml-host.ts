@@ -24,7 +24,6 @@ import type { UmlCache } from "@/lab/uml/uml-cache";
 const powerSupply = fileURLToPath(new URL("power-supply.sh", import.meta.url));
 /** What each kernel is told; a panic restarts it, as a server's would. */
 const always = [
-  "mem=768M",
   "seccomp=on",
   "init=/usr/sbin/lab-init",
   // For its environment: with the new mount calls of Debian 13, hostfs takes no folder as its option.
@@ -74,7 +73,7 @@ export class UmlHost extends LabHost {
 
   protected override async powerOn(): Promise<void> {
     if (await this.running()) return;
-    const { sharedDisks, unplugged, hasSpareDisk = true } = await this.record();
+    const { sharedDisks, unplugged, hasSpareDisk = true, memoryMiB = 768 } = await this.record();
     const cut = unplugged.filter((cable) => cable.host === this.name).map((cable) => cable.network);
     await this.powerOff(); // what is left of it when it switched itself off
     await this.prepareDisk();
@@ -114,6 +113,7 @@ export class UmlHost extends LabHost {
         ...[`umid=${this.name}`, `uml_dir=${this.folder}`, `hostfs=${guest}`],
         ...diskArguments(this.folder, this.uml.disk, shared, hasSpareDisk),
         ...kernelArguments,
+        `mem=${memoryMiB}M`,
         ...always,
         ...(this.uml.security ? [`security=${this.uml.security}`] : []),
       ],

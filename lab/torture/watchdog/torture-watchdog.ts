@@ -44,6 +44,7 @@ export async function tortureWatchdog({
     name: `torture-${process.pid}`,
     servers: 2,
     kernel: "uml",
+    memoryMiB: 1024,
     onProgress: say,
   });
   const { lab } = stand;
