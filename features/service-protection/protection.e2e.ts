@@ -1,9 +1,12 @@
 // Long test: it installs a web shop twice, and crashes its owner.
 // Runs alone: hosts with their own kernel time out beside another lab.
+
 import { writeFile } from "node:fs/promises";
+import { operationSucceeds } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
 import { commitDangerous, expect, test } from "@/e2e/stand";
 import { Writer } from "@/features/service-protection/testing/writer";
+import { notesLedger, setUpNotes } from "@/lab/plain-server/notes";
 import { plainPair, setUpPlainPair } from "@/lab/plain-server/plain-pair";
 import { setUpShop, shopLedger } from "@/lab/plain-server/shop";
 import { setUpTickets, ticketsLedger } from "@/lab/plain-server/tickets";
@@ -33,13 +36,7 @@ test("a shop on one plain server is protected, survives a crash, and is given ba
   const address = groupAddress(lab);
   const dialog = page.getByRole("dialog");
   const press = (name: string) => dialog.getByRole("button", { name, exact: true }).click(SLOW);
-  async function succeeds(): Promise<void> {
-    const operation = dialog.locator("[data-operation]").first();
-    await expect(operation).toHaveAttribute("data-operation", /succeeded|failed|unknown/, {
-      timeout: 1_200_000,
-    });
-    expect(await operation.getAttribute("data-operation"), await dialog.ariaSnapshot()).toBe("succeeded");
-  }
+  const succeeds = () => operationSucceeds(dialog, 1_200_000);
   const startsAndJobs = () =>
     alpha.run(["sh", "-c", "systemctl is-enabled nginx mariadb; systemctl cat nginx; tail /etc/cron.d/*"]);
 
@@ -55,25 +52,30 @@ test("a shop on one plain server is protected, survives a crash, and is given ba
     await expect(dialog).toContainText("Expected pause", SLOW);
     await seen(page, `${name}-plan`);
     client.longestPauseMs = 0;
+    const began = performance.now();
     await press("Protect");
     await succeeds();
+    const seconds = Math.round((performance.now() - began) / 1000);
     await seen(page, `${name}-done`);
     await expect(dialog.locator("[data-verb=start-drill]")).toBeEnabled();
     expect(await client.lostAt(at)).toEqual([]);
     await dialog.getByLabel(/^Show all/).check();
     await writeFile(test.info().outputPath(`${name}-steps.txt`), await dialog.ariaSnapshot());
-    console.log(`${name}: the client paused for ${Math.round(client.longestPauseMs)} ms`);
+    console.log(
+      `${name}: protected in ${seconds} s; the client paused for ${Math.round(client.longestPauseMs)} ms`,
+    );
   }
   const clusterId = async () => Object.keys((await client.state()).clusters)[0] ?? "";
 
-  const { serverId } = await setUpPlainPair(stand, [setUpShop, setUpTickets]);
-  const others = [{ service: "tickets.service", ledger: ticketsLedger }].map(
-    ({ service, ledger }, index) => ({
-      service,
-      address: address.replace(/\d+$/, `${150 + index}`),
-      writer: new Writer(ledger, alpha.addresses.public),
-    }),
-  );
+  const { serverId } = await setUpPlainPair(stand, [setUpShop, setUpTickets, setUpNotes]);
+  const others = [
+    { service: "tickets.service", ledger: ticketsLedger },
+    { service: "podman:notes", ledger: notesLedger },
+  ].map(({ service, ledger }, index) => ({
+    service,
+    address: address.replace(/\d+$/, `${150 + index}`),
+    writer: new Writer(ledger, alpha.addresses.public),
+  }));
   const before = await startsAndJobs();
   const writer = new Writer(shopLedger, alpha.addresses.public);
   const all = [{ writer, address }, ...others];

@@ -1,11 +1,12 @@
 // Long test: it protects a service twice, moves it, and crashes its owner.
+
 import { operationSucceeds } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
 import { expect, test } from "@/e2e/stand";
 import { SYNCED_ROOT } from "@/features/service-protection/model/synced-store";
+import { bringBack, startSshServer } from "@/features/service-protection/testing/folder-hosts";
 import { Writer } from "@/features/service-protection/testing/writer";
 import type { LabHost } from "@/lab/host";
-import { installOffered } from "@/lab/install-offered";
 import { GALLERY_DATA, galleryLedger, setUpGallery } from "@/lab/plain-server/gallery";
 import { makeCluster } from "@/lab/stand/stand";
 import { groupAddress } from "@/lab/stand/web-cluster";
@@ -72,12 +73,7 @@ test("without DRBD, a service's files go to a synchronised folder, survive a cra
     await dialog.getByLabel("Storage for the data").selectOption("the best");
     await press("Next");
     await expect(dialog.getByRole("alert")).toContainText("needs an SSH server on bravo", SLOW);
-    await Promise.all(
-      [alpha, bravo].map(async (host) => {
-        await installOffered(host, ["openssh-server"]);
-        await sh(host, "systemctl enable --now ssh");
-      }),
-    );
+    await Promise.all([alpha, bravo].map(startSshServer));
     for (const [script, sentence] of [
       [
         `python3 -c "import sqlite3; sqlite3.connect('odd').execute('create table t(a)')"`,
@@ -143,12 +139,7 @@ test("without DRBD, a service's files go to a synchronised folder, survive a cra
     const lost = await writer.lostAt(address);
     expect(lost).not.toEqual([]);
     expect(lost.filter((entry) => early.includes(entry))).toEqual([]);
-    if (!(await bravo.running())) await bravo.start();
-    await expect.poll(() => sh(bravo, "systemctl start pacemaker").catch(String), SLOW).toBe("");
-    await client.waitForState("bravo is back", 120, ({ clusters, servers }) => {
-      const node = clusters[clusterId]?.nodes.bravo;
-      return node?.state === "up" && servers[node.serverId ?? ""]?.connection === "connected";
-    });
+    await bringBack(stand, clusterId, "bravo");
   });
 
   await test.step("Stop Protecting waits for the files of the crashed node", async () => {

@@ -32,6 +32,8 @@ const engines = {
   },
 };
 
+export const PODMAN_RUN = ["podman", "run", ...engines.podman.options].join(" ");
+
 export async function installEngine(
   host: LabHost,
   engine: keyof typeof engines,

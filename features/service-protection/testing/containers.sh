@@ -1,6 +1,6 @@
 #!/bin/sh
 # More containers beside `notes`, from its image: a Compose project in Docker, and some in Podman.
-# The hosts' kernel cannot filter packets, which Docker's name service and Podman's bridges need.
+# The caller sets PODMAN_RUN. Nothing here needs a packet filter, which the machine's kernel may lack.
 set -eu
 
 docker import /root/notes.tar localhost/board:1
@@ -33,9 +33,9 @@ volumes: { index: {} }
 END
 docker-compose up --detach
 
-cat >/etc/systemd/system/memo.service <<'END'
+cat >/etc/systemd/system/memo.service <<END
 [Service]
-ExecStart=/usr/bin/podman run --rm --replace --name memo --network host --volume memo:/data localhost/notes:1 /bin/busybox httpd -f -p 8084 -h /www
+ExecStart=/usr/bin/$PODMAN_RUN --rm --replace --name memo --network host --volume memo:/data localhost/notes:1 /bin/busybox httpd -f -p 8084 -h /www
 ExecStop=/usr/bin/podman stop -t 0 memo
 SuccessExitStatus=137
 [Install]
@@ -44,7 +44,7 @@ END
 systemctl enable --now memo podman-restart
 
 cd /srv/side
-idle() { podman run "$@" --stop-signal KILL localhost/notes:1 /bin/busybox sleep 1d; }
+idle() { $PODMAN_RUN "$@" --stop-signal KILL localhost/notes:1 /bin/busybox sleep 1d; }
 idle -dit --name side --restart always --network none -e KEY=planted-secret-2 -e "PEM=planted-secret-3
 end" -v ./files:/srv/side/files -w /srv/side/files -v /anonymous
 podman exec side /bin/busybox touch /anonymous/kept
