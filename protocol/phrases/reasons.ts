@@ -40,6 +40,7 @@ export const reasons = {
   "reason.reading-overdue":
     "Pacemaker on {node} does not answer its agent in time. The last known state may be out of date.",
   "reason.owner-not-vouched": "It was last on {node}, whose state is unknown.",
+  "reason.first-start": "It is being set up, and has not started yet.",
   "reason.not-configured": "It is not in the cluster's configuration yet.",
   "reason.taken-offline": "Taken offline by an administrator.",
   "reason.waits-for": "It needs {resource}, which is not online.",

@@ -10,6 +10,7 @@ import { concludeAttention } from "@/server/attention/conclude-attention";
 import { clusterStateName } from "@/server/clusters/cluster-state-name";
 import { decidedIn } from "@/server/clusters/decided";
 import { collectEvidence, type NodeReport } from "@/server/clusters/evidence";
+import { beforeFirstStart } from "@/server/clusters/first-start";
 import { heartbeatCarriers } from "@/server/clusters/heartbeat-carriers";
 import { interfaceState, linkMatrix, networkState, pathState } from "@/server/clusters/network-state";
 import { nodeState } from "@/server/clusters/node-state";
@@ -166,7 +167,7 @@ export function mergeCluster(input: MergeInput): ClusterState {
       return { ...judged, name };
     });
     const limit = limits.get(group.name)?.[0];
-    const reported = stoppedByLimit(groupState(group, members), limit);
+    const reported = beforeFirstStart(stoppedByLimit(groupState(group, members), limit), group.name, input);
     const fault = reported.state === "online" && impaired.find((each) => each.group === group.name);
     const judged = fault ? { ...reported, state: fault.state, reason: fault.reason } : reported;
     return {

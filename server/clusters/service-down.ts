@@ -1,6 +1,7 @@
 import { groupsOf } from "@/compiler/editing/cluster-objects";
 import type { ClusterState } from "@/protocol/console-state";
 import type { Definition } from "@/protocol/definition";
+import { FIRST_START } from "@/server/clusters/first-start";
 
 type Group = Pick<ClusterState["groups"][string], "name" | "state" | "reason" | "since" | "resources">;
 
@@ -8,7 +9,7 @@ type Group = Pick<ClusterState["groups"][string], "name" | "state" | "reason" | 
 export const PASSING_MS = 3000;
 
 /** Reasons of groups that are offline on purpose or not created yet. */
-const notExpected = new Set(["reason.taken-offline", "reason.not-configured"]);
+const notExpected = new Set(["reason.taken-offline", "reason.not-configured", FIRST_START]);
 
 /** Whether a group should be online, by the definition and by what the cluster itself says. */
 export function isWanted({ name, reason, resources }: Group, definition: Definition): boolean {

@@ -34,6 +34,7 @@ export const reasons: Record<keyof typeof english, string> = {
   "reason.nobody-reports": "没有代理报告此群集的状态。",
   "reason.reading-overdue": "{node} 上的 Pacemaker 未及时答复代理。最后已知的状态可能已过时。",
   "reason.owner-not-vouched": "它最后在 {node} 上运行，而该节点的状态未知。",
+  "reason.first-start": "正在创建，尚未启动。",
   "reason.not-configured": "群集的配置中尚没有它。",
   "reason.taken-offline": "管理员已使其脱机。",
   "reason.waits-for": "它需要 {resource}，而后者未联机。",
