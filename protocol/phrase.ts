@@ -47,3 +47,12 @@ type ProblemOf<Code extends PhraseCode> = { code: Code; detail?: Detail } & ([Pa
 /** An error whose text is in the table of phrases. */
 export const problemError = <Code extends PhraseCode>(problem: ProblemOf<Code>, options?: ErrorOptions) =>
   new ProblemError({ ...problem, message: englishOf(problem.code, problem.params) }, options);
+
+/** The error for a refusal. Its details list the other reasons. */
+export function refusalError(
+  { code, params, fallback }: Phrase,
+  others: readonly Phrase[] = [],
+): ProblemError {
+  const text = others.map((each) => each.fallback).join("\n");
+  return new ProblemError({ code, params, message: fallback, detail: text ? { text } : {} });
+}

@@ -11,8 +11,7 @@ import { FOLLOWS_SINCE } from "@/protocol/agent-protocol";
 import { type DataSet, newestCopyOf } from "@/protocol/application";
 import type { Definition, NetworkDefinition } from "@/protocol/definition";
 import { hostingOf } from "@/protocol/hosting-of";
-import { problemError } from "@/protocol/phrase";
-import { ProblemError } from "@/protocol/problem";
+import { problemError, refusalError } from "@/protocol/phrase";
 import { isHostAddress } from "@/protocol/subnet";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
 
@@ -88,13 +87,7 @@ function requireNoHazard(node: string, hazards: Inspection["hazards"] = []): voi
     .filter(({ effect }) => effect !== "notice")
     .map((hazard) => hazardPhrase({ ...hazard, node }));
   if (!first) return;
-  const text = others.map(({ fallback }) => fallback).join("\n");
-  throw new ProblemError({
-    code: first.code,
-    params: first.params,
-    message: first.fallback,
-    detail: text ? { text } : {},
-  });
+  throw refusalError(first, others);
 }
 
 type Server = Preview & { node: string };

@@ -7,7 +7,7 @@ import { expectedCosts } from "@/features/drills/server/expected-costs";
 import { probeObstacles } from "@/features/drills/server/probe-obstacles";
 import { requireDrill, requireDrillConfirmed } from "@/features/drills/server/require-drill";
 import type { ReadFailoverCosts } from "@/features/failover-cost/protocol";
-import { problemError } from "@/protocol/phrase";
+import { problemError, refusalError } from "@/protocol/phrase";
 import { ProblemError } from "@/protocol/problem";
 import type { FeatureParts } from "@/server/feature-parts";
 import type { Handlers } from "@/server/http/api-routes";
@@ -66,8 +66,7 @@ export function drillHandlers(
       inPart("plan", () => requireDrill(definition, wanted.plan));
       requireDrillConfirmed(wanted.plan, confirmName);
       const [foreign] = foreignIn(definition, wanted.plan);
-      if (foreign)
-        throw new ProblemError({ code: foreign.code, params: foreign.params, message: foreign.fallback });
+      if (foreign) throw refusalError(foreign);
       if (wanted.at <= Date.now()) throw past();
       return drills.schedule(id, { ...wanted, confirmName, by: by.user.name });
     },

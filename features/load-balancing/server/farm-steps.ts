@@ -3,8 +3,7 @@ import type { DefinedFarm } from "@/features/load-balancing/compiler/read-farms"
 import type { Farm } from "@/features/load-balancing/protocol";
 import { inspectFarm, type Scope, type Site } from "@/features/load-balancing/server/inspect-farm";
 import { readLiveFarms } from "@/features/load-balancing/server/read-live-farms";
-import { phrase, problemError } from "@/protocol/phrase";
-import { ProblemError } from "@/protocol/problem";
+import { phrase, problemError, refusalError } from "@/protocol/phrase";
 import type { OperationRun } from "@/server/operations/engine/operation-run";
 import { settleAll } from "@/server/operations/engine/settle-all";
 import { requireNode } from "@/server/operations/executors/node-operations";
@@ -25,7 +24,7 @@ export async function prepareServers(
     run.step(phrase("step.inspect-farm"), {}, async () => {
       const findings = await inspectFarm(site, farm, { ...scope, mechanisms: [mechanism] });
       const [fault] = [...findings.faults, ...findings.against[mechanism]];
-      if (fault) throw new ProblemError({ code: fault.code, params: fault.params, message: fault.fallback });
+      if (fault) throw refusalError(fault);
       return findings;
     });
   const { found, warnings } = await inspect();

@@ -2,8 +2,7 @@ import { randomUUID } from "node:crypto";
 import { moveObstacle } from "@/features/planning/compiler/move-obstacle";
 import type { scheduledMoveApi } from "@/features/planning/protocol-moves";
 import { dueMoves, followMove, readMoves, type StoredMove } from "@/features/planning/server/run-moves";
-import { phrase, problemError } from "@/protocol/phrase";
-import { ProblemError } from "@/protocol/problem";
+import { phrase, problemError, refusalError } from "@/protocol/phrase";
 import type { Trouble } from "@/server/attention/situation";
 import type { DeleteWithCluster } from "@/server/clusters/definition-store";
 import { withClusterLock } from "@/server/clusters/with-cluster-lock";
@@ -26,8 +25,7 @@ export const scheduledMoveHandlers = (
     if (body.at <= Date.now())
       throw problemError({ code: "input.invalid", detail: { fields: { at: "time.past" } } });
     const obstacle = moveObstacle(definition, body);
-    if (obstacle)
-      throw new ProblemError({ code: obstacle.code, params: obstacle.params, message: obstacle.fallback });
+    if (obstacle) throw refusalError(obstacle);
     parts.database.require();
     const move = {
       ...body,

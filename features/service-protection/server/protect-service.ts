@@ -7,8 +7,7 @@ import { type Planned, planProtection } from "@/features/service-protection/serv
 import type { Planning } from "@/features/service-protection/server/planning";
 import { takeOver } from "@/features/service-protection/server/take-over";
 import type { RequestOf } from "@/protocol/operation";
-import { phrase } from "@/protocol/phrase";
-import { ProblemError } from "@/protocol/problem";
+import { phrase, refusalError } from "@/protocol/phrase";
 import type { ExecutorParts, OperationKinds } from "@/server/operations/engine/operation-kind";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
 import { Rollback } from "@/server/operations/engine/rollback";
@@ -58,13 +57,7 @@ const acceptedPlan = <Result extends Planned>(
       const planned = await plan();
       const [first, ...others] = planned.plan.refusals;
       if (!first) return planned;
-      const text = others.map(({ fallback }) => fallback).join("\n");
-      throw new ProblemError({
-        code: first.code,
-        params: first.params,
-        message: first.fallback,
-        detail: text ? { text } : {},
-      });
+      throw refusalError(first, others);
     }),
   );
 

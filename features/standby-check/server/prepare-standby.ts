@@ -4,8 +4,7 @@ import { compare } from "@/features/standby-check/model/compare";
 import { COPY_PORT } from "@/features/standby-check/protocol-tasks";
 import { inspectPair, type PairRequest } from "@/features/standby-check/server/inspect-pair";
 import { type CopyPlan, planCopy } from "@/features/standby-check/server/plan-copy";
-import { phrase, problemError } from "@/protocol/phrase";
-import { ProblemError } from "@/protocol/problem";
+import { phrase, problemError, refusalError } from "@/protocol/phrase";
 import { isIPv6Form } from "@/protocol/subnet";
 import type { StandbyParts } from "@/server/applications/standby-preparation";
 import type { OperationRun } from "@/server/operations/engine/operation-run";
@@ -59,8 +58,7 @@ export async function prepareStandby(
 async function requirePlan(parts: StandbyParts, request: CopyRequest): Promise<CopyPlan> {
   const plan = await planCopy(parts, request);
   const [refusal] = plan.refusals;
-  if (refusal)
-    throw new ProblemError({ code: refusal.code, params: refusal.params, message: refusal.fallback });
+  if (refusal) throw refusalError(refusal);
   if (plan.hasNewerFiles && request.keepsNewer)
     throw problemError({ code: "standby.has-newer", params: { node: request.to.name } });
   return plan;

@@ -1,8 +1,8 @@
 import { isUpToDate } from "@/protocol/application";
 import type { ClusterState } from "@/protocol/console-state";
 import { type DataGap, dataGapOf } from "@/protocol/data-gap";
-import { problemError } from "@/protocol/phrase";
-import { ProblemError } from "@/protocol/problem";
+import { problemError, refusalError } from "@/protocol/phrase";
+import type { ProblemError } from "@/protocol/problem";
 
 /** Refuses a move to a node that lacks the group's data. */
 export function requireDataOn(
@@ -36,7 +36,7 @@ export function requireDataElsewhere(cluster: ClusterState | null, node: string)
 /** Waiting does not help a node whose copy is current, so the refusal names what it lacks. */
 function lackOf(gaps: readonly DataGap[], group: string, nodes: readonly string[]): ProblemError | undefined {
   const reason = gaps.find((gap) => gap.isCurrent && gap.group === group && nodes.includes(gap.node))?.reason;
-  return reason && new ProblemError({ code: reason.code, params: reason.params, message: reason.fallback });
+  return reason && refusalError(reason);
 }
 
 /** An unknown copy is not a current one (L3). For other promotable clones, the scheduler decides. */
