@@ -63,7 +63,7 @@ export async function replaceFiles(edits: readonly Edit[], { test, restart }: Pr
   await rm(RECORD);
 }
 
-/** Rolls back a replacement that failed or was interrupted. A file that somebody has edited since stays. */
+/** Rolls back a failed or interrupted replacement. Skips files that were edited afterwards. */
 export async function restoreFiles(): Promise<void> {
   const unfinished: Unfinished | null = await readFile(RECORD, "utf8").then(JSON.parse, ifMissing(null));
   if (!unfinished) return;
