@@ -47,6 +47,7 @@ describe("watchdog fencing of a new pair", { timeout: 600_000 }, () => {
       name: `again-${process.pid}`,
       servers: 2,
       kernel: "uml",
+      memoryMiB: 1024,
       checksServices: true,
     });
     witnessId = (await joinServers(stand.client, [await addConsoleMachine(stand.lab)])).get("charlie") ?? "";

@@ -26,7 +26,7 @@ describe("watchdog fencing behind a power switch", { timeout: 600_000 }, () => {
   const isArmed = () => waitArmed(stand, clusterId);
 
   beforeAll(async () => {
-    stand = await openStand({ name: `dog-${process.pid}`, servers: 2, kernel: "uml" });
+    stand = await openStand({ name: `dog-${process.pid}`, servers: 2, kernel: "uml", memoryMiB: 1024 });
     await joinServers(stand.client, [await addConsoleMachine(stand.lab)]);
     ({ id: clusterId, address } = await makeWebCluster(stand, {
       name: "pair",

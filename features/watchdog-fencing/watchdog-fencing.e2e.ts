@@ -16,7 +16,7 @@ import { nginxPid } from "@/lab/stand/nginx";
 import { makeWebCluster } from "@/lab/stand/stand";
 import { fetchPage, servedBy } from "@/lab/stand/web-page";
 
-test.use({ standName: "watchdog", labOptions: { servers: 2, kernel: "uml" } });
+test.use({ standName: "watchdog", labOptions: { servers: 2, kernel: "uml", memoryMiB: 1024 } });
 
 const SLOW = { timeout: 120_000 };
 
