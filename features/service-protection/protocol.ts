@@ -102,7 +102,7 @@ const planSchema = z.strictObject({
     .describe("of the standbys"),
   steps: z.array(phraseSchema),
   resources: z.array(resourceDefinitionSchema),
-  startSeconds: z.number().describe("how long the last start of the services took"),
+  startSeconds: z.number().describe("how long the last start of the services took; 0: unknown"),
 });
 export type Plan = z.infer<typeof planSchema>;
 

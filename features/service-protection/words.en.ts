@@ -57,7 +57,7 @@ export const serviceProtection = {
     blocked: "All checks must pass first.",
     again: "Check Again",
     pause:
-      "Expected pause: one restart (the last start took {start} s), and up to {copy} s for the last changes.",
+      "Expected pause: one restart{start, plural, =0 {} other { (the last start took # s)}}, and up to {copy} s for the last changes.",
     preparation: "Prepare {node}: {count, plural, one {# change} other {# changes}}",
     wayBack: "You can cancel until the pause. The original data stays on {node} until you release it.",
   },

@@ -51,7 +51,8 @@ const serviceProtection: typeof en.serviceProtection = {
     intro: "{node} 上的服务尚未做任何更改。",
     blocked: "必须先通过所有检查。",
     again: "重新检查",
-    pause: "预计中断：重启一次（上次启动用时 {start} 秒），另加最多 {copy} 秒用于复制最后的更改。",
+    pause:
+      "预计中断：重启一次{start, plural, =0 {} other {（上次启动用时 # 秒）}}，另加最多 {copy} 秒用于复制最后的更改。",
     preparation: "准备 {node}：{count} 项更改",
     wayBack: "中断之前可以随时取消。原始数据会保留在 {node} 上，直到您将其释放。",
   },

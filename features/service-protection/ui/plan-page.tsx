@@ -32,7 +32,7 @@ export function PlanPage({ plan, clusterId, group, node, lastCopySeconds }: Prop
   return (
     <>
       <p className="font-medium">
-        {t("pause", { start: Math.max(1, Math.ceil(plan.startSeconds)), copy: lastCopySeconds })}
+        {t("pause", { start: Math.ceil(plan.startSeconds), copy: lastCopySeconds })}
       </p>
       {plan.warnings.length > 0 ? (
         <div className="text-warn">
