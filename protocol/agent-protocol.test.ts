@@ -44,7 +44,7 @@ const formsOfVersion: Record<number, string> = {
   20: "93a69872ff82e527",
   21: "c8ec8bdc4b0f2a4e",
   22: "38a610825fad5a0c",
-  23: "a7d2a998d0c37359",
+  23: "1beed36cced9826d",
 };
 
 /** Fields and tasks in a fixed order: their order does not matter on the wire. */

@@ -22,6 +22,8 @@ const neededContainerSchema = containerRefSchema.extend({
   /** Its unit creates it at each start, so a standby needs only its volumes and networks. */
   isMadeByUnit: z.boolean(),
   dataFolders: listOf(serverPathSchema),
+  /** Its other files on the server. Their owners count by number, because the container has its own accounts. */
+  mountedFiles: listOf(serverPathSchema),
   volumes: listOf(engineNameSchema),
   networks: listOf(engineNameSchema),
 });

@@ -50,6 +50,8 @@ async function addMount(
     isInEtc(path) ||
     isOfPackages(path) ||
     (stats.isFile() && [isInEtc, isSettings, isCode, isCertificate].some((is) => is(Destination)));
+  if (Type !== "volume" && !isShared(path) && (isOnlyRead || isDisposable(entry)))
+    found.mountedFiles.add(path);
   if (Type === "volume") await addData(found, path, database);
   else if (isDisposable(entry) && !database) await addDisposable(found, entry);
   else if (isOnlyRead && isShared(path)) found.gap("folder-not-searched", path);

@@ -45,6 +45,8 @@ export class Findings {
   readonly emptyFolders = new Set<string>();
   /** Logs, and files that each node has for itself. */
   readonly notCopied = new Set<string>();
+  /** What a container mounts besides its data. */
+  readonly mountedFiles = new Set<string>();
   readonly documentRoots = new Set<string>();
 
   readonly ports: Port[] = [];

@@ -85,13 +85,14 @@ function accountsOf(all: readonly Findings[]): Pick<ServiceNeeds, "users" | "gro
 }
 
 function containersOf(all: readonly Findings[]): Pick<ServiceNeeds, "containers"> {
-  const containers = all.flatMap(({ data, subject: { container, unit } }) =>
+  const containers = all.flatMap(({ data, mountedFiles, subject: { container, unit } }) =>
     container
       ? {
           engine: container.engine,
           name: container.Name,
           isMadeByUnit: isMadeBy(unit, container),
           dataFolders: outermost(data.keys()),
+          mountedFiles: outermost(mountedFiles),
           volumes: lastingMounts(container, unit)
             .flatMap(({ Name }) => Name || [])
             .sort(),

@@ -1,4 +1,4 @@
-import { lstat, readFile, rm, rmdir, unlink } from "node:fs/promises";
+import { chmod, lchown, lstat, readFile, rm, rmdir, unlink } from "node:fs/promises";
 import { isDeepStrictEqual } from "node:util";
 import { runCommand } from "@/agent/run-command";
 import { ifMissing } from "@/common/if-missing";
@@ -40,7 +40,8 @@ export async function copyFiles(scope: Scope, owner: OwnerLink, record: CopyReco
   if (present.length > 0) await pack(record.kept, pathsOf(present));
   if (!isDeepStrictEqual(changes, await findChanges(scope, list))) throw changedMeanwhile();
   await requireStandby(record);
-  const folders = pathsOf([...list.parents, ...selectFiles(scope).roots]);
+  const { roots, hasNumericOwner } = selectFiles(scope);
+  const folders = pathsOf([...list.parents, ...roots]);
   const ofOtherKind = changes.filter((each) => each.wanted?.kind !== each.present?.kind);
   await record.note({ files: { written: [], hasKept: present.length > 0, folders } });
   await remove(pathsOf(ofOtherKind.filter((each) => each.present)));
@@ -53,6 +54,16 @@ export async function copyFiles(scope: Scope, owner: OwnerLink, record: CopyReco
     },
   });
   if (wanted.length > 0) await unpack(record.incoming, folders);
+  for (const entry of wanted) if (hasNumericOwner(entry.path)) await setOwner(entry);
+}
+
+/** tar has chosen the owner by name. */
+async function setOwner({ path, kind, uid, gid, mode }: Entry): Promise<void> {
+  const stats = await lstat(path);
+  if (stats.uid === uid && stats.gid === gid) return;
+  await lchown(path, uid, gid);
+  // A change of the owner clears the set-id bits.
+  if (kind === "file" && stats.isFile()) await chmod(path, mode);
 }
 
 export async function restoreFiles(record: CopyRecord): Promise<void> {

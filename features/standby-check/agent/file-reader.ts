@@ -79,12 +79,13 @@ export class FileReader {
   async #describe(path: string): Promise<Entry | null> {
     const stats = await lstat(path);
     const { uid, gid } = stats;
+    const isNumeric = this.selection.hasNumericOwner(path);
     const common = {
       path,
       uid,
       gid,
-      user: await this.#nameOf("user", uid),
-      group: await this.#nameOf("group", gid),
+      user: isNumeric ? String(uid) : await this.#nameOf("user", uid),
+      group: isNumeric ? String(gid) : await this.#nameOf("group", gid),
       mode: stats.mode & 0o7777,
       bytes: 0,
       changedAt: Math.round(stats.mtimeMs),

@@ -1,3 +1,4 @@
+import { hostname } from "node:os";
 import { runCommand } from "@/agent/run-command";
 import { MINUTE_MS } from "@/common/time-units";
 import type { CopyRecord } from "@/features/standby-check/agent/copy-record";
@@ -5,6 +6,7 @@ import type { OwnerLink } from "@/features/standby-check/agent/owner-link";
 import { systemctl } from "@/features/standby-check/agent/units";
 import { bareId, type Image } from "@/features/standby-check/model/images";
 import type { Inventory } from "@/features/standby-check/protocol-tasks";
+import { problemError } from "@/protocol/phrase";
 import { toProblem } from "@/protocol/problem";
 
 const SLOW = { timeoutMs: MINUTE_MS };
@@ -38,6 +40,8 @@ export async function copyImages(
     await record.note({ images: [{ ...image, previousId }, ...(record.changes.images ?? [])] });
     await owner.download({ ask: "image", id }, record.incoming, null);
     await runCommand(engine, ["load", "--quiet", `--input=${record.incoming}`], { timeoutMs: 0 });
+    if (engine === "docker" && !(await readImage({ ...image, name: id })))
+      throw problemError({ code: "standby.other-image-store", params: { name, node: hostname() } });
     if (hasTag(image)) await runCommand(engine, ["tag", "--", id, name], SLOW);
   }
 }

@@ -39,6 +39,7 @@ export interface Root {
 export interface Selection {
   roots: Root[];
   isLeftOut(path: string): boolean;
+  hasNumericOwner(path: string): boolean;
 }
 
 /** The files of a service. Console, owner and standby each derive them by themselves. */
@@ -52,12 +53,14 @@ export function selectFiles({ needs, except }: Scope): Selection {
     needs.files.map(({ path }) => path).filter((path) => !isLeftOut(path) && !isShared(path)),
   );
   const outermost = [...named].filter((path) => !parentsOf(path).some((parent) => named.has(parent)));
+  const mounted = needs.containers?.flatMap(({ mountedFiles }) => mountedFiles) ?? [];
   return {
     roots: [
       ...outermost.map((path) => ({ path, hasContent: true })),
       ...emptyFolders.filter((path) => !named.has(path)).map((path) => ({ path, hasContent: false })),
     ],
     isLeftOut,
+    hasNumericOwner: (path) => mounted.some((each) => isInDirectory(path, each)),
   };
 }
 
