@@ -41,7 +41,8 @@ const usesNetwork = [
   /^import (?!type )[^;]*from "(node:(dgram|https?|http2|tls)|socket\.io(-client)?|pg|openid-client|ldapts|undici)"/m,
   /^import [^;]*\b(connect|createConnection|createServer)\b[^;]*from "node:net"/m,
   /(?<![\w.])fetch\(|"nodemailer"\)/,
-  /^import (socket|http\.client|urllib\.request)$/m,
+  /^import (http\.client|urllib\.request)$/m,
+  /^import socket$[\s\S]*\bsocket\.(?!(socket\(socket\.)?AF_UNIX|SOCK_)/m,
 ];
 const isBelow = (path: string, sources: readonly string[]) =>
   sources.some((source) => path.startsWith(source));

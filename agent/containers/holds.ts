@@ -71,13 +71,11 @@ export async function freeName(ref: ContainerRef): Promise<void> {
   await writeHold(ref, container && { ...hold, id: container.Id });
 }
 
-export async function releaseHold(ref: ContainerRef): Promise<void> {
+/** Gives a held container of Docker its restart policy back. */
+export async function restorePolicy(ref: ContainerRef): Promise<void> {
   const hold = await readHold(ref);
-  if (!hold) return;
-  const container = ref.engine === "docker" && (await readContainer(ref));
-  if (container) {
-    const { Name, MaximumRetryCount } = restartPolicyOf(hold, container);
-    await setDockerPolicy(container, MaximumRetryCount > 0 ? `${Name}:${MaximumRetryCount}` : Name || "no");
-  }
-  await writeHold(ref, null);
+  const container = hold && ref.engine === "docker" && (await readContainer(ref));
+  if (!container) return;
+  const { Name, MaximumRetryCount } = restartPolicyOf(hold, container);
+  await setDockerPolicy(container, MaximumRetryCount > 0 ? `${Name}:${MaximumRetryCount}` : Name || "no");
 }

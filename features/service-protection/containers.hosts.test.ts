@@ -11,6 +11,9 @@ import { until } from "@/lab/stand/until";
 import { groupAddress } from "@/lab/stand/web-cluster";
 
 const LONG = { seconds: 800 };
+const IDLE = `${PODMAN_RUN} --detach --network none --stop-signal KILL`;
+const HEALTHY_AFTER_MS = 5000;
+const NOTES_DATA = "/var/lib/containers/storage/volumes/notes-data/_data";
 const MEMO_NOTE = "/var/lib/containers/storage/volumes/memo/_data/DATA-MOVED.txt";
 const services = {
   Notes: ["podman:notes"],
@@ -36,7 +39,7 @@ async function choiceOf(group: Group, node = "alpha", ids = services[group]) {
   const inspections = ids.map((id) =>
     id
       .replace("memo.service", "podman:memo")
-      .replace(":", " container inspect --format '{{range .Mounts}}{{.Source}} {{end}}' "),
+      .replace(":", " container inspect --format '{{range .Mounts}}{{if .RW}}{{.Source}} {{end}}{{end}}' "),
   );
   const folders: string[] = (await shellOf(node)(inspections.join("\n"))).match(/\S+/g) ?? [];
   return {
@@ -84,7 +87,7 @@ afterAll(async () => {
 
 describe("Protect This Service, on containers", { timeout: 1_500_000 }, () => {
   it("refuses a container that deletes itself", async () => {
-    await alpha(`${PODMAN_RUN} -d --name brief --rm --network none localhost/notes:1`);
+    await alpha(`${IDLE} --name brief --rm localhost/notes:1`);
     const choice = await choiceOf("Notes", "alpha", ["podman:brief"]);
     await expect(
       stand.client.operate({ type: "service.protect", clusterId, ...choice }, LONG),
@@ -121,7 +124,12 @@ describe("Protect This Service, on containers", { timeout: 1_500_000 }, () => {
     writers.Board = [8083, 8084].map(
       (port) => new Writer(ledgerAt(port, "/cgi-bin/notes"), ownAddress("alpha")),
     );
+    await Promise.all([alpha("useradd --uid 4001 ann"), bravo("useradd --uid 4002 ann")]);
     await protect("Board");
+    expect(await bravo("stat --format=%u:%g /srv/board/secret")).toBe("4001:4001");
+    const startOf = async (name: string) =>
+      Date.parse(await alpha(`docker inspect --format '{{.State.StartedAt}}' ${name}`));
+    expect((await startOf("board")) - (await startOf("board-store"))).toBeGreaterThan(HEALTHY_AFTER_MS);
     expect(await lostAt("Board")).toEqual([]);
     expect(await differences("Board")).toEqual([]);
     expect(await running(bravo)).toBe("");
@@ -154,12 +162,26 @@ describe("Protect This Service, on containers", { timeout: 1_500_000 }, () => {
     expect(await differences("Board")).toEqual([]);
   });
 
-  it("gives the original container back, and it starts at boot again", async () => {
+  it("does not give data back while another container writes to a part of it", async () => {
+    await stand.client.operate({ type: "group.move", clusterId, group: "Notes", node: "alpha" }, LONG);
+    await alpha(
+      `mkdir ${NOTES_DATA}/.part; ${IDLE} --name writer -v ${NOTES_DATA}/.part:/in localhost/notes:1`,
+    );
+    await expect(stopProtecting("Notes", "alpha")).rejects.toMatchObject({
+      problem: { code: "protection.folder-in-use" },
+    });
+    await alpha("podman rm --force writer");
+    expect(await lostAt("Notes")).toEqual([]);
+  });
+
+  it("gives the original container back beside a reader, and it starts at boot again", async () => {
+    await alpha(`${IDLE} --name reader -v notes-data:/in:ro localhost/notes:1`);
     const id = await alpha("podman inspect --format '{{.Id}}' notes");
     await stopProtecting("Notes", "alpha");
     expect(await lostAt("Notes", ownAddress("alpha"))).toEqual([]);
     expect(await alpha("podman ps --quiet --no-trunc")).toContain(id);
-    await alpha("podman stop notes; systemctl restart podman-restart");
+    expect(await running(alpha)).toContain("reader");
+    await alpha("podman stop notes reader; systemctl restart podman-restart");
     expect(await running(alpha)).toBe("notes notes2");
   });
 
@@ -186,7 +208,7 @@ describe("Protect This Service, on containers", { timeout: 1_500_000 }, () => {
       },
       LONG,
     );
-    await bravo(`${PODMAN_RUN} -d --name stray --network none -v memo:/data localhost/notes:1`);
+    await bravo(`${IDLE} --name stray --restart always -v memo:/data localhost/notes:1`);
     await stand.client.operate({ type: "group.take-offline", clusterId, group: "Board" }, LONG);
     await until(
       "the stop has ended a container outside the units",

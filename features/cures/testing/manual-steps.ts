@@ -108,6 +108,7 @@ export const manualSteps: Record<string, readonly string[]> = {
     "discovery.gaps.periodic-script",
     "protection.cron-not-movable",
     "protection.unit-in-data",
+    "protection.container-command-unknown",
     "finding.needs-drbd",
     "finding.check-addresses",
     "disk.not-adjusted",

@@ -1,4 +1,4 @@
-import { holdName, releaseHold } from "@/agent/containers/holds";
+import { holdName, restorePolicy, writeHold } from "@/agent/containers/holds";
 import { hasRestartPolicy, readContainer } from "@/agent/containers/inspect";
 import { PODMAN_BOOT_UNIT } from "@/agent/containers/podman-boot";
 import { runCommand } from "@/agent/run-command";
@@ -26,7 +26,7 @@ After=network-online.target ${bootUnits[engine]}
 [Service]
 Type=notify
 ExecStart=/usr/lib/ocf/lib/understudy/run-container ${engine} ${name}
-ExecStopPost=-/usr/bin/env ${engine} stop -t 0 ${name}
+ExecStopPost=-/usr/bin/timeout --signal=KILL 15 ${engine} stop -t 0 ${name}
 KillMode=mixed
 Delegate=yes
 TasksMax=infinity
@@ -54,6 +54,8 @@ export async function stopContainer({ engine, name }: ContainerRef): Promise<voi
 export async function returnToEngine(container: ContainerRef): Promise<void> {
   const unit = unitOfContainer(container);
   await run("systemctl", "stop", unit);
+  // Before the start, because it may exit until its database answers.
+  await restorePolicy(container);
   try {
     // Podman may leave its processes in the caller's control group, which ends with this job.
     await run(
@@ -67,7 +69,7 @@ export async function returnToEngine(container: ContainerRef): Promise<void> {
       container.name,
     );
   } finally {
-    await releaseHold(container);
+    await writeHold(container, null);
     await run("systemctl", "disable", "--no-reload", unit);
   }
 }

@@ -1,5 +1,5 @@
 import { readdir, readFile, readlink, stat } from "node:fs/promises";
-import { basename } from "node:path";
+import { basename, join } from "node:path";
 
 const namespaceOf = (pid: string) => readlink(`/proc/${pid}/ns/pid`).catch(() => null);
 
@@ -14,7 +14,15 @@ export async function seesAt(pid: string, path: string, folder: string): Promise
   return Boolean(inside && inside.dev === outside?.dev && inside.ino === outside.ino);
 }
 
-/** A process of a container that has one of the folders mounted for writing. Its open files show other paths. */
+/** The paths in `folder` that a mount may show. Its `root` counts from the top of its file system. */
+const possibleSources = (root: string, folder: string): string[] =>
+  root
+    .split("/")
+    .flatMap((name, index, names) =>
+      name === basename(folder) ? join(folder, ...names.slice(index + 1)) : [],
+    );
+
+/** A process of a container that has one of the folders, or a part of it, mounted for writing. Its open files show other paths. */
 export async function findMounter(
   folders: readonly string[],
 ): Promise<{ pid: string; folder: string } | null> {
@@ -30,8 +38,8 @@ export async function findMounter(
         .slice(3)
         .map((field) => field.replaceAll("\\040", " "));
       for (const folder of options.startsWith("rw") ? folders : [])
-        if (basename(root) === basename(folder) && (await seesAt(pid, target, folder)))
-          return { pid, folder };
+        for (const source of possibleSources(root, folder))
+          if (await seesAt(pid, target, source)) return { pid, folder };
     }
   return null;
 }

@@ -6,6 +6,7 @@ set -eu
 docker import /root/notes.tar localhost/board:1
 mkdir -p /srv/board/entries /srv/side/files
 cd /srv/board
+install --owner=4001 --group=4001 --mode=600 /dev/null secret
 cat >docker-compose.yml <<'END'
 version: "3"
 services:
@@ -16,15 +17,18 @@ services:
     restart: unless-stopped
     stop_signal: KILL
     depends_on: [store]
+    # Compose 2 writes this label.
+    labels: { com.docker.compose.depends_on: "store:service_healthy:false" }
     environment: { KEY: planted-secret-1 }
     ports: ["8083:80"]
     networks: [front, back]
-    volumes: ["./entries:/data"]
+    volumes: ["./entries:/data", "./secret:/secret:ro"]
   store:
     image: localhost/board:1
     container_name: board-store
     command: /bin/busybox httpd -f -p 80 -h /www
     restart: always
+    healthcheck: { test: [CMD, /bin/true], interval: 5s }
     stop_signal: KILL
     networks: { back: { ipv4_address: 172.29.0.9 } }
     volumes: ["/data", "index:/index"]
