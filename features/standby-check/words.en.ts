@@ -116,7 +116,7 @@ export const phrases = {
   "standby.replace-container":
     "Replace the stopped container {name}. What it wrote outside its volumes is deleted.",
   "standby.other-image-store":
-    "Docker on {node} gave the image {name} another id, as a different image store does. In daemon.json on both servers, set features.containerd-snapshotter to what the owner uses. Then restart Docker on {node}.",
+    "Docker on {node} gave the image {name} another id, as a different image store does. In `daemon.json` on both servers, set `features.containerd-snapshotter` to what the owner uses. Then restart Docker on {node}.",
   "standby.image-missing":
     "{node} lacks the version of the image {name} that runs on {owner}, or its container engine does not answer.",
   "standby.copy-podman-image": "Copy the image {name}.",

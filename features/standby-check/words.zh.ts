@@ -111,7 +111,7 @@ const phrases: Record<keyof typeof en.phrases, string> = {
   "standby.copy-container-parts": "创建容器 {name} 的卷和网络。",
   "standby.replace-container": "替换已停止的容器 {name}。它写在卷之外的内容将被删除。",
   "standby.other-image-store":
-    "{node} 上的 Docker 为镜像 {name} 分配了不同的 ID，通常是因为镜像存储方式不同。请在两台服务器的 daemon.json 中将 features.containerd-snapshotter 设为所有者节点当前使用的值，然后重启 {node} 上的 Docker。",
+    "{node} 上的 Docker 为镜像 {name} 分配了不同的 ID，通常是因为镜像存储方式不同。请在两台服务器的 `daemon.json` 中将 `features.containerd-snapshotter` 设为所有者节点当前使用的值，然后重启 {node} 上的 Docker。",
   "standby.image-missing": "{node} 缺少 {owner} 上正在运行的镜像 {name} 的版本，或其容器引擎无响应。",
   "standby.copy-podman-image": "复制镜像 {name}。",
   "standby.copy-docker-image": "启动并启用 Docker，然后复制镜像 {name}。",
