@@ -1,5 +1,6 @@
 "use client";
-import { useState } from "react";
+import { useQueryClient } from "@tanstack/react-query";
+import { useEffect, useState } from "react";
 import { useTranslations } from "use-intl";
 import { OperationProgress } from "@/components/operation/operation-progress";
 import { Checkbox } from "@/components/ui/field";
@@ -11,6 +12,11 @@ const RECENT_STEPS = 3;
 export function ProtectionProgress({ operation }: { operation: Operation }) {
   const t = useTranslations("serviceProtection");
   const [showsAll, showAll] = useState(false);
+  const queries = useQueryClient();
+  const isDone = operation.state === "succeeded";
+  useEffect(() => {
+    if (isDone) void queries.invalidateQueries({ queryKey: ["server-services"] });
+  }, [isDone, queries]);
   const count = operation.steps.length;
   const steps = operation.steps.filter(
     ({ state, title }, index) =>
