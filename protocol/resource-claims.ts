@@ -4,6 +4,7 @@ import type { Typed } from "@/protocol/hosting";
 import { apacheLayouts, usualUnits } from "@/protocol/layouts";
 import type { AddressKind, ResourceType } from "@/protocol/resource-type";
 import { addressForm } from "@/protocol/subnet";
+import { plainTypeOf } from "@/protocol/unit-resource";
 
 /** Something that a resource needs exclusively on every node. Two resources with the same claim stop each other. */
 export interface ResourceClaim {
@@ -57,9 +58,10 @@ export const usualTypeOf = (type: string): string => declared.get(type)?.usualTy
 
 /** Claims of a resource with this type and these parameters. Unknown types claim nothing. */
 export function claimsOf(type: string, parameters: Readonly<Record<string, string>>): ResourceClaim[] {
-  const [standard, provider, agent = ""] = type.split(":");
+  const plainType = plainTypeOf({ type, parameters });
+  const [standard, provider, agent = ""] = plainType.split(":");
   if (standard === "systemd" || standard === "service" || standard === "lsb")
-    return [service(type.replace(/^[^:]*:/, "").replace(/\.service$/, ""))];
+    return [service(plainType.replace(/^[^:]*:/, "").replace(/\.service$/, ""))];
   if (declared.get(type)?.address?.(parameters)) return claimsOf("ocf:heartbeat:IPaddr2", parameters);
   if (usualTypeOf(type) !== type) return claimsOf(usualTypeOf(type), parameters);
   if (standard !== "ocf" || provider !== "heartbeat") return [];

@@ -1,11 +1,12 @@
 import { plainValues } from "@/agent/pacemaker/plain-values";
 import { childNamed, descendants, type XmlElement } from "@/agent/pacemaker/xml";
 import { DETECTION_META, type Detection, PID_FILE_META } from "@/protocol/detection";
+import { plainTypeOf } from "@/protocol/unit-resource";
 
 /** A resource as the CIB says it, as far as its process is to be found. */
 export interface WatchedResource {
   name: string;
-  /** As Pacemaker names types; null where a template says it. */
+  /** As `plainTypeOf` names it; null where a template says it. */
   type: string | null;
   parameters: Map<string, string>;
   /** As the administrator named it; null: where the type's own agent writes it. */
@@ -35,10 +36,13 @@ function primitivesOf(cib: XmlElement): XmlElement[] {
 
 function watchedResource(element: XmlElement): WatchedResource {
   const { id = "", class: standard, provider, type } = element.attributes;
+  const parameters = plainValues(element, "instance_attributes");
+  const fullType = [standard, provider, type].filter(Boolean).join(":");
   return {
     name: id,
-    type: standard && type ? [standard, ...(provider ? [provider] : []), type].join(":") : null,
-    parameters: plainValues(element, "instance_attributes"),
+    type:
+      standard && type ? plainTypeOf({ type: fullType, parameters: Object.fromEntries(parameters) }) : null,
+    parameters,
     pidFile: plainValues(element, "meta_attributes").get(PID_FILE_META) ?? null,
   };
 }

@@ -162,8 +162,15 @@ describe("Protect This Service, on containers", { timeout: 1_500_000 }, () => {
     expect(await differences("Board")).toEqual([]);
   });
 
+  it("moves without fencing when its owner is restarted", async () => {
+    await bravo("systemctl reboot --no-block");
+    await until("alpha runs them", 100, async () => /board .*notes /.test(await running(alpha)));
+    await bringBack(stand, clusterId, "bravo");
+    expect(await alpha("stonith_admin --history bravo")).not.toContain("bravo");
+    expect(await lostAt("Notes")).toEqual([]);
+  });
+
   it("does not give data back while another container writes to a part of it", async () => {
-    await stand.client.operate({ type: "group.move", clusterId, group: "Notes", node: "alpha" }, LONG);
     await alpha(
       `mkdir ${NOTES_DATA}/.part; ${IDLE} --name writer -v ${NOTES_DATA}/.part:/in localhost/notes:1`,
     );

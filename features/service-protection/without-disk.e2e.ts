@@ -14,6 +14,7 @@ import { groupAddress } from "@/lab/stand/web-cluster";
 test.use({ standName: "without-disk", labOptions: { servers: 2 } });
 
 const SLOW = { timeout: 120_000 };
+const SLOW_UNIT = "[Unit]\nBefore=gallery.service\n[Service]\nType=oneshot\nExecStart=/bin/sleep 6\n";
 const sh = async (host: LabHost, script: string) =>
   (await host.run(["sh", "-ec", script], { timeoutMs: SLOW.timeout })).trim();
 
@@ -111,13 +112,16 @@ test("without DRBD, a service's files go to a synchronised folder, survive a cra
     expect(copied.split("\n")).toEqual(expect.arrayContaining(original.split("\n")));
     expect.soft(await writer.lostAt(address)).toEqual([]);
     console.log(`the client paused for ${Math.round(writer.longestPauseMs)} ms`);
+    await expect(page.locator('[data-service="gallery.service"]')).toContainText("Run by the cluster", SLOW);
     await seen(page, "folder-done");
     await expect(
       client.operate({ type: "folder.remove", clusterId, resource: "Gallery-Sync" }),
     ).rejects.toThrow("Gallery-Sync");
   });
 
-  await test.step("a move loses nothing, and ends only the processes that use the folder", async () => {
+  await test.step("a move waits for a queued start, loses nothing, and ends only the folder's users", async () => {
+    await bravo.writeFile("/etc/systemd/system/slow.service", SLOW_UNIT);
+    await sh(bravo, "systemctl add-wants --runtime gallery.service slow.service");
     for (const [unit, folder] of Object.entries({ inside: GALLERY_DATA, outside: "/var/lib" }))
       await sh(alpha, `systemd-run --unit=${unit} --working-directory=${folder} sleep 3600`);
     await client.operate({ type: "group.move", clusterId, group: "Gallery", node: "bravo" });

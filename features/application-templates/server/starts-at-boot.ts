@@ -2,6 +2,7 @@ import { type GroupObject, groupsOf, type ResourceObject } from "@/compiler/edit
 import { packagedUnits } from "@/features/application-templates/server/layouts";
 import { phrase } from "@/protocol/phrase";
 import { usualTypeOf } from "@/protocol/resource-claims";
+import { plainTypeOf } from "@/protocol/unit-resource";
 import type { Situation, Trouble } from "@/server/attention/situation";
 
 /** Services of the cluster that a node also starts by itself. */
@@ -27,7 +28,7 @@ function unitsOf(
   { kind }: GroupObject,
   enabled: readonly string[],
 ): string[] {
-  const own = /^(?:systemd|service|lsb):(.+?)(?:\.service)?$/.exec(type)?.[1];
+  const own = /^(?:systemd|service|lsb):(.+?)(?:\.service)?$/.exec(plainTypeOf({ type, parameters }))?.[1];
   // A clone runs the very same unit on every node anyway.
   if (own) return kind === "clone" ? [] : [own];
   return packagedUnits(usualTypeOf(type), parameters, enabled);

@@ -46,7 +46,7 @@ export function resourceRunning(cib: string, names: readonly string[]): string |
     if (!type || !["primitive", "template"].includes(element.name)) return false;
     if (standard !== "ocf") return units.includes(withoutService(type));
     const parameters = plainValues(element, "instance_attributes");
-    const start = parameters.get("start")?.split(/[\s/]/) ?? [];
+    const start = (parameters.get("start") ?? parameters.get("unit"))?.split(/[\s/]/) ?? [];
     return (
       units.map(programOf).includes(programOf(parameters.get("engine") ?? type)) ||
       start.some((word) => units.includes(withoutService(word)))

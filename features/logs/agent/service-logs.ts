@@ -1,5 +1,6 @@
 import { apacheChecker } from "@/agent/distribution/apache";
 import type { LoggedResource } from "@/features/logs/protocol";
+import { plainTypeOf } from "@/protocol/unit-resource";
 
 /** Where a service writes what it has to say, and how it checks its own configuration. */
 export interface ServiceLogs {
@@ -59,7 +60,9 @@ const services: readonly Service[] = [
 /** Parameters by which resource agents name the log of their service: pgsql `logfile`, mysql `log`, postfix none. */
 const logParameters = ["logfile", "log", "errorlogfile", "error_log", "log_file"];
 
-export function logsOfService({ type, parameters }: LoggedResource): ServiceLogs {
+export function logsOfService(resource: LoggedResource): ServiceLogs {
+  const { parameters } = resource;
+  const type = plainTypeOf(resource);
   const name = type.split(":").at(-1) ?? "";
   const service = services.find(({ names }) => names.includes(name.replace(/@.*$/, "")));
   const named = logParameters.flatMap((parameter) => parameters[parameter] ?? []);

@@ -5,6 +5,7 @@ import { needsOf, readPackagesOf } from "@/features/service-discovery/agent/need
 import { hasNoNeeds, subjectOfResource } from "@/features/service-discovery/agent/resources";
 import { type Subject, subjectsOf } from "@/features/service-discovery/agent/subjects";
 import type { TaskInput } from "@/protocol/agent-task";
+import { plainTypeOf } from "@/protocol/unit-resource";
 
 /** The folders that a resource brings to its node. */
 function foldersOf({ type, parameters }: TaskInput<"services.needs">["resources"][number]): string[] {
@@ -14,7 +15,12 @@ function foldersOf({ type, parameters }: TaskInput<"services.needs">["resources"
 
 export const readNeeds: Executor<"services.needs"> = async (input, context) => {
   const resources = input.resources
-    .map((each) => ({ ...each, parameters: new Map(Object.entries(each.parameters)), pidFile: null }))
+    .map((each) => ({
+      ...each,
+      type: plainTypeOf(each),
+      parameters: new Map(Object.entries(each.parameters)),
+      pidFile: null,
+    }))
     .filter((resource) => !hasNoNeeds(resource));
   if (resources.length === 0) return { needs: needsOf([], null, []), unknown: [] };
   const survey = await readSurvey(context.remainingMs() / 2);

@@ -30,7 +30,7 @@ function dropInsOf({ id, units, jobUnits }: ProtectedService): [string, string][
 ConditionPathExists=${modeLink(id)}
 ConditionPathExists=!${runtimeFile(id, "held")}
 `;
-  // Pacemaker adds this order only to units that it has started itself.
+  // A unit's resource adds this order only when it starts the unit.
   const order = "[Unit]\nBefore=pacemaker.service\n";
   return [
     ...[...units, ...jobUnits].map((unit): [string, string] => [

@@ -32,3 +32,10 @@ it("the address can be deleted, and the service taken offline", () => {
   const after = withOnline(withoutResource(finished, "Shop-Address"), "Shop", false);
   expect(() => requireDataSafe(finished, after, null)).not.toThrow();
 });
+
+it("units count whether Pacemaker runs them itself or through our resource agent", () => {
+  const withOldAgents = protectedWith({}, undefined, true);
+  expect(JSON.stringify(withOldAgents)).toContain('"class":"systemd"');
+  expect(JSON.stringify(finished)).not.toContain('"class":"systemd"');
+  expect(protectionsOf(withOldAgents)).toEqual(protectionsOf(finished));
+});

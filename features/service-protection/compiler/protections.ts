@@ -1,8 +1,9 @@
 import { clusterDisksOf } from "@/compiler/editing/cluster-disks";
 import { valuesOf } from "@/compiler/editing/name-values";
-import { serviceOf, typeOfUnit } from "@/features/service-protection/model/data-resource";
+import { serviceOf } from "@/features/service-protection/model/data-resource";
 import type { ProtectedService } from "@/features/service-protection/protocol";
 import { FOLDER_AGENT } from "@/features/storage/synced-folders/protocol";
+import { plainTypeOf, systemdTypeOf } from "@/protocol/unit-resource";
 import { isInDirectory } from "@/protocol/unmounted-data";
 
 /** A protected service in a cluster's configuration. */
@@ -38,7 +39,7 @@ export const protectionsOf = (cluster: Parameters<typeof clusterDisksOf>[0]): Pr
       const unitResources = Object.fromEntries(
         service.units.map((unit) => [
           unit,
-          members.slice(index).find(({ type }) => type === typeOfUnit(unit))?.id,
+          members.slice(index).find((each) => plainTypeOf(each) === systemdTypeOf(unit))?.id,
         ]),
       );
       const disk = clusterDisksOf(cluster).find(

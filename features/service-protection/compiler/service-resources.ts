@@ -1,11 +1,12 @@
 import { resourceIds } from "@/compiler/editing/cluster-objects";
 import { withMember } from "@/compiler/editing/edit-groups";
-import { parametersOf, typeOfUnit } from "@/features/service-protection/model/data-resource";
+import { parametersOf } from "@/features/service-protection/model/data-resource";
 import { freeName } from "@/features/service-protection/model/names";
 import { DATA_AGENT, type ProtectedService } from "@/features/service-protection/protocol";
 import { addressResource } from "@/protocol/address-resource";
 import { containerOfUnit } from "@/protocol/container";
 import type { Definition, ResourceDefinition } from "@/protocol/definition";
+import { systemdTypeOf, UNIT_AGENT } from "@/protocol/unit-resource";
 
 export const CHECK_AGENT = "ocf:understudy:answer";
 /** Leaves room for a number. */
@@ -20,6 +21,8 @@ interface Place {
   disk: string | undefined;
   address: string | null;
   port: number | null;
+  /** A node lacks `UNIT_AGENT`. */
+  hasOldAgents?: boolean;
 }
 
 /**
@@ -29,11 +32,11 @@ interface Place {
 export function serviceResources(
   definition: Definition,
   service: ProtectedService,
-  { group, disk, address, port }: Place,
+  { group, disk, address, port, hasOldAgents }: Place,
 ): ResourceDefinition[] {
   const ofUnit = (unit: string) => ({
     name: containerOfUnit(unit)?.name ?? unit.replace(/\.service$/, ""),
-    type: typeOfUnit(unit),
+    ...(hasOldAgents ? { type: systemdTypeOf(unit) } : { type: UNIT_AGENT, parameters: { unit } }),
     ...unitTimeouts,
   });
   const isTimer = (unit: string) => unit.endsWith(".timer");

@@ -44,6 +44,3 @@ export const serviceOfGroup = (
     .flatMap((name) => cluster.resources[name] ?? [])
     .map(serviceOf)
     .find(Boolean) ?? null;
-
-/** The type of the resource that runs a unit. */
-export const typeOfUnit = (unit: string): string => `systemd:${unit.replace(/\.service$/, "")}`;

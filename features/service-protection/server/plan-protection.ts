@@ -25,6 +25,7 @@ import type { Phrase } from "@/protocol/problem";
 import { mergeNeeds } from "@/protocol/service-needs";
 import { isInSubnet } from "@/protocol/subnet";
 import { surroundingsOf } from "@/protocol/surroundings";
+import { UNIT_AGENT_SINCE } from "@/protocol/unit-resource";
 import { isInDirectory } from "@/protocol/unmounted-data";
 import type { StandbyRequest } from "@/server/applications/standby-preparation";
 import type { Participant } from "@/server/operations/engine/operation-run";
@@ -58,8 +59,9 @@ export async function planProtection(
   const { disk, address } = choice;
   if (disk) requireFreeDisk(definition, disk);
   const nodes = requireAllNodes(hub, definition);
-  const since = disk ? PROTECTS_SINCE : MAKES_DISK_SINCE;
-  const old = nodes.find(({ serverId }) => (hub.greetingOf(serverId)?.protocol ?? 0) < since);
+  const olderThan = (since: number) =>
+    nodes.find(({ serverId }) => (hub.greetingOf(serverId)?.protocol ?? 0) < since);
+  const old = olderThan(disk ? PROTECTS_SINCE : MAKES_DISK_SINCE);
   if (old) throw problemError({ code: "application.agent-too-old", params: { node: old.name } });
   const source = requireNode(definition, choice.node);
   const { all, chosen } = await findServices(planning, source, choice.services);
@@ -95,7 +97,13 @@ export async function planProtection(
     units: running,
     jobUnits,
   };
-  const resources = serviceResources(withDisk, service, { group, disk: storage.resource, address, port });
+  const resources = serviceResources(withDisk, service, {
+    group,
+    disk: storage.resource,
+    address,
+    port,
+    hasOldAgents: Boolean(olderThan(UNIT_AGENT_SINCE)),
+  });
   const around = surroundingsOf(nodes.map(({ serverId }) => clusters.report(serverId).host));
   const { refusals, warnings } = serviceFindings(all, chosen, folders);
   if (refusals.length === 0)
