@@ -1,5 +1,6 @@
 import { applicationWith } from "@/protocol/application";
 import type { ClusterState } from "@/protocol/console-state";
+import { plainTypeOf } from "@/protocol/unit-resource";
 
 /** Ports of services whose agent does not say theirs in a parameter. */
 const ports: Record<string, number> = {
@@ -45,7 +46,7 @@ export function proposedPort(
   for (const { type, parameters } of [...checks, ...resources]) {
     const said = Object.entries(parameters).find(([name]) => namesPort.test(name))?.[1];
     if (said && /^\d{1,5}$/.test(said)) return Number(said);
-    const known = ports[type.slice(type.lastIndexOf(":") + 1)];
+    const known = ports[plainTypeOf({ type, parameters }).replace(/^.*:/, "")];
     if (known) return known;
   }
   return Number.NaN;

@@ -1,4 +1,5 @@
 import type { DataType } from "@/features/confinement/protocol";
+import { plainTypeOf } from "@/protocol/unit-resource";
 
 /** A service as SELinux's policy of the RHEL family knows it. */
 export interface Service {
@@ -61,8 +62,9 @@ export interface Runnable {
 }
 
 /** The names under which a resource's programs may appear: that of its agent or unit, and those that its parameters choose. */
-export function programsOf({ type, parameters: { engine, mechanism, binfile, start } }: Runnable): string[] {
-  const own = type.replace(/^.*:|@.*|\.service$/g, "");
+export function programsOf(resource: Runnable): string[] {
+  const { engine, mechanism, binfile, start } = resource.parameters;
+  const own = plainTypeOf(resource).replace(/^.*:|@.*|\.service$/g, "");
   return [own, engine, mechanism, binfile, start].flatMap(
     (each) => each?.split(" ")[0]?.split("/").at(-1) || [],
   );

@@ -13,6 +13,7 @@ import type { Definition, NetworkDefinition } from "@/protocol/definition";
 import { hostingOf } from "@/protocol/hosting-of";
 import { problemError, refusalError } from "@/protocol/phrase";
 import { isHostAddress } from "@/protocol/subnet";
+import { plainTypeOf } from "@/protocol/unit-resource";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
 
 /** Room for a copy, and for the dump or the log that goes with it. */
@@ -28,7 +29,9 @@ export function requireSuitableCluster(definition: Definition, engine: Engine): 
   const user = groupsOf(definition)
     .flatMap(({ resources }) => resources)
     .find(({ type, parameters }) =>
-      type === DATABASE_AGENT ? parameters.engine === engine : otherAgents[engine].test(type),
+      type === DATABASE_AGENT
+        ? parameters.engine === engine
+        : otherAgents[engine].test(plainTypeOf({ type, parameters })),
     );
   if (user)
     throw problemError({
