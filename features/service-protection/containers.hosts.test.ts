@@ -2,7 +2,7 @@
 
 import { readFile } from "node:fs/promises";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { bringBack, startSshServer } from "@/features/service-protection/testing/folder-hosts";
+import { bringBack, startSshServer, waitBack } from "@/features/service-protection/testing/folder-hosts";
 import { Writer } from "@/features/service-protection/testing/writer";
 import { ledgerAt } from "@/lab/plain-server/ledger";
 import { installEngine, notesLedger, PODMAN_RUN, setUpNotes } from "@/lab/plain-server/notes";
@@ -163,9 +163,16 @@ describe("Protect This Service, on containers", { timeout: 1_500_000 }, () => {
   });
 
   it("moves without fencing when its owner is restarted", async () => {
+    const readStart = () => bravo("systemctl show --value --property=InvocationID pacemaker");
+    const before = await readStart();
     await bravo("systemctl reboot --no-block");
     await until("alpha runs them", 100, async () => /board .*notes /.test(await running(alpha)));
-    await bringBack(stand, clusterId, "bravo");
+    await until(
+      "bravo has restarted",
+      120,
+      async () => ![before, ""].includes(await readStart().catch(() => "")),
+    );
+    await waitBack(stand, clusterId, "bravo");
     expect(await alpha("stonith_admin --history bravo")).not.toContain("bravo");
     expect(await lostAt("Notes")).toEqual([]);
   });

@@ -18,6 +18,14 @@ export async function bringBack(
   const host = lab.host(name);
   if (!(await host.running())) await host.start();
   await retry(() => host.run(["systemctl", "start", "pacemaker"], SLOW), { withinMs: 120_000, everyMs: 500 });
+  await waitBack({ client }, clusterId, name);
+}
+
+export async function waitBack(
+  { client }: Pick<Stand, "client">,
+  clusterId: string,
+  name: string,
+): Promise<void> {
   await client.waitForState(`${name} is back`, 120, ({ clusters, servers }) => {
     const node = clusters[clusterId]?.nodes[name];
     return node?.state === "up" && servers[node.serverId ?? ""]?.connection === "connected";
