@@ -175,6 +175,7 @@ describe("Protect This Service, on containers", { timeout: 1_500_000 }, () => {
     await waitBack(stand, clusterId, "bravo");
     expect(await alpha("stonith_admin --history bravo")).not.toContain("bravo");
     expect(await lostAt("Notes")).toEqual([]);
+    await stand.client.operate({ type: "group.move", clusterId, group: "Board", node: "bravo" }, LONG);
   });
 
   it("does not give data back while another container writes to a part of it", async () => {
