@@ -18,6 +18,11 @@ const starters = [
   "server/package/runtime.ts",
   "server/start/start.ts",
 ];
+/** These name Podman's option `--env`, not the program. */
+const podmanOptions: Record<string, string> = {
+  "agent/containers/podman-command.ts": 'e: "env"',
+  "features/standby-check/agent/containers/podman-maker.ts": 'repeated("env"',
+};
 const sources = ["agent", "cli", "common", "compiler", "features", "protocol", "server"]
   .flatMap((folder) =>
     readdirSync(folder, { recursive: true, encoding: "utf8" }).map((name) => `${folder}/${name}`),
@@ -35,7 +40,9 @@ it("no shell anywhere (Hawk CVE-2020-35458): programs get lists of arguments, an
       false,
     ]);
     // Texts for people may name the program, as `sh`; a quoted name on its own would be an argument.
-    const code = path.startsWith("protocol/phrases/") ? text.replace(/`sh`/g, "") : text;
+    const code = path.startsWith("protocol/phrases/")
+      ? text.replace(/`sh`/g, "")
+      : text.replace(podmanOptions[path] ?? "", "");
     expect([path, /["'`](\/bin\/|\/usr\/bin\/)?(sh|bash|dash|env)["'`]/.test(code)]).toEqual([path, false]);
   }
 });
