@@ -9,6 +9,8 @@ export interface Answer {
 type Names = Record<string, readonly string[]>;
 
 const AT_ONCE = 6;
+/** The console itself waits three minutes for the inspection of a server. */
+const ANSWERS_WITHIN_MS = 200_000;
 /** What a query has to say where it must say something; each is asked once. */
 const queries: Partial<Record<EndpointName, () => string[]>> = {
   exportAudit: () => ["?format=json", "?format=csv"],
@@ -29,7 +31,10 @@ const types: Names = {
 export async function everyAnswer(url: string, cookie: string): Promise<Answer[]> {
   const answers: Answer[] = [];
   const ask = async (path: string): Promise<Answer> => {
-    const answer = await fetch(`${url}${path}`, { headers: { cookie }, signal: AbortSignal.timeout(60_000) });
+    const answer = await fetch(`${url}${path}`, {
+      headers: { cookie },
+      signal: AbortSignal.timeout(ANSWERS_WITHIN_MS),
+    });
     const told = { path, status: answer.status, text: await answer.text() };
     answers.push(told);
     return told;
