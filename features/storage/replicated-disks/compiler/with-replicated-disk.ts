@@ -7,6 +7,9 @@ import type { SectionName } from "@/protocol/configuration-element";
 import type { Definition, GroupDefinition } from "@/protocol/definition";
 import type { FileSystem } from "@/protocol/file-system";
 
+/** A busy node can exceed the 20 s that the agent advises, and a timeout restarts everything on the disk. */
+const MONITOR_TIMEOUT_SECONDS = 60;
+
 export interface NewDisk {
   group: string;
   /** DRBD's device number. */
@@ -59,7 +62,8 @@ export function withReplicatedDisk(definition: Definition, disk: NewDisk): Defin
         <primitive id="${copy}" class="ocf" provider="linbit" type="drbd">
           <instance_attributes id="${copy}.attributes">${values(`${copy}.attributes`, { drbd_resource: group })}</instance_attributes>
           <operations>
-            ${operation("monitor", 10, 20, "Promoted")}${operation("monitor", 11, 20, "Unpromoted")}
+            ${operation("monitor", 10, MONITOR_TIMEOUT_SECONDS, "Promoted")}
+            ${operation("monitor", 11, MONITOR_TIMEOUT_SECONDS, "Unpromoted")}
             ${operation("start", 0, 240)}${operation("promote", 0, 90)}${operation("demote", 0, 90)}
             ${operation("notify", 0, 90)}${operation("stop", 0, 100)}
           </operations>
