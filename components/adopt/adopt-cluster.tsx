@@ -4,7 +4,7 @@ import { useState } from "react";
 import { useTranslations } from "use-intl";
 import { AdoptionCheck } from "@/components/adopt/adoption-check";
 import { foundClusters } from "@/components/adopt/found-clusters";
-import { callApi } from "@/components/console/api-client";
+import { callApi, INSPECTION_SECONDS } from "@/components/console/api-client";
 import { useConsole } from "@/components/console/use-console";
 import { OperationForm } from "@/components/dialogs/operation-form";
 import { useNameError } from "@/components/forms/use-name-error";
@@ -30,7 +30,8 @@ export function AdoptCluster({ cluster }: { cluster: string | null }) {
   const serverIds = chosen?.servers.map((server) => server.id) ?? [];
   const check = useQuery({
     queryKey: ["adoption", chosen?.servers],
-    queryFn: ({ signal }) => callApi("previewAdoption", { body: { serverIds }, signal }),
+    queryFn: ({ signal }) =>
+      callApi("previewAdoption", { body: { serverIds }, signal, seconds: INSPECTION_SECONDS }),
     enabled: chosen !== undefined,
     retry: false,
     gcTime: 0,

@@ -12,3 +12,6 @@ export async function callApi<N extends EndpointName>(
   const { requestApi } = await import("@/components/console/api-request");
   return requestApi(name, input);
 }
+
+/** For a handler that inspects servers, which takes minutes on a busy or large one. Each of its tasks has its own deadline. */
+export const INSPECTION_SECONDS = 900;

@@ -10,10 +10,13 @@ import type { LabHost } from "@/lab/host";
 import { GALLERY_DATA, galleryLedger, setUpGallery } from "@/lab/plain-server/gallery";
 import { makeCluster } from "@/lab/stand/stand";
 import { groupAddress } from "@/lab/stand/web-cluster";
+import { api } from "@/protocol/api";
 
 test.use({ standName: "without-disk", labOptions: { servers: 2 } });
 
 const SLOW = { timeout: 120_000 };
+/** Longer than a browser waits for other answers. */
+const SLOW_PLAN_MS = 31_000;
 const SLOW_UNIT = "[Unit]\nBefore=gallery.service\n[Service]\nType=oneshot\nExecStart=/bin/sleep 6\n";
 const sh = async (host: LabHost, script: string) =>
   (await host.run(["sh", "-ec", script], { timeoutMs: SLOW.timeout })).trim();
@@ -100,10 +103,17 @@ test("without DRBD, a service's files go to a synchronised folder, survive a cra
     expect.soft(await sh(alpha, `ls -A ${SYNCED_ROOT}`)).toBe("");
   });
 
-  await test.step("the standby has a complete copy when the wizard ends", async () => {
+  await test.step("the wizard waits for a slow plan", async () => {
+    const plan = `**${api.planProtection.path.replace("{id}", clusterId)}`;
+    await page.route(plan, (route) => void setTimeout(() => route.continue(), SLOW_PLAN_MS), { times: 1 });
     await press("Check Again");
+    await expect(dialog).toContainText("Checking the servers");
+    await seen(page, "folder-checking");
     await expect(dialog).toContainText(`${GALLERY_DATA}: after a crash`, SLOW);
     await seen(page, "folder-plan");
+  });
+
+  await test.step("the standby has a complete copy when the wizard ends", async () => {
     writer.longestPauseMs = 0;
     await press("Protect");
     await operationSucceeds(dialog, 400_000);

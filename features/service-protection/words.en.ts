@@ -55,6 +55,7 @@ export const serviceProtection = {
     title: "Plan",
     intro: "The service on {node} has not been changed yet.",
     blocked: "All checks must pass first.",
+    checking: "Checking the servers. With many files, this takes a few minutes.",
     again: "Check Again",
     pause:
       "Expected pause: one restart{start, plural, =0 {} other { (the last start took # s)}}, and up to {copy} s for the last changes.",

@@ -50,6 +50,7 @@ const serviceProtection: typeof en.serviceProtection = {
     title: "计划",
     intro: "{node} 上的服务尚未做任何更改。",
     blocked: "必须先通过所有检查。",
+    checking: "正在检查服务器。文件较多时需要几分钟。",
     again: "重新检查",
     pause:
       "预计中断：重启一次{start, plural, =0 {} other {（上次启动用时 # 秒）}}，另加最多 {copy} 秒用于复制最后的更改。",

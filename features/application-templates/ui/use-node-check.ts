@@ -1,6 +1,6 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
-import { callApi } from "@/components/console/api-client";
+import { callApi, INSPECTION_SECONDS } from "@/components/console/api-client";
 import { useRequestOperation } from "@/components/console/use-request-operation";
 import { useSettled } from "@/components/history/use-settled";
 import { hasEnded } from "@/components/operation/operation-progress";
@@ -20,7 +20,7 @@ export function useNodeCheck(clusterId: string, needs: NodeNeeds | null) {
         params: { id: clusterId },
         body: JSON.parse(asked) as NodeNeeds,
         signal,
-        seconds: 90,
+        seconds: INSPECTION_SECONDS,
       }),
     // Halfway through an installation, a service exists and is still enabled.
     enabled: asked !== "null" && !isInstalling,

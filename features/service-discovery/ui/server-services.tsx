@@ -3,7 +3,7 @@ import { useQuery } from "@tanstack/react-query";
 import { useTranslations } from "use-intl";
 import { MINUTE_MS } from "@/common/time-units";
 import { Age } from "@/components/console/age";
-import { callApi } from "@/components/console/api-client";
+import { callApi, INSPECTION_SECONDS } from "@/components/console/api-client";
 import { usePast } from "@/components/console/past-moment";
 import { Queries } from "@/components/console/queries";
 import { useConsole, useYou } from "@/components/console/use-console";
@@ -40,7 +40,8 @@ function Search({ serverId }: { serverId: string }) {
   const t = useTranslations("discovery");
   const { data, error, isFetching, refetch } = useQuery({
     queryKey: ["server-services", serverId],
-    queryFn: ({ signal }) => callApi("listServerServices", { params: { id: serverId }, signal }),
+    queryFn: ({ signal }) =>
+      callApi("listServerServices", { params: { id: serverId }, signal, seconds: INSPECTION_SECONDS }),
     staleTime: MINUTE_MS,
     refetchOnWindowFocus: false,
     retry: false,

@@ -1,7 +1,7 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
 import { useTranslations } from "use-intl";
-import { callApi } from "@/components/console/api-client";
+import { callApi, INSPECTION_SECONDS } from "@/components/console/api-client";
 import { ProblemView } from "@/components/operation/problem-view";
 import { Button } from "@/components/ui/button";
 import { Dialog } from "@/components/ui/dialog";
@@ -15,7 +15,8 @@ export function ProtectService({ serverId, serviceId }: { serverId: string; serv
   const t = useTranslations();
   const { data, error } = useQuery({
     queryKey: ["services-to-protect", serverId],
-    queryFn: ({ signal }) => callApi("listServerServices", { params: { id: serverId }, signal }),
+    queryFn: ({ signal }) =>
+      callApi("listServerServices", { params: { id: serverId }, signal, seconds: INSPECTION_SECONDS }),
     retry: false,
     gcTime: 0,
     staleTime: Number.POSITIVE_INFINITY,

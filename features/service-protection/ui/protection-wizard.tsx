@@ -2,7 +2,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import { useTranslations } from "use-intl";
-import { callApi } from "@/components/console/api-client";
+import { callApi, INSPECTION_SECONDS } from "@/components/console/api-client";
 import { useCluster, useConsole } from "@/components/console/use-console";
 import { useRequestOperation } from "@/components/console/use-request-operation";
 import { ProblemView } from "@/components/operation/problem-view";
@@ -80,8 +80,13 @@ export function ProtectionWizard({ serverId, found, serviceId }: Props) {
     queryKey: ["protection-plan", draft],
     queryFn: ({ signal }) =>
       clusterId
-        ? callApi("planProtection", { params: { id: clusterId }, body: onCluster, signal })
-        : callApi("planProtectedPair", { body: onPair, signal }),
+        ? callApi("planProtection", {
+            params: { id: clusterId },
+            body: onCluster,
+            signal,
+            seconds: INSPECTION_SECONDS,
+          })
+        : callApi("planProtectedPair", { body: onPair, signal, seconds: INSPECTION_SECONDS }),
     enabled: at === (clusterId ? 2 : 3) && !operation,
     retry: false,
     gcTime: 0,
@@ -144,7 +149,11 @@ export function ProtectionWizard({ serverId, found, serviceId }: Props) {
             serverIds={[serverId, pair.standbyServerId]}
             onCured={() => void plan.refetch()}
           />
-          {plan.isFetching ? <Spinner /> : null}
+          {plan.isFetching ? (
+            <p className="flex items-center gap-2">
+              <Spinner /> {t("plan.checking")}
+            </p>
+          ) : null}
           {plan.isFetching || isAccepted ? null : (
             <Button className="self-start" onClick={() => void plan.refetch()}>
               {t("plan.again")}

@@ -2,7 +2,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { useTranslations } from "use-intl";
-import { callApi } from "@/components/console/api-client";
+import { callApi, INSPECTION_SECONDS } from "@/components/console/api-client";
 import { OperationForm } from "@/components/dialogs/operation-form";
 import { usePhrase } from "@/components/i18n/use-phrase";
 import { ProblemView } from "@/components/operation/problem-view";
@@ -19,7 +19,11 @@ export function CopyFromOwner({ clusterId, group }: { clusterId: string; group: 
   const { data, error, refetch } = useQuery({
     queryKey: ["standby-copy", clusterId, group],
     queryFn: ({ signal }) =>
-      callApi("previewStandbyCopy", { params: { id: clusterId, name: group }, signal }),
+      callApi("previewStandbyCopy", {
+        params: { id: clusterId, name: group },
+        signal,
+        seconds: INSPECTION_SECONDS,
+      }),
     refetchOnWindowFocus: false,
     retry: false,
     gcTime: 0,

@@ -3,7 +3,7 @@ import { useQuery } from "@tanstack/react-query";
 import { File, FileQuestion, Folder } from "lucide-react";
 import { useState } from "react";
 import { useLocale, useTranslations } from "use-intl";
-import { callApi } from "@/components/console/api-client";
+import { callApi, INSPECTION_SECONDS } from "@/components/console/api-client";
 import { Queries } from "@/components/console/queries";
 import { useSettled } from "@/components/history/use-settled";
 import { useInstant } from "@/components/i18n/use-instant";
@@ -81,7 +81,12 @@ function Entries({
   const { data, error, refetch } = useQuery({
     queryKey: ["snapshot-files", id, snapshot, path, search],
     queryFn: ({ signal }) =>
-      callApi("listSnapshotFiles", { params: { id }, body: { ...snapshot, path, search }, signal }),
+      callApi("listSnapshotFiles", {
+        params: { id },
+        body: { ...snapshot, path, search },
+        signal,
+        seconds: INSPECTION_SECONDS,
+      }),
     retry: false,
   });
   const download = (file: string) =>
