@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
-import { rm, rmdir } from "node:fs/promises";
+import { readdir, rmdir } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { emptyDirectory } from "@/agent/empty-directory";
+import { removeTrees } from "@/agent/remove-trees";
 import type { Executor } from "@/agent/tasks/task-context";
 import { CURRENT_MARK, withClusterCopy } from "@/features/service-protection/agent/cluster-copy";
 import { RETURNED_MARK } from "@/features/service-protection/agent/hand-back";
@@ -15,13 +15,12 @@ export const discardCopy: Executor<"service.discard-copy"> = async ({ service })
   if (isSynced(service)) {
     // With what Unison has left beside it.
     const folder = dirname(service.directory);
-    if (dirname(folder) === SYNCED_ROOT && !wasUsed(service.directory))
-      await rm(folder, { recursive: true, force: true });
+    if (dirname(folder) === SYNCED_ROOT && !wasUsed(service.directory)) await removeTrees(folder);
     return {};
   }
   return withClusterCopy(service, async (onDisk) => {
     if (wasUsed(onDisk)) return {};
-    await emptyDirectory(onDisk);
+    await removeTrees(...(await readdir(onDisk)).map((name) => join(onDisk, name)));
     await rmdir(service.directory);
     return {};
   });

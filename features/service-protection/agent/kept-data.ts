@@ -1,8 +1,9 @@
 import { existsSync } from "node:fs";
-import { chmod, chown, lstat, mkdir, readdir, realpath, rename, rm, rmdir, stat } from "node:fs/promises";
+import { chmod, chown, lstat, mkdir, readdir, realpath, rename, rmdir, stat } from "node:fs/promises";
 import { hostname } from "node:os";
 import { dirname, join } from "node:path";
 import { readKernelFile } from "@/agent/read-kernel-file";
+import { removeTrees } from "@/agent/remove-trees";
 import { ifMissing } from "@/common/if-missing";
 import { flush } from "@/features/service-protection/agent/mirror";
 import { recordOf, type ServiceRecord, updateRecord } from "@/features/service-protection/agent/records";
@@ -95,7 +96,7 @@ export async function putIncomingInPlace(record: ServiceRecord): Promise<void> {
 
 export async function removeKept({ keptIn }: ServiceRecord, purposes: readonly Purpose[]): Promise<void> {
   for (const base of new Set(Object.values(keptIn))) {
-    for (const purpose of purposes) await rm(join(base, purpose), { recursive: true, force: true });
+    await removeTrees(...purposes.map((purpose) => join(base, purpose)));
     // Either may still keep other data.
     for (const folder of [base, dirname(base)]) await rmdir(folder).catch(() => {});
   }

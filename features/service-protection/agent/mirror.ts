@@ -1,7 +1,9 @@
-import { createHash } from "node:crypto";
+import { createHash, randomUUID } from "node:crypto";
 import { once } from "node:events";
-import { lstat, mkdir, readdir, realpath, rm, utimes } from "node:fs/promises";
+import { lstat, mkdir, readdir, realpath, rename, rm, utimes } from "node:fs/promises";
+import { join } from "node:path";
 import { rsyncWithProgress } from "@/agent/disks/rsync-with-progress";
+import { removeTrees } from "@/agent/remove-trees";
 import { runCommand, startCommand } from "@/agent/run-command";
 import { problemError } from "@/protocol/phrase";
 import { toProblem } from "@/protocol/problem";
@@ -105,7 +107,7 @@ async function markChanges(
         : "";
       if (digest) folders.push(digest);
       if (baseline && !known.has(digest))
-        await invalidate(Buffer.from(top + entry.slice(entry.indexOf("/")), "latin1"));
+        await invalidate(Buffer.from(top + entry.slice(entry.indexOf("/")), "latin1"), to);
     }
   }
   const [exitCode] = await ended;
@@ -113,10 +115,14 @@ async function markChanges(
   return folders;
 }
 
-async function invalidate(copy: Buffer): Promise<void> {
+async function invalidate(copy: Buffer, top: string): Promise<void> {
   // The copy may still have a link where the source now has a folder.
   if (!(await realpath(copy, "buffer").catch(() => null))?.equals(copy)) return;
   const status = await lstat(copy);
-  // A write in place would also change a file's other names. The files of a renamed folder keep their times.
-  await (status.isFile() && status.nlink === 1 ? utimes(copy, 0, 0.5) : rm(copy, { recursive: true }));
+  // A write in place would also change a file's other names.
+  if (!status.isDirectory()) return status.isFile() && status.nlink === 1 ? utimes(copy, 0, 0.5) : rm(copy);
+  // The files of a renamed folder keep their times. Its name may not be UTF-8, which an argument must be.
+  const doomed = join(top, randomUUID());
+  await rename(copy, doomed);
+  await removeTrees(doomed);
 }

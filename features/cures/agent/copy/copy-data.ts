@@ -2,6 +2,7 @@ import { mkdir, realpath, rename, rm, stat } from "node:fs/promises";
 import { dirname, join, relative } from "node:path";
 import { awaitMounted, isMounted, whileHeld } from "@/agent/disks/mounts";
 import { makePrivateFolder } from "@/agent/disks/private-folder";
+import { removeTrees } from "@/agent/remove-trees";
 import { runCommand } from "@/agent/run-command";
 import type { TaskContext } from "@/agent/tasks/task-context";
 import { ifMissing } from "@/common/if-missing";
@@ -86,7 +87,7 @@ async function stage(
     await inStage((folder) => rename(join(folder, PARTIAL), join(folder, completeName(copy))));
   } catch (thrown) {
     // The disk may have left this node. The next copy then reuses the files.
-    await inStage((folder) => rm(join(folder, PARTIAL), { recursive: true, force: true })).catch(() => {});
+    await inStage((folder) => removeTrees(join(folder, PARTIAL))).catch(() => {});
     throw thrown;
   }
 }
