@@ -1,10 +1,11 @@
 import { lstat, rm, rmdir, statfs, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { bytesIn, rsyncWithProgress } from "@/agent/disks/rsync-with-progress";
+import { removeTrees } from "@/agent/remove-trees";
 import { runCommand } from "@/agent/run-command";
 import type { TaskContext } from "@/agent/tasks/task-context";
 import { ifMissing } from "@/common/if-missing";
-import { flush, moveFilesInto, pendingFolder, remove } from "@/features/storage/remote-site/agent/kept-files";
+import { flush, moveFilesInto, pendingFolder } from "@/features/storage/remote-site/agent/kept-files";
 import { copiesFolder, newestCopy } from "@/features/storage/remote-site/agent/received-copies";
 import {
   COMPLETE,
@@ -53,7 +54,7 @@ export async function applyCopy(
   const copy = join(copies, name);
   const total = await bytesIn(copy, SNAPSHOT_FOLDER, signal);
   if (pending && !links) await requireRoomFor(copy);
-  await remove(pinned);
+  await removeTrees(pinned);
   // Linking needs no pin: each later transfer has as many links to make.
   if (!links) {
     await runCommand("cp", ["--archive", "--link", copy, pinned], { timeoutMs: 0, signal });
@@ -79,7 +80,7 @@ export async function applyCopy(
       progress: (bytes) => progress({ done: Math.min(bytes, total), total }),
     },
   );
-  await (links ? requireComplete() : remove(pinned));
+  await (links ? requireComplete() : removeTrees(pinned));
   await flush(root);
   for (const mark of links ? [applying] : [applying, linked]) await rm(mark, { force: true });
   await flush(root);
@@ -107,6 +108,6 @@ export async function deleteCopies(root: string, link: string): Promise<void> {
   const { copies, pinned, linked } = pathsOf(copiesFolder({ mountPoint: root }, link));
   // The marks first, so that a half-deleted copy never counts as complete.
   await runCommand("find", [copies, "-maxdepth", "1", "-type", "f", "-delete"], { timeoutMs: 0 });
-  await remove(copies, pinned);
+  await removeTrees(copies, pinned);
   await rm(linked, { force: true });
 }

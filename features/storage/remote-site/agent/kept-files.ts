@@ -4,6 +4,7 @@ import { readClusterDisks } from "@/agent/disks/cluster-disks";
 import { isMounted } from "@/agent/disks/mounts";
 import { makePrivateFolder } from "@/agent/disks/private-folder";
 import { withoutHanging } from "@/agent/disks/without-hanging";
+import { removeTrees } from "@/agent/remove-trees";
 import { runCommand } from "@/agent/run-command";
 import { settingsOf } from "@/compiler/editing/disk-settings";
 import { type KeptFiles, keptFolderSchema, remoteSiteJob } from "@/features/storage/remote-site/protocol";
@@ -33,9 +34,6 @@ export async function pendingFolder(root: string): Promise<string | undefined> {
 
 export const flush = (root: string) => runCommand("sync", ["--file-system", root], { timeoutMs: 0 });
 
-export const remove = (...paths: string[]) =>
-  runCommand("rm", ["--recursive", "--force", "--one-file-system", ...paths], { timeoutMs: 0 });
-
 export async function keepFiles(root: string): Promise<void> {
   if (!(await pendingFolder(root)))
     await mkdir(join(root, SNAPSHOT_FOLDER, `kept-${stampOf(Date.now())}${PENDING}`));
@@ -60,7 +58,7 @@ export async function moveFilesInto(pending: string, root: string): Promise<void
 /** Files that are still in place stay there until the next copy replaces them. */
 export async function deleteKept(root: string, folder: string): Promise<void> {
   const path = join(await makePrivateFolder(join(root, SNAPSHOT_FOLDER)), folder);
-  await remove(path, path + PENDING);
+  await removeTrees(path, path + PENDING);
 }
 
 export const readKeptSiteFiles = withoutHanging(async () => {
