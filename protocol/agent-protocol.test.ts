@@ -45,6 +45,7 @@ const formsOfVersion: Record<number, string> = {
   21: "c8ec8bdc4b0f2a4e",
   22: "38a610825fad5a0c",
   23: "1beed36cced9826d",
+  24: "dc6e38f824364054",
 };
 
 /** Fields and tasks in a fixed order: their order does not matter on the wire. */

@@ -20,6 +20,7 @@ export const resourceDefinitionSchema = z.strictObject({
   /** Timeout of start and stop, seconds ("pending timeout"). null: a minute. */
   pendingTimeoutSeconds: z.number().int().min(1).max(86400).nullable().default(null),
   startTimeoutSeconds: z.number().int().min(1).max(86400).optional().describe("missing: the pending timeout"),
+  stopTimeoutSeconds: z.number().int().min(1).max(86400).optional().describe("missing: the pending timeout"),
   /** It keeps running while it moves, if its agent can do that (Pacemaker's allow-migrate). */
   liveMigration: z.boolean().optional(),
 });

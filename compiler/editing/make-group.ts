@@ -44,7 +44,7 @@ export function makePrimitive(resource: ResourceDefinition): Primitive {
       operations: [
         operation("monitor", `${resource.monitorSeconds}s`),
         operation("start", "0s", resource.startTimeoutSeconds),
-        operation("stop", "0s"),
+        operation("stop", "0s", resource.stopTimeoutSeconds),
         ...(resource.liveMigration ? [operation("migrate_to", "0s"), operation("migrate_from", "0s")] : []),
       ],
     },

@@ -140,6 +140,19 @@ describe("Protect This Service, on containers", { timeout: 1_500_000 }, () => {
     ).not.toContain("planted-secret");
   });
 
+  it.each([
+    ["podman", "side", 200],
+    ["docker", "board-store", 300],
+  ])("waits longer for a stop than %s does", async (engine, name, seconds) => {
+    for (const on of [alpha, bravo])
+      expect(await on(`systemctl cat understudy-${engine}-${name}`)).toContain(
+        `TimeoutStopSec=${seconds + 10}`,
+      );
+    expect(await alpha(`cibadmin --query --xpath "//op[@id='Board-${name}.stop']"`)).toContain(
+      `timeout="${seconds + 40}s"`,
+    );
+  });
+
   it("notices a changed container, and replaces the standby's", async () => {
     await alpha("docker network connect board_front board-store");
     expect(await differences("Board")).toEqual([expect.stringContaining("lacks the container board-store")]);

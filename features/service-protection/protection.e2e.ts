@@ -109,6 +109,9 @@ test("a shop on one plain server is protected, survives a crash, and is given ba
     await press("Next");
     await protect("shop", writer, address);
     expect(await alpha.run(["findmnt", "--output=SOURCE", "/var/lib/mysql"])).toContain("/dev/drbd");
+    // Debian's unit allows 900 s.
+    const stop = "//op[@id='Nginx-mariadb.stop']";
+    expect(await alpha.run(["cibadmin", "--query", "--xpath", stop])).toContain('timeout="930s"');
   });
 
   for (const other of others)

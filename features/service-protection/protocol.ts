@@ -13,6 +13,10 @@ export const DATA_AGENT = "ocf:understudy:service-data";
 export const PROTECTS_SINCE = 22;
 /** The first that does so without a cluster disk. */
 export const MAKES_DISK_SINCE = 23;
+/** The first that surveys data folders. */
+export const SURVEYS_SINCE = 24;
+export const SURVEY_SECONDS = 120;
+export const MOST_LINKS = 10;
 export const SSH_PORT = { min: 1, max: 65_535 };
 export const SIZE_MIB = { min: 128, max: 16_000_000 };
 export const DEFAULT_LAST_COPY_SECONDS = 10;
@@ -103,6 +107,7 @@ const planSchema = z.strictObject({
   steps: z.array(phraseSchema),
   resources: z.array(resourceDefinitionSchema),
   startSeconds: z.number().describe("how long the last start of the services took; 0: unknown"),
+  copySeconds: z.number().optional().describe("a rough estimate of the `lastCopySeconds` that it needs"),
 });
 export type Plan = z.infer<typeof planSchema>;
 
@@ -168,6 +173,30 @@ const operations = [
 
 const ofService = z.strictObject({ service: protectedServiceSchema });
 
+/** What systemd or the container's engine allows a unit. Null: no limit. */
+const unitLimitsSchema = z.strictObject({
+  unit: unitNameSchema,
+  startSeconds: z.number().nullable(),
+  stopSeconds: z.number().nullable(),
+});
+export type UnitLimits = z.infer<typeof unitLimitsSchema>;
+
+const surveySchema = z.strictObject({
+  /** False: the time ran out, and the other values are too low. */
+  isComplete: z.boolean(),
+  seconds: z.number(),
+  /** With folders and links. */
+  files: z.number(),
+  bytes: z.number(),
+  /** Of the files that changed in the last minute. */
+  busyBytes: z.number(),
+  /** The number of its file system. */
+  device: z.number(),
+  freeBytes: z.number(),
+  outwardLinks: z.array(z.strictObject({ link: z.string(), target: z.string() })).max(MOST_LINKS),
+});
+export type Survey = z.infer<typeof surveySchema>;
+
 const tasks = {
   /** Changes nothing. `isSource`: the services run here. */
   "service.inspect": {
@@ -185,7 +214,19 @@ const tasks = {
       startSeconds: z.number(),
       /** Null: the disk is not mounted here. */
       freeBytes: z.number().nullable(),
+      /** Missing: the disk is not mounted here, or has no such limit. */
+      freeFiles: z.number().optional(),
+      limits: z.array(unitLimitsSchema).max(100).optional(),
     }),
+  },
+  /** Reads all names in a data folder. `covered`: where links may lead. Changes nothing. */
+  "service.survey": {
+    isParallel: true,
+    input: z.strictObject({
+      folder: serverPathSchema,
+      covered: z.array(serverPathSchema.or(z.literal("/"))),
+    }),
+    result: surveySchema,
   },
   /** What a synchronised folder would not carry. Changes nothing. */
   "service.inspect-files": {

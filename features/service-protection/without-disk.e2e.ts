@@ -103,10 +103,21 @@ test("without DRBD, a service's files go to a synchronised folder, survive a cra
     expect.soft(await sh(alpha, `ls -A ${SYNCED_ROOT}`)).toBe("");
   });
 
+  await test.step("the plan names a link that leads out, and proposes time for a large, busy file", async () => {
+    await sh(alpha, `cd ${GALLERY_DATA}; ln -s /mnt/films films; fallocate --length=1100M busy`);
+    await press("Check Again");
+    await expect(dialog).toContainText("is a link to /mnt/films, which does not fail over", SLOW);
+    await seen(page, "folder-large-data");
+    await dialog.getByRole("button", { name: /^Allow \d+ s$/ }).click();
+    await expect(dialog).toContainText(/up to [2-9]\d s for the last changes/);
+    await sh(alpha, `cd ${GALLERY_DATA}; rm films busy`);
+    await press("Back");
+  });
+
   await test.step("the wizard waits for a slow plan", async () => {
     const plan = `**${api.planProtection.path.replace("{id}", clusterId)}`;
     await page.route(plan, (route) => void setTimeout(() => route.continue(), SLOW_PLAN_MS), { times: 1 });
-    await press("Check Again");
+    await press("Next");
     await expect(dialog).toContainText("Checking the servers");
     await seen(page, "folder-checking");
     await expect(dialog).toContainText(`${GALLERY_DATA}: after a crash`, SLOW);

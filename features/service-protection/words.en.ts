@@ -59,6 +59,9 @@ export const serviceProtection = {
     again: "Check Again",
     pause:
       "Expected pause: one restart{start, plural, =0 {} other { (the last start took # s)}}, and up to {copy} s for the last changes.",
+    slowCopy:
+      "The last changes may need about {seconds} s. If they need more than you allow, the wizard undoes everything after the full copy.",
+    allow: "Allow {seconds} s",
     preparation: "Prepare {node}: {count, plural, one {# change} other {# changes}}",
     wayBack: "You can cancel until the pause. The original data stays on {node} until you release it.",
   },
@@ -150,6 +153,18 @@ export const phrases = {
     "Not all packages and files of {service} could be found, so a standby would be incomplete. The server's list of services says why.",
   "protection.network-folder":
     "{folder} on {node} is on a network file system. Leave it out, and mount it on every node.",
+  "protection.link-left":
+    "{link} is a link to {target}, which does not fail over. If that is data, go back and add its folder.",
+  "protection.not-surveyed":
+    "{folder} has too many files to check them all. It may need more space and time than planned, and links in it may lead to data that does not fail over.",
+  "protection.no-room-to-return":
+    "{node} may lack the {neededMib} MiB for copying the data back. Stop Protecting needs them. So does the wizard if the service fails to start, which then stays down.",
+  "protection.no-inodes":
+    "The data has {files} files, but {place} can hold only {freeFiles} more. Grow the disk.",
+  "protection.too-many-files":
+    "The data has {files} files, but a synchronised folder holds at most {max}. Use a cluster disk.",
+  "protection.will-wait-for-stop":
+    "Give {unit} up to {seconds} s to stop. If it hangs, its failover waits that long.",
   "protection.no-space":
     "The data needs {neededMib} MiB, but {place} has only {freeMib} MiB free. Make room or grow the disk.",
   "protection.node-silent":

@@ -54,6 +54,9 @@ const serviceProtection: typeof en.serviceProtection = {
     again: "重新检查",
     pause:
       "预计中断：重启一次{start, plural, =0 {} other {（上次启动用时 # 秒）}}，另加最多 {copy} 秒用于复制最后的更改。",
+    slowCopy:
+      "复制最后的更改可能需要约 {seconds} 秒。如果超过您允许的时限，向导会在完整复制之后撤销全部操作。",
+    allow: "允许 {seconds} 秒",
     preparation: "准备 {node}：{count} 项更改",
     wayBack: "中断之前可以随时取消。原始数据会保留在 {node} 上，直到您将其释放。",
   },
@@ -134,6 +137,16 @@ const phrases: Record<keyof typeof en.phrases, string> = {
     "{node} 上的 {mountPoint} 是独立的文件系统，无法移开保留。请选择其中的文件夹，或将数据移入其子文件夹并让服务改用该路径。",
   "protection.needs-unknown": "无法找全 {service} 的软件包和文件，备用节点将不完整。原因见服务器的服务列表。",
   "protection.network-folder": "{node} 上的 {folder} 位于网络文件系统。请将其排除，并在每个节点上挂载。",
+  "protection.link-left":
+    "{link} 是指向 {target} 的链接，该目标不会随故障转移迁移。如果其中是数据，请返回并添加其文件夹。",
+  "protection.not-surveyed":
+    "{folder} 中的文件过多，无法全部检查。所需的空间和时间可能超出计划，其中的链接也可能指向不会随故障转移迁移的数据。",
+  "protection.no-room-to-return":
+    "{node} 可能缺少将数据复制回来所需的 {neededMib} MiB。“停止保护”需要这些空间；如果服务启动失败，向导也需要这些空间，否则服务将保持停止。",
+  "protection.no-inodes": "数据包含 {files} 个文件，但 {place} 只能再容纳 {freeFiles} 个。请扩容磁盘。",
+  "protection.too-many-files": "数据包含 {files} 个文件，但同步文件夹最多容纳 {max} 个。请使用群集磁盘。",
+  "protection.will-wait-for-stop":
+    "最多等待 {unit} {seconds} 秒以完成停止。如果它挂起，其故障转移也会等待这么久。",
   "protection.no-space":
     "数据需要 {neededMib} MiB，但 {place} 只有 {freeMib} MiB 可用。请腾出空间或扩容磁盘。",
   "protection.node-silent": "{node} 没有响应，而它可能存有最新数据。请启动该节点；如已损毁，请将其逐出。",

@@ -82,6 +82,7 @@ export const resourceFields: Bad = {
   monitorSeconds: seconds,
   pendingTimeoutSeconds: orNull(seconds),
   startTimeoutSeconds: seconds,
+  stopTimeoutSeconds: seconds,
   liveMigration: notBooleans,
 };
 export const newResources: Bad = {

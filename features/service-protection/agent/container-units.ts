@@ -4,6 +4,7 @@ import { PODMAN_BOOT_UNIT } from "@/agent/containers/podman-boot";
 import { runCommand } from "@/agent/run-command";
 import { poll } from "@/common/poll";
 import { MINUTE_MS } from "@/common/time-units";
+import { allowedStopSeconds } from "@/features/service-protection/model/timeouts";
 import type { ProtectedService } from "@/features/service-protection/protocol";
 import { type ContainerRef, containerOfUnit, unitOfContainer } from "@/protocol/container";
 import { problemError } from "@/protocol/phrase";
@@ -16,8 +17,21 @@ export const containersOf = ({ units }: ProtectedService): ContainerRef[] =>
 
 const bootUnits = { docker: "docker.service", podman: PODMAN_BOOT_UNIT };
 
-/** Its stop ends before the resource's timeout. */
-export const unitFileOf = ({ engine, name }: ContainerRef): string => `# Stop Protecting removes this unit.
+export const CONTAINER_START_SECONDS = 540;
+const ENGINE_KILLS_WITHIN_S = 10;
+
+/** How long its unit waits for the engine to stop it. */
+export async function readStopSeconds(container: ContainerRef): Promise<number> {
+  const found = await readContainer(container).catch(() => null);
+  const own = Number(found?.Config.StopTimeout ?? 0);
+  // A new node does not have it yet. Docker's -1 means no limit.
+  return allowedStopSeconds(!found || own < 0 ? null : own + ENGINE_KILLS_WITHIN_S);
+}
+
+export const unitFileOf = (
+  { engine, name }: ContainerRef,
+  stopSeconds: number,
+): string => `# Stop Protecting removes this unit.
 [Unit]
 Description=Container ${name}
 Wants=${engine === "docker" ? bootUnits.docker : "network-online.target"}
@@ -30,8 +44,8 @@ ExecStopPost=-/usr/bin/timeout --signal=KILL 15 ${engine} stop -t 0 ${name}
 KillMode=mixed
 Delegate=yes
 TasksMax=infinity
-TimeoutStartSec=540
-TimeoutStopSec=90
+TimeoutStartSec=${CONTAINER_START_SECONDS}
+TimeoutStopSec=${stopSeconds}
 
 [Install]
 WantedBy=multi-user.target

@@ -6,11 +6,13 @@ import { runCommand } from "@/agent/run-command";
 import type { Executor, TaskContext } from "@/agent/tasks/task-context";
 import { writeAtomically } from "@/agent/write-atomically";
 import { ifMissing } from "@/common/if-missing";
+import { MINUTE_MS } from "@/common/time-units";
 import { withClusterCopy } from "@/features/service-protection/agent/cluster-copy";
 import { containersOf } from "@/features/service-protection/agent/container-units";
 import { JOBS_END_S, waitUnused } from "@/features/service-protection/agent/folder-users";
+import { readFreeSpace } from "@/features/service-protection/agent/free-space";
 import { keptPath, prepareKeeping, removeKept } from "@/features/service-protection/agent/kept-data";
-import { type Baseline, mirror } from "@/features/service-protection/agent/mirror";
+import { type Baseline, hasChanged, mirror } from "@/features/service-protection/agent/mirror";
 import { readMode, runtimeFile, type ServiceRecord } from "@/features/service-protection/agent/records";
 import { lackOfSpace } from "@/features/service-protection/model/space";
 import type { Mode } from "@/features/service-protection/protocol";
@@ -69,11 +71,6 @@ export async function copyChanges(
   await writeAtomically(stamp, JSON.stringify(baselines), 0o600);
 }
 
-export async function readFreeBytes(folder: string): Promise<number> {
-  const { stdout } = await runCommand("stat", ["--file-system", "--format=%a %S", "--", folder]);
-  return stdout.split(" ").reduce((product, factor) => product * Number(factor), 1);
-}
-
 /** Returns the size of the data. */
 async function requireSpace(copy: Copy, signal: AbortSignal): Promise<number> {
   const sizeOf = async (folder: string) => {
@@ -94,7 +91,7 @@ async function requireSpace(copy: Copy, signal: AbortSignal): Promise<number> {
     const needed = (neededByDevice.get(dev) ?? 0) + bytes - (await sizeOf(target));
     neededByDevice.set(dev, needed);
     total += bytes;
-    const lack = lackOfSpace(needed, await readFreeBytes(target));
+    const lack = lackOfSpace(needed, (await readFreeSpace(target)).freeBytes);
     const place = dirname(copy.to === "cluster" ? copy.record.service.directory : folder);
     if (lack) throw problemError({ code: "protection.no-space", params: { ...lack, place } });
   }
@@ -107,6 +104,9 @@ async function catchUp(copy: Copy, limit: number, { signal, progress }: TaskCont
   for (let pass = 1; ; pass++) {
     const began = performance.now();
     await copyChanges(copy, { signal });
+    // A hand-over also searches for late changes. None lies in the future, so this takes as long.
+    if (copy.to === "cluster")
+      for (const folder of copy.record.service.folders) await hasChanged(folder, Date.now() + MINUTE_MS);
     const seconds = Math.ceil((performance.now() - began) / 1000);
     if (seconds <= limit) return;
     if (pass === MOST_PASSES)

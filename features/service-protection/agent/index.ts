@@ -10,11 +10,13 @@ import { inspect } from "@/features/service-protection/agent/inspect";
 import { inspectFiles } from "@/features/service-protection/agent/inspect-files";
 import { keptFolders } from "@/features/service-protection/agent/kept-data";
 import { readMode, readRecords } from "@/features/service-protection/agent/records";
+import { survey } from "@/features/service-protection/agent/survey";
 import type { protectionProtocol, ServiceReport } from "@/features/service-protection/protocol";
 
 const executors: { [Type in keyof typeof protectionProtocol.tasks]: Executor<Type> } = {
   "service.inspect": inspect,
   "service.inspect-files": inspectFiles,
+  "service.survey": (input) => survey(input),
   "service.set-mode": ({ service, mode }) => setMode(service, mode).then(() => ({})),
   "service.read-mode": async ({ service }) => ({
     mode: await readMode(service.id),

@@ -5,10 +5,11 @@ import { requireClusterDisk } from "@/agent/disks/cluster-disks";
 import { isMounted } from "@/agent/disks/mounts";
 import { runCommand } from "@/agent/run-command";
 import type { Executor } from "@/agent/tasks/task-context";
-import { readFreeBytes } from "@/features/service-protection/agent/copy-data";
 import { cronRefusals } from "@/features/service-protection/agent/cron-jobs";
 import { findUser } from "@/features/service-protection/agent/folder-users";
+import { readFreeSpace } from "@/features/service-protection/agent/free-space";
 import { readMountPoints, topOf } from "@/features/service-protection/agent/kept-data";
+import { readUnitLimits } from "@/features/service-protection/agent/unit-limits";
 import { readActiveUnits, readDependants, readUnitFiles } from "@/features/service-protection/agent/units";
 import { phrase } from "@/protocol/phrase";
 import type { Phrase } from "@/protocol/problem";
@@ -64,6 +65,7 @@ export const inspect: Executor<"service.inspect"> = async ({
     refusals: [...refusals.filter((each) => each !== null), ...(isSource ? await cronRefusals(cron) : [])],
     activeUnits: active.map(({ unit }) => unit),
     startSeconds: active.reduce((sum, { startSeconds }) => sum + startSeconds, 0),
-    freeBytes: disk && (await isMounted(disk)) ? await readFreeBytes(disk.mountPoint) : null,
+    limits: isSource ? await readUnitLimits(units) : [],
+    ...(disk && (await isMounted(disk)) ? await readFreeSpace(disk.mountPoint) : { freeBytes: null }),
   };
 };

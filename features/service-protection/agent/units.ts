@@ -5,6 +5,7 @@ import { writeAtomically } from "@/agent/write-atomically";
 import {
   containersOf,
   enableEngine,
+  readStopSeconds,
   returnToEngine,
   stopContainer,
   unitFileOf,
@@ -52,7 +53,11 @@ export async function guardUnits(service: ProtectedService): Promise<void> {
     await writeAtomically(file, text, 0o644);
   }
   for (const container of containersOf(service))
-    await writeAtomically(unitPathOf(container), unitFileOf(container), 0o644);
+    await writeAtomically(
+      unitPathOf(container),
+      unitFileOf(container, await readStopSeconds(container)),
+      0o644,
+    );
   await systemctl("daemon-reload");
 }
 

@@ -2,7 +2,8 @@ import { resourceIds } from "@/compiler/editing/cluster-objects";
 import { withMember } from "@/compiler/editing/edit-groups";
 import { parametersOf } from "@/features/service-protection/model/data-resource";
 import { freeName } from "@/features/service-protection/model/names";
-import { DATA_AGENT, type ProtectedService } from "@/features/service-protection/protocol";
+import { timeoutsOf } from "@/features/service-protection/model/timeouts";
+import { DATA_AGENT, type ProtectedService, type UnitLimits } from "@/features/service-protection/protocol";
 import { addressResource } from "@/protocol/address-resource";
 import { containerOfUnit } from "@/protocol/container";
 import type { Definition, ResourceDefinition } from "@/protocol/definition";
@@ -11,8 +12,8 @@ import { systemdTypeOf, UNIT_AGENT } from "@/protocol/unit-resource";
 export const CHECK_AGENT = "ocf:understudy:answer";
 /** Leaves room for a number. */
 const NAME_MAX = 58;
-/** A database recovers at its start, and systemd waits 90 s for a stop by default. */
-const unitTimeouts = { startTimeoutSeconds: 600, pendingTimeoutSeconds: 120 };
+/** systemd calls a simple service active long before a large program opens its port. */
+const ANSWERS_WITHIN_S = 300;
 /** Longer than two checks of a unit, so that a process that ended is restarted where it was. */
 const PATIENCE_SECONDS = 25;
 
@@ -23,6 +24,7 @@ interface Place {
   port: number | null;
   /** A node lacks `UNIT_AGENT`. */
   hasOldAgents?: boolean;
+  limits?: readonly UnitLimits[];
 }
 
 /**
@@ -32,12 +34,13 @@ interface Place {
 export function serviceResources(
   definition: Definition,
   service: ProtectedService,
-  { group, disk, address, port, hasOldAgents }: Place,
+  { group, disk, address, port, hasOldAgents, limits }: Place,
 ): ResourceDefinition[] {
   const ofUnit = (unit: string) => ({
     name: containerOfUnit(unit)?.name ?? unit.replace(/\.service$/, ""),
     ...(hasOldAgents ? { type: systemdTypeOf(unit) } : { type: UNIT_AGENT, parameters: { unit } }),
-    ...unitTimeouts,
+    pendingTimeoutSeconds: 120,
+    ...timeoutsOf(limits?.find((each) => each.unit === unit)),
   });
   const isTimer = (unit: string) => unit.endsWith(".timer");
   const check = { ...(address && { address }), port: `${port}`, patience: `${PATIENCE_SECONDS}` };
@@ -52,7 +55,9 @@ export function serviceResources(
     ...service.units.filter((unit) => !isTimer(unit)).map(ofUnit),
     ...(address ? [addressResource("Address", address)] : []),
     ...service.units.filter(isTimer).map(ofUnit),
-    ...(port ? [{ name: "Check", type: CHECK_AGENT, parameters: check }] : []),
+    ...(port
+      ? [{ name: "Check", type: CHECK_AGENT, parameters: check, startTimeoutSeconds: ANSWERS_WITHIN_S }]
+      : []),
   ];
   const earlier = disk ? [disk] : [];
   return members.map((member) => {

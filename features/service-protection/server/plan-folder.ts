@@ -6,9 +6,10 @@ import { outermost } from "@/features/service-protection/model/related-services"
 import { lackOfSpace } from "@/features/service-protection/model/space";
 import { SYNCED_ROOT } from "@/features/service-protection/model/synced-store";
 import type { Choice } from "@/features/service-protection/protocol";
+import type { DataSize } from "@/features/service-protection/server/plan-data";
 import type { Destination, Planning } from "@/features/service-protection/server/planning";
 import type { Storage } from "@/features/service-protection/server/storage";
-import { folderSettingsSchema } from "@/features/storage/synced-folders/protocol";
+import { FILES_MAX, folderSettingsSchema } from "@/features/storage/synced-folders/protocol";
 import { groupDefinitionSchema } from "@/protocol/definition";
 import { phrase } from "@/protocol/phrase";
 import { type Phrase, toProblem } from "@/protocol/problem";
@@ -26,7 +27,7 @@ export async function planFolder(
   { hub }: Pick<Planning, "hub">,
   { definition: before, isNew }: Destination,
   choice: Choice,
-  found: FoundService["data"],
+  { found, bytes, files }: DataSize & { found: FoundService["data"] },
   id: string,
 ): Promise<Storage> {
   const group = choice.name ?? proposedName(choice.services[0] ?? "", resourceIds(before));
@@ -40,6 +41,7 @@ export async function planFolder(
     mountPoint: directory,
     definition: withGroup(before, groupDefinitionSchema.parse({ name: group, resources: [] })),
     newFolder: { type: "folder.synchronise", group, settings, reason: "" },
+    bytesOnSource: bytes,
     refusals: databaseRefusals(found, folders),
     warnings: [
       ...folders.map((folder) => phrase("protection.folder-may-lose", { folder })),
@@ -48,6 +50,8 @@ export async function planFolder(
     steps: [phrase("protection.will-synchronise", { directory: SYNCED_ROOT })],
   };
   if (before.nodes.length < 2) storage.refusals.push(phrase("folder.one-node"));
+  if (files > FILES_MAX)
+    storage.refusals.push(phrase("protection.too-many-files", { files, max: FILES_MAX }));
   if (storage.refusals.length === 0)
     await askNodes({ hub }, before.nodes, requireNode(before, choice.node), folders, storage);
   if (!isNew && !isFencingEnabled(before)) storage.refusals.push(phrase("protection.needs-fencing"));

@@ -1,9 +1,10 @@
 import { posix } from "node:path";
 import { dangersOfChange } from "@/compiler/safety/check-safety";
-import { DISCOVERY_SECONDS, type FoundService } from "@/features/service-discovery/protocol";
+import { DISCOVERY_SECONDS } from "@/features/service-discovery/protocol";
 import { serviceResources, withResources } from "@/features/service-protection/compiler/service-resources";
 import { outermost, usedFirst } from "@/features/service-protection/model/related-services";
 import { partsOf } from "@/features/service-protection/model/service-parts";
+import { slowStopNotes } from "@/features/service-protection/model/timeouts";
 import {
   type Choice,
   type CronLine,
@@ -11,10 +12,17 @@ import {
   type Plan,
   PROTECTS_SINCE,
   type ProtectedService,
+  SURVEYS_SINCE,
 } from "@/features/service-protection/protocol";
 import { checkChoice, requireFreeDisk } from "@/features/service-protection/server/check-choice";
+import {
+  dataSize,
+  dataWarnings,
+  estimateLastCopy,
+  surveyFolders,
+} from "@/features/service-protection/server/plan-data";
 import { planPorts } from "@/features/service-protection/server/plan-ports";
-import { type DataSize, planNewStore, planOnDisk } from "@/features/service-protection/server/plan-storage";
+import { planNewStore, planOnDisk } from "@/features/service-protection/server/plan-storage";
 import type { Destination, Openings, Planning } from "@/features/service-protection/server/planning";
 import { serviceFindings } from "@/features/service-protection/server/service-findings";
 import type { NewDisk, NewFolder } from "@/features/service-protection/server/storage";
@@ -26,7 +34,6 @@ import { mergeNeeds } from "@/protocol/service-needs";
 import { isInSubnet } from "@/protocol/subnet";
 import { surroundingsOf } from "@/protocol/surroundings";
 import { UNIT_AGENT_SINCE } from "@/protocol/unit-resource";
-import { isInDirectory } from "@/protocol/unmounted-data";
 import type { StandbyRequest } from "@/server/applications/standby-preparation";
 import type { Participant } from "@/server/operations/engine/operation-run";
 import { requireNode } from "@/server/operations/executors/node-operations";
@@ -78,9 +85,12 @@ export async function planProtection(
     addressRefusals(planning, definition, source, address),
   ]);
   const found = chosen.flatMap(({ data }) => data);
-  const size = dataSize(chosen, folders);
+  // A refused folder may be missing, or on a server that hangs.
+  const maySurvey = seen.refusals.length === 0 && !olderThan(SURVEYS_SINCE);
+  const surveys = maySurvey ? await surveyFolders(planning, source.serverId, chosen, folders) : [];
+  const size = dataSize(chosen, folders, surveys);
   const storage = disk
-    ? planOnDisk(definition, disk, size, seen.freeBytes)
+    ? planOnDisk(definition, disk, size, seen)
     : await planNewStore(planning, destination, choice, { ...size, found }, id);
   const { group, mountPoint, newDisk, newFolder, definition: withDisk } = storage;
   const openings = planning.missingOpenings(
@@ -103,6 +113,7 @@ export async function planProtection(
     address,
     port,
     hasOldAgents: Boolean(olderThan(UNIT_AGENT_SINCE)),
+    limits: seen.limits,
   });
   const around = surroundingsOf(nodes.map(({ serverId }) => clusters.report(serverId).host));
   const { refusals, warnings } = serviceFindings(all, chosen, folders);
@@ -113,7 +124,7 @@ export async function planProtection(
       ),
     );
   refusals.push(...storage.refusals, ...ports.refusals);
-  warnings.push(...storage.warnings);
+  warnings.push(...dataWarnings(surveys, source.name, storage.bytesOnSource ?? 0), ...storage.warnings);
   refusals.push(...seen.refusals, ...prepared.flatMap((each) => each.refusals), ...takenAddress);
   for (const { uncertain } of prepared) warnings.push(...uncertain);
   const steps = [
@@ -123,6 +134,7 @@ export async function planProtection(
       phrase(newFolder ? "protection.will-copy-files" : "protection.will-copy", { folder, group }),
     ),
     phrase("protection.will-hand-over", { units: running.join(", ") }),
+    ...slowStopNotes(seen.limits ?? []),
     ...[...new Set(cron.map(({ file }) => file))].map((file) =>
       phrase("protection.will-move-cron", { file }),
     ),
@@ -141,6 +153,7 @@ export async function planProtection(
     steps,
     resources,
     startSeconds: seen.startSeconds,
+    ...(maySurvey && { copySeconds: estimateLastCopy(surveys) }),
   };
   return { plan, service, group, source, standbys, cron, port, newDisk, newFolder, openings };
 }
@@ -161,18 +174,6 @@ async function findServices(
   return { all, chosen: usedFirst(all.filter(({ id }) => ids.includes(id))) };
 }
 
-/** The copy measures all folders again before it begins. */
-function dataSize(services: readonly FoundService[], folders: readonly string[]): DataSize {
-  const sizes = new Map(services.flatMap(({ data }) => data).map(({ path, bytes }) => [path, bytes]));
-  const moved = outermost([...sizes.keys()]).filter((path) =>
-    folders.some((folder) => isInDirectory(path, folder)),
-  );
-  return {
-    bytes: moved.reduce((sum, path) => sum + (sizes.get(path) ?? 0), 0),
-    unmeasured: folders.filter((folder) => typeof sizes.get(folder) !== "number"),
-  };
-}
-
 async function inspectNodes(
   { hub }: Planning,
   nodes: readonly Participant[],
@@ -190,10 +191,12 @@ async function inspectNodes(
     inspect(source),
     ...nodes.filter(({ name }) => name !== source.name).map(inspect),
   ]);
+  const mounted = all.find(({ freeBytes }) => freeBytes !== null);
   return {
     ...all[0],
     refusals: all.flatMap(({ refusals }) => refusals),
-    freeBytes: all.find(({ freeBytes }) => freeBytes !== null)?.freeBytes ?? null,
+    freeBytes: mounted?.freeBytes ?? null,
+    freeFiles: mounted?.freeFiles,
   };
 }
 

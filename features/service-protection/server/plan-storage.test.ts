@@ -13,6 +13,7 @@ function plan({
   spaces = [file(9000)] as object[],
   hasDrbd = true,
   dataMib = 100,
+  files = 10,
   content = "files",
   unmeasured = [] as string[],
   ...wishes
@@ -33,6 +34,7 @@ function plan({
     choice,
     {
       bytes: dataMib * MIB,
+      files,
       unmeasured,
       found: [{ path: "/srv/shop", content }] as FoundService["data"],
     },
@@ -72,6 +74,8 @@ it.each([
   ["a chosen disk on a kernel without DRBD", { hasDrbd: false, store: "disk" }, "has no DRBD module"],
   ["SQLite without a disk", { store: "folder", content: "sqlite" }, "would corrupt"],
   ["MariaDB without a disk", { hasDrbd: false, content: "mariadb" }, "Use New Replicated Database"],
+  ["a disk with too few inodes", { files: 100_000, sizeMib: 1000 }, "needs a disk of at least 2019 MiB"],
+  ["a folder for too many files", { store: "folder", files: 300_000 }, "holds at most 200"],
   ["a folder without room", { store: "folder", dataMib: 8500 }, "only 9000 MiB free"],
 ])("%s is refused", async (_, given, sentence) => {
   expect((await plan(given)).refusals[0]?.fallback).toContain(sentence);

@@ -11,6 +11,7 @@ import {
 } from "@/features/service-protection/model/space";
 import type { Choice } from "@/features/service-protection/protocol";
 import { requireFreeDisk } from "@/features/service-protection/server/check-choice";
+import type { DataSize } from "@/features/service-protection/server/plan-data";
 import { planFolder } from "@/features/service-protection/server/plan-folder";
 import type { Destination, Planning } from "@/features/service-protection/server/planning";
 import type { Storage } from "@/features/service-protection/server/storage";
@@ -19,23 +20,19 @@ import { phrase } from "@/protocol/phrase";
 import { isInDirectory } from "@/protocol/unmounted-data";
 import { requireFreeNames } from "@/server/operations/steps/member-steps";
 
-export interface DataSize {
-  bytes: number;
-  /** Folders that were added by hand, or too large to be measured. */
-  unmeasured: string[];
-}
-
 /** `freeBytes`: null if no node has mounted it. */
 export function planOnDisk(
   definition: Definition,
   disk: string,
-  { bytes }: DataSize,
-  freeBytes: number | null,
+  { bytes, files }: DataSize,
+  { freeBytes, freeFiles = files }: { freeBytes: number | null; freeFiles?: number },
 ): Storage {
   const { group, resource, mountPoint } = requireFreeDisk(definition, disk);
   const storage: Storage = { group, resource, mountPoint, definition, refusals: [], warnings: [], steps: [] };
   const lack = freeBytes === null ? null : lackOfSpace(bytes, freeBytes);
   if (lack) storage.refusals.push(phrase("protection.no-space", { ...lack, place: mountPoint }));
+  if (files > freeFiles)
+    storage.refusals.push(phrase("protection.no-inodes", { files, freeFiles, place: mountPoint }));
   if (freeBytes === null) storage.refusals.push(phrase("protection.disk-offline", { group }));
   return storage;
 }
@@ -51,7 +48,7 @@ export async function planNewStore(
   data: DataSize & { found: FoundService["data"] },
   id: string,
 ): Promise<Storage> {
-  const inFolder = () => planFolder(planning, destination, choice, data.found, id);
+  const inFolder = () => planFolder(planning, destination, choice, data, id);
   if (choice.store === "folder") return inFolder();
   const disk = await planNewDisk(planning, destination, choice, data);
   const reasons = disk.refusals.filter(({ code }) => RULES_OUT_DISK.includes(code));
@@ -61,6 +58,9 @@ export async function planNewStore(
   else folder.refusals.push(...reasons);
   return folder;
 }
+
+/** ext4 holds one file for so many bytes of its size (`inode_ratio` in mke2fs.conf). */
+const BYTES_PER_INODE = 16_384;
 
 /** A replicated disk in the best free space of each node. */
 async function planNewDisk(
@@ -86,8 +86,9 @@ async function planNewDisk(
       return { ...found, node, spaces, most: Math.max(0, ...spaces.map(({ freeBytes }) => freeBytes)) };
     }),
   );
-  const sizeMib = choice.sizeMib ?? proposedDiskMib(data.bytes, Math.min(...offers.map(({ most }) => most)));
-  const neededMib = smallestDiskMib(data.bytes);
+  const bytes = Math.max(data.bytes, data.files * BYTES_PER_INODE);
+  const sizeMib = choice.sizeMib ?? proposedDiskMib(bytes, Math.min(...offers.map(({ most }) => most)));
+  const neededMib = smallestDiskMib(bytes);
   if (sizeMib < neededMib) refusals.push(phrase("protection.disk-too-small", { neededMib }));
   if (!choice.sizeMib)
     refusals.push(...data.unmeasured.map((folder) => phrase("protection.size-unknown", { folder })));
@@ -111,6 +112,9 @@ async function planNewDisk(
   const empty = { type: "replicated-disk.create", fileSystem: "ext4", source: null } as const;
   return {
     ...storage,
+    bytesOnSource: disks.some(({ node, place }) => node === choice.node && place.kind === "file")
+      ? sizeMib * MIB
+      : 0,
     newDisk: { ...empty, name: group, owner: choice.node, mountPoint, network, disks, sizeMib },
   };
 }

@@ -14,6 +14,8 @@ export interface Storage extends Pick<Plan, "refusals" | "warnings" | "steps"> {
   mountPoint: string;
   /** The cluster with this group. */
   definition: Definition;
+  /** What a new store takes of the file systems of the node that runs the service. */
+  bytesOnSource?: number;
   newDisk?: NewDisk;
   newFolder?: NewFolder;
 }

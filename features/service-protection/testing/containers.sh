@@ -28,6 +28,7 @@ services:
     container_name: board-store
     command: /bin/busybox httpd -f -p 80 -h /www
     restart: always
+    stop_grace_period: 5m
     healthcheck: { test: [CMD, /bin/true], interval: 5s }
     stop_signal: KILL
     networks: { back: { ipv4_address: 172.29.0.9 } }
@@ -49,7 +50,7 @@ systemctl enable --now memo podman-restart
 
 cd /srv/side
 idle() { $PODMAN_RUN "$@" --stop-signal KILL localhost/notes:1 /bin/busybox sleep 1d; }
-idle -dit --name side --restart always --network none -e KEY=planted-secret-2 -e "PEM=planted-secret-3
+idle -dit --name side --stop-timeout 200 --restart always --network none -e KEY=planted-secret-2 -e "PEM=planted-secret-3
 end" -v ./files:/srv/side/files -w /srv/side/files -v /anonymous
 podman exec side /bin/busybox touch /anonymous/kept
 idle -d --name notes2 --restart always --network none

@@ -1,8 +1,9 @@
 "use client";
 import { useTranslations } from "use-intl";
 import { usePhrase } from "@/components/i18n/use-phrase";
+import { Button } from "@/components/ui/button";
 import { VerbButton } from "@/components/verbs/verb-button";
-import type { Plan } from "@/features/service-protection/protocol";
+import { MOST_LAST_COPY_SECONDS, type Plan } from "@/features/service-protection/protocol";
 import { Prerequisites } from "@/features/ui-forms";
 import type { Phrase } from "@/protocol/problem";
 
@@ -13,9 +14,10 @@ interface Props {
   group: string;
   node: string;
   lastCopySeconds: number;
+  onAllow(lastCopySeconds: number): void;
 }
 
-export function PlanPage({ plan, clusterId, group, node, lastCopySeconds }: Props) {
+export function PlanPage({ plan, clusterId, group, node, lastCopySeconds, onAllow }: Props) {
   const t = useTranslations("serviceProtection.plan");
   if (plan.refusals.length > 0)
     return (
@@ -29,11 +31,19 @@ export function PlanPage({ plan, clusterId, group, node, lastCopySeconds }: Prop
         ) : null}
       </div>
     );
+  const { copySeconds = 0 } = plan;
+  const proposed = Math.min(2 * copySeconds, MOST_LAST_COPY_SECONDS);
   return (
     <>
       <p className="font-medium">
         {t("pause", { start: Math.ceil(plan.startSeconds), copy: lastCopySeconds })}
       </p>
+      {copySeconds > lastCopySeconds ? (
+        <div className="flex flex-col items-start gap-2 rounded-md border border-warn bg-warn-soft p-3">
+          <p>{t("slowCopy", { seconds: copySeconds })}</p>
+          <Button onClick={() => onAllow(proposed)}>{t("allow", { seconds: proposed })}</Button>
+        </div>
+      ) : null}
       {plan.warnings.length > 0 ? (
         <div className="text-warn">
           <Sentences phrases={plan.warnings} />

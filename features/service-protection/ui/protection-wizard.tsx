@@ -141,6 +141,7 @@ export function ProtectionWizard({ serverId, found, serviceId }: Props) {
               group={group}
               node={node}
               lastCopySeconds={lastCopySeconds}
+              onAllow={(seconds) => setDestination({ ...destination, lastCopySeconds: seconds })}
             />
           ) : null}
           <Cures
