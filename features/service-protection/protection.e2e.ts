@@ -71,15 +71,13 @@ test("a shop on one plain server is protected, survives a crash, and is given ba
   const others = [
     { service: "tickets.service", ledger: ticketsLedger },
     { service: "podman:notes", ledger: notesLedger },
-  ].map(({ service, ledger }, index) => ({
-    service,
-    address: address.replace(/\d+$/, `${150 + index}`),
-    writer: new Writer(ledger, alpha.addresses.public),
-  }));
+  ];
   const before = await startsAndJobs();
   const writer = new Writer(shopLedger, alpha.addresses.public);
-  const all = [{ writer, address }, ...others];
-  for (const each of all) page.once("close", () => each.writer.stop());
+  const all = [{ writer, address }];
+  page.once("close", () => {
+    for (const each of all) each.writer.stop();
+  });
 
   await test.step("the wizard refuses a system folder and a taken address", async () => {
     await openWizard("nginx.service");
@@ -114,13 +112,18 @@ test("a shop on one plain server is protected, survives a crash, and is given ba
     expect(await alpha.run(["cibadmin", "--query", "--xpath", stop])).toContain('timeout="930s"');
   });
 
-  for (const other of others)
-    await test.step(`${other.service} joins it with one answer`, async () => {
-      await openWizard(other.service);
+  for (const [index, { service, ledger }] of others.entries())
+    await test.step(`${service} joins it with one answer`, async () => {
+      const other = {
+        address: address.replace(/\d+$/, `${150 + index}`),
+        writer: new Writer(ledger, alpha.addresses.public),
+      };
+      all.push(other);
+      await openWizard(service);
       await press("Next");
       await dialog.getByLabel("Address for clients").fill(other.address);
       await press("Next");
-      await protect(other.service.replace(/\W/, "-"), other.writer, other.address);
+      await protect(service.replace(/\W/, "-"), other.writer, other.address);
     });
 
   await test.step("the shop's page names its address and its original data", async () => {

@@ -1,4 +1,5 @@
-const ANSWER_MS = 2000;
+/** A list reads thousands of files, after a failover from a cold cache. */
+const ANSWER_MS = { POST: 2000, GET: 50_000 };
 
 /** The HTTP interface of every service in this folder: POST with `?n=NUMBER` stores an entry, and GET lists one per line. */
 export interface Ledger {
@@ -9,12 +10,12 @@ export interface Ledger {
 }
 
 export function ledgerAt(port: number, path: string): Ledger {
-  async function ask(address: string, method: string, query = ""): Promise<string> {
+  async function ask(address: string, method: keyof typeof ANSWER_MS, query = ""): Promise<string> {
     const url = `http://${address}:${port}${path}${query}`;
     const response = await fetch(url, {
       method,
       headers: { connection: "close" },
-      signal: AbortSignal.timeout(ANSWER_MS),
+      signal: AbortSignal.timeout(ANSWER_MS[method]),
     });
     if (!response.ok) throw new Error(`${url} answers ${response.status}`);
     return response.text();
