@@ -2,7 +2,7 @@ import { randomUUID } from "node:crypto";
 import { expect, it } from "vitest";
 import type { FoundService } from "@/features/service-discovery/protocol";
 import { MIB } from "@/features/service-protection/model/space";
-import { planNewStore } from "@/features/service-protection/server/plan-storage";
+import { planNewStore, planOnDisk } from "@/features/service-protection/server/plan-storage";
 import type { AgentHub } from "@/server/agents/agent-hub";
 import { sampleDefinition } from "@/server/clusters/sample-reports";
 
@@ -79,4 +79,13 @@ it.each([
   ["a folder without room", { store: "folder", dataMib: 8500 }, "only 9000 MiB free"],
 ])("%s is refused", async (_, given, sentence) => {
   expect((await plan(given)).refusals[0]?.fallback).toContain(sentence);
+});
+
+it("an existing disk is refused if it has too few inodes, unless its file system has no such limit", async () => {
+  const { definition, resource = "" } = await plan({});
+  const data = { bytes: MIB, files: 5000, unmeasured: [] };
+  const refusalsWith = (freeFiles?: number) =>
+    planOnDisk(definition, resource, data, { freeBytes: 100 * MIB, freeFiles }).refusals;
+  expect(refusalsWith(4999)).toMatchObject([{ code: "protection.no-inodes" }]);
+  expect([refusalsWith(5000), refusalsWith()]).toEqual([[], []]);
 });
