@@ -155,6 +155,8 @@ export const phrases = {
     "{folder} on {node} is on a network file system. Leave it out, and mount it on every node.",
   "protection.link-left":
     "{link} is a link to {target}, which does not fail over. If that is data, go back and add its folder.",
+  "protection.cannot-survey":
+    "The agent of {node} is too old to check links, the number of files and timeouts. Update it first.",
   "protection.not-surveyed":
     "{folder} has too many files to check them all. It may need more space and time than planned, and links in it may lead to data that does not fail over.",
   "protection.no-room-to-return":

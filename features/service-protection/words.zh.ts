@@ -139,6 +139,7 @@ const phrases: Record<keyof typeof en.phrases, string> = {
   "protection.network-folder": "{node} 上的 {folder} 位于网络文件系统。请将其排除，并在每个节点上挂载。",
   "protection.link-left":
     "{link} 是指向 {target} 的链接，该目标不会随故障转移迁移。如果其中是数据，请返回并添加其文件夹。",
+  "protection.cannot-survey": "{node} 的代理版本过旧，无法检查链接、文件数量和超时。请先更新代理。",
   "protection.not-surveyed":
     "{folder} 中的文件过多，无法全部检查。所需的空间和时间可能超出计划，其中的链接也可能指向不会随故障转移迁移的数据。",
   "protection.no-room-to-return":

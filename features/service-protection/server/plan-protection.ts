@@ -85,8 +85,9 @@ export async function planProtection(
     addressRefusals(planning, definition, source, address),
   ]);
   const found = chosen.flatMap(({ data }) => data);
+  const canSurvey = (hub.greetingOf(source.serverId)?.protocol ?? 0) >= SURVEYS_SINCE;
   // A refused folder may be missing, or on a server that hangs.
-  const maySurvey = seen.refusals.length === 0 && !olderThan(SURVEYS_SINCE);
+  const maySurvey = seen.refusals.length === 0 && canSurvey;
   const surveys = maySurvey ? await surveyFolders(planning, source.serverId, chosen, folders) : [];
   const size = dataSize(chosen, folders, surveys);
   const storage = disk
@@ -124,6 +125,7 @@ export async function planProtection(
       ),
     );
   refusals.push(...storage.refusals, ...ports.refusals);
+  if (!canSurvey) warnings.push(phrase("protection.cannot-survey", { node: source.name }));
   warnings.push(...dataWarnings(surveys, source.name, storage.bytesOnSource ?? 0), ...storage.warnings);
   refusals.push(...seen.refusals, ...prepared.flatMap((each) => each.refusals), ...takenAddress);
   for (const { uncertain } of prepared) warnings.push(...uncertain);
