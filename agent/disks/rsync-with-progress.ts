@@ -20,7 +20,8 @@ export async function rsyncWithProgress(
   args: readonly string[],
   { signal, progress, differs }: Listeners,
 ): Promise<void> {
-  const child = startCommand("rsync", [...REPORT, ...args]);
+  // With many unchanged files, the report takes much of the time.
+  const child = startCommand("rsync", [...(progress || differs ? REPORT : []), ...args]);
   child.stdin.end();
   let [sent, skipped, stderr] = [0, 0, ""];
   child.stderr.on("data", (text) => {

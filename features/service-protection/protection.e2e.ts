@@ -16,6 +16,9 @@ import { groupAddress } from "@/lab/stand/web-cluster";
 test.use({ standName: "protection", labOptions: plainPair });
 
 const SLOW = { timeout: 180_000 };
+/** The pause grows with the number of files. */
+const OLD_NOTES = `cd $(podman volume inspect --format={{.Mountpoint}} notes-data)
+mkdir .old; seq 4000 | split --lines=1 - .old/`;
 
 test.afterEach(async ({ stand }, { status }) => {
   if (status !== "passed")
@@ -68,6 +71,7 @@ test("a shop on one plain server is protected, survives a crash, and is given ba
   const clusterId = async () => Object.keys((await client.state()).clusters)[0] ?? "";
 
   const { serverId } = await setUpPlainPair(stand, [setUpShop, setUpTickets, setUpNotes]);
+  await alpha.run(["sh", "-ec", OLD_NOTES], { timeoutMs: SLOW.timeout });
   const others = [
     { service: "tickets.service", ledger: ticketsLedger },
     { service: "podman:notes", ledger: notesLedger },

@@ -64,7 +64,7 @@ export async function copyChanges(
       baseline: baselines[key] ?? null,
       isLast,
       signal,
-      progress: count,
+      ...(progress && { progress: count }),
     });
   }
   await mkdir(dirname(stamp), { recursive: true });
