@@ -1,6 +1,7 @@
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { switchAtBoot } from "@/agent/host/boot-units";
 import { paths } from "@/agent/paths";
 import { runCommand } from "@/agent/run-command";
 
@@ -36,7 +37,7 @@ async function withFile(content: Buffer, work: (path: string) => Promise<unknown
 export async function startQdevice(verb: "start" | "restart", timeoutMs: number): Promise<void> {
   await runCommand("systemctl", ["reset-failed", unit], { accept: "any" });
   const { stdout } = await runCommand("systemctl", ["show", "--property=UnitFileState", "--value", unit]);
-  if (stdout.trim() !== "enabled") await runCommand("systemctl", ["enable", unit], { timeoutMs });
+  if (stdout.trim() !== "enabled") await switchAtBoot("enable", [unit], timeoutMs);
   await runCommand("systemctl", [verb, unit], { timeoutMs });
 }
 
@@ -44,7 +45,8 @@ export async function startQdevice(verb: "start" | "restart", timeoutMs: number)
 export async function stopQdevice(timeoutMs: number): Promise<void> {
   const { stdout } = await runCommand("systemctl", ["show", "--property=LoadState", "--value", unit]);
   if (stdout.trim() === "not-found") return;
-  await runCommand("systemctl", ["disable", "--now", unit], { timeoutMs });
+  await switchAtBoot("disable", [unit], timeoutMs);
+  await runCommand("systemctl", ["stop", unit], { timeoutMs });
 }
 
 /** Its key and certificates are no more. */

@@ -3,6 +3,7 @@ import { chmod, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { optionsFileOf } from "@/agent/distribution/system-paths";
+import { switchAtBoot } from "@/agent/host/boot-units";
 import { paths } from "@/agent/paths";
 import { runCommand } from "@/agent/run-command";
 import { writeAtomically } from "@/agent/write-atomically";
@@ -48,7 +49,7 @@ export async function startQnetd(timeoutMs: number): Promise<void> {
   const strict = requiringTls(options);
   if (strict !== options) await writeAtomically(file, strict, 0o644);
   await runCommand("systemctl", ["reset-failed", unit], { accept: "any" });
-  await runCommand("systemctl", ["enable", unit], { timeoutMs });
+  await switchAtBoot("enable", [unit], timeoutMs);
   // A restart would cut other clusters off for a moment: only where it has to read other options.
   await runCommand("systemctl", [strict === options ? "start" : "restart", unit], { timeoutMs });
 }
@@ -63,8 +64,10 @@ export function requiringTls(options: string): string {
   return said === "" ? options.replace(line, wanted) : options;
 }
 
-export const stopQnetd = (timeoutMs: number) =>
-  runCommand("systemctl", ["disable", "--now", unit], { timeoutMs });
+export async function stopQnetd(timeoutMs: number): Promise<void> {
+  await switchAtBoot("disable", [unit], timeoutMs);
+  await runCommand("systemctl", ["stop", unit], { timeoutMs });
+}
 
 /** Clusters that are connected now (corosync-qnetd-tool -l). */
 export async function connectedClusters(): Promise<string[]> {

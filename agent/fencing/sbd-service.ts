@@ -8,8 +8,8 @@ import {
   type SbdSettings,
   withSbdSettings,
 } from "@/agent/fencing/sbd-settings";
+import { switchAtBoot } from "@/agent/host/boot-units";
 import { blockOf, showUnits } from "@/agent/host/units";
-import { runCommand } from "@/agent/run-command";
 import { writeAtomically } from "@/agent/write-atomically";
 import { ifMissing } from "@/common/if-missing";
 import type { SbdState } from "@/protocol/watchdog";
@@ -53,7 +53,7 @@ export async function enableSbd(wanted: SbdSettings): Promise<void> {
   const settingsFile = await optionsFileOf(sbdUnit);
   await mkdir(dirname(settingsFile), { recursive: true });
   await writeAtomically(settingsFile, withSbdSettings(await readSettings(settingsFile), wanted), 0o644);
-  await runCommand("systemctl", ["enable", sbdUnit], { timeoutMs: 60_000 });
+  await switchAtBoot("enable", [sbdUnit]);
 }
 
 /** Takes effect at the next start of Corosync. Leaves SBD alone if its settings are not ours. */
@@ -63,7 +63,7 @@ export async function disableSbd(): Promise<void> {
   const settings = await readSettings(settingsFile);
   if (!hasSbdSettings(settings)) return;
   // Disabled first: Corosync would not start with an SBD that has no disk.
-  await runCommand("systemctl", ["disable", sbdUnit], { timeoutMs: 60_000 });
+  await switchAtBoot("disable", [sbdUnit]);
   await writeAtomically(settingsFile, withSbdSettings(settings, null), 0o644);
 }
 

@@ -5,6 +5,7 @@ import { startQdevice, stopQdevice } from "@/agent/corosync/qdevice";
 import { readQuorum } from "@/agent/corosync/quorum-tool";
 import { resetsWithoutQuorum } from "@/agent/fencing/sbd-service";
 import { withoutStartDelay } from "@/agent/fencing/start-delay";
+import { switchAtBoot } from "@/agent/host/boot-units";
 import { readServices } from "@/agent/host/services";
 import { passAllNodes } from "@/agent/pacemaker/cib";
 import { rememberedNodes, removeNode } from "@/agent/pacemaker/crm-node";
@@ -21,20 +22,21 @@ async function engineState(): Promise<{ corosync: boolean; pacemaker: boolean }>
   return { corosync: services.corosync.active, pacemaker: services.pacemaker.active };
 }
 
-const systemctl = (verb: readonly string[], unit: string, timeoutMs: number) =>
-  runCommand("systemctl", [...verb, `${unit}.service`], { timeoutMs });
+const systemctl = (verb: "start" | "stop", unit: string, timeoutMs: number) =>
+  runCommand("systemctl", [verb, `${unit}.service`], { timeoutMs });
 
 export const startCluster: Executor<"cluster.start"> = async ({ seconds }, context) => {
   const timeoutMs = Math.min(seconds * 1000, context.remainingMs());
   await writeFirstCib();
   const services = await readServices();
-  for (const unit of ["corosync", "pacemaker"] as const) {
+  const units = ["corosync", "pacemaker"] as const;
+  const disabled = units.filter((unit) => !services[unit].enabled).map((unit) => `${unit}.service`);
+  await switchAtBoot("enable", disabled, timeoutMs);
+  for (const unit of units) {
     context.step(`task.cluster.start.${unit}`);
     // A unit that failed too often before would be refused.
     await runCommand("systemctl", ["reset-failed", `${unit}.service`], { accept: "any" });
-    // Enabling a unit reloads systemd, which takes seconds on a busy server.
-    const verb = services[unit].enabled ? ["start"] : ["enable", "--now"];
-    await withoutStartDelay(() => systemctl(verb, unit, timeoutMs));
+    await withoutStartDelay(() => systemctl("start", unit, timeoutMs));
   }
   const conf = await readFile(paths.corosyncConf, "utf8");
   // A replaced server gets its key for the witness only after Corosync has started.
@@ -63,7 +65,8 @@ export async function stopEngine(seconds: number, context: TaskContext, staysEna
     context.step(`task.cluster.stop.${unit}`);
     // Otherwise systemd stops it with Corosync, which it requires.
     if (unit === "corosync" && !staysEnabled) await stopQdevice(timeoutMs());
-    await systemctl(staysEnabled ? ["stop"] : ["disable", "--now"], unit, timeoutMs());
+    if (!staysEnabled) await switchAtBoot("disable", [`${unit}.service`], timeoutMs());
+    await systemctl("stop", unit, timeoutMs());
   }
 }
 
@@ -71,7 +74,7 @@ export const stopCluster: Executor<"cluster.stop"> = async (
   { seconds, keepsVote, staysEnabled },
   context,
 ) => {
-  if (keepsVote) await systemctl(["stop"], "pacemaker", Math.min(seconds * 1000, context.remainingMs()));
+  if (keepsVote) await systemctl("stop", "pacemaker", Math.min(seconds * 1000, context.remainingMs()));
   else await stopEngine(seconds, context, staysEnabled);
   return engineState();
 };

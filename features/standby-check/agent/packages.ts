@@ -1,5 +1,6 @@
 import { readPackageManager } from "@/agent/distribution/package-managers";
 import { withoutStartingServices } from "@/agent/distribution/service-starts";
+import { switchAtBoot } from "@/agent/host/boot-units";
 import type { Executor } from "@/agent/tasks/task-context";
 import type { CopyRecord } from "@/features/standby-check/agent/copy-record";
 import { listUnitFiles, systemctl } from "@/features/standby-check/agent/units";
@@ -29,7 +30,7 @@ async function disableNewUnits({ changes }: CopyRecord): Promise<void> {
   const added = (await listUnitFiles("--state=enabled")).filter(
     (unit) => !changes.packages?.unitFiles.includes(unit),
   );
-  if (added.length > 0) await systemctl("disable", "--", ...added);
+  await switchAtBoot("disable", added);
   // A restart during the installation has started them.
   const startable = added.filter((unit) => !unit.includes("@."));
   if (startable.length > 0) await systemctl("stop", "--", ...startable);

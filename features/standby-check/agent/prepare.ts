@@ -1,4 +1,5 @@
 import { rm } from "node:fs/promises";
+import { switchAtBoot } from "@/agent/host/boot-units";
 import type { Executor } from "@/agent/tasks/task-context";
 import { MINUTE_MS } from "@/common/time-units";
 import { copyContainers, restoreContainers } from "@/features/standby-check/agent/containers/copy-containers";
@@ -45,7 +46,7 @@ async function disableUnits(names: readonly string[], record: CopyRecord): Promi
   const enabled = units.filter(({ isEnabled }) => isEnabled).map(({ name }) => name);
   if (enabled.length === 0) return;
   await record.note({ disabledUnits: record.changes.disabledUnits ?? enabled });
-  await systemctl("disable", ...enabled);
+  await switchAtBoot("disable", enabled);
 }
 
 /** Installed packages stay, because removing one may delete data. So do the accounts, which own their files. */
@@ -59,7 +60,7 @@ export const undo: Executor<"standby.undo"> = async ({ id }) => {
   await restoreImages(record);
   await restoreFiles(record);
   await systemctl("daemon-reload");
-  if (disabledUnits) await systemctl("enable", ...disabledUnits);
+  if (disabledUnits) await switchAtBoot("enable", disabledUnits);
   if (accounts && !packages) await removeAccounts(accounts);
   await rm(record.folder, { recursive: true });
   return {};
