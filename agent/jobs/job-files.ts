@@ -7,9 +7,14 @@ import { ifMissing } from "@/common/if-missing";
 import type { JobType } from "@/protocol/agent-task";
 import type { JobProgress, JobState } from "@/protocol/job";
 
+export interface JobRequest {
+  type: JobType;
+  input: unknown;
+}
+
 interface Contents {
   /** May contain secrets, so it is deleted when the job ends. */
-  request: { type: JobType; input: unknown };
+  request: JobRequest;
   starts: { bootId: string; count: number };
   progress: JobProgress | null;
   cancel: true;

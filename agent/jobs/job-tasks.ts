@@ -1,9 +1,10 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { readBootId } from "@/agent/host/system";
 import { followedAt } from "@/agent/jobs/await-jobs";
-import { JobFiles } from "@/agent/jobs/job-files";
+import { JobFiles, type JobRequest } from "@/agent/jobs/job-files";
 import { hasUnit, startUnit, unitOf } from "@/agent/jobs/job-unit";
 import { sweepJobs } from "@/agent/jobs/sweep-jobs";
+import { resultIfInstalled } from "@/agent/tasks/install-packages";
 import type { Executor } from "@/agent/tasks/task-context";
 import { agentTasks, type JobType, type TaskKind } from "@/protocol/agent-task";
 import { problemError } from "@/protocol/phrase";
@@ -21,11 +22,20 @@ export const startJob: Executor<"job.start"> = async ({ id, type, input }) => {
   await sweepJobs();
   // The console has given up a start that waited behind other tasks for so long.
   if (followedAt.has(id) || job.has("request") || job.has("end")) return {};
-  const start = job.write("request", request).then(() => keepRunning(job));
+  const start = begin(job, request);
   starting = start.catch(() => {});
   await start;
   return {};
 };
+
+async function begin(job: JobFiles, request: JobRequest): Promise<void> {
+  await job.write("request", request);
+  // Wizards often ask for packages that are there, and a job's process takes seconds to start. The job reports any failure.
+  const result =
+    request.type === "packages.install" &&
+    (await resultIfInstalled(agentTasks[request.type].input.parse(request.input)).catch(() => null));
+  await (result ? job.end({ state: "succeeded", result }) : keepRunning(job));
+}
 
 export const followJob: Executor<"job.follow"> = async ({ id, cancel }, context) => {
   followedAt.set(id, performance.now());

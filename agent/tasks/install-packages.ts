@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { readFile, rm } from "node:fs/promises";
 import { findPackages } from "@/agent/distribution/find-packages";
 import { readPackageManager } from "@/agent/distribution/package-managers";
@@ -5,6 +6,7 @@ import { enableRepository } from "@/agent/distribution/repositories";
 import { withoutStartingServices } from "@/agent/distribution/service-starts";
 import { emptyDirectory } from "@/agent/empty-directory";
 import { sbdService } from "@/agent/fencing/sbd-service";
+import { switchAtBoot } from "@/agent/host/boot-units";
 import { readExistingCluster } from "@/agent/host/existing-cluster";
 import { readVersions } from "@/agent/host/packages";
 import { readServices } from "@/agent/host/services";
@@ -15,6 +17,7 @@ import { writeAtomically } from "@/agent/write-atomically";
 import { ifMissing } from "@/common/if-missing";
 import { HOUR_MS } from "@/common/time-units";
 import { agentFeatures } from "@/features/agent";
+import type { TaskInput, TaskResult } from "@/protocol/agent-task";
 import { partsOf } from "@/protocol/feature-list";
 import { problemError } from "@/protocol/phrase";
 
@@ -49,13 +52,29 @@ export const installPackages: Executor<"packages.install"> = async (
     if (interrupted) await removeExampleCib(installation);
     await rm(paths.installation);
   }
-  const after = await readVersions(packages);
+  return readInstalled(packages);
+};
+
+async function readInstalled(
+  packages: TaskInput<"packages.install">["packages"],
+): Promise<TaskResult<"packages.install">> {
+  const versions = await readVersions(packages);
   return {
     installed: Object.fromEntries(
-      packages.flatMap((name) => (after[name] ? [[name, after[name]] as [string, string]] : [])),
+      packages.flatMap((name) => (versions[name] ? [[name, versions[name]] as [string, string]] : [])),
     ),
   };
-};
+}
+
+/** Null: there is something to install or to finish. */
+export async function resultIfInstalled({
+  packages,
+}: TaskInput<"packages.install">): Promise<TaskResult<"packages.install"> | null> {
+  const result = await readInstalled(packages);
+  return packages.every((name) => name in result.installed) && !existsSync(paths.installation)
+    ? result
+    : null;
+}
 
 /** The package enables Corosync, so a restart during its installation starts it with Debian's example. That is no cluster. */
 async function isClusterActive(interrupted: Installation | null): Promise<boolean> {
@@ -99,9 +118,10 @@ async function disableServices(
   { missing, wasClusterActive }: Installation,
   context: TaskContext,
 ): Promise<void> {
-  for (const { installedWith, unit } of [sbdService, ...partsOf(agentFeatures, "sleepingService")])
-    if (missing.includes(installedWith))
-      await runCommand("systemctl", ["disable", unit], { timeoutMs: 60_000 });
+  const sleeping = [sbdService, ...partsOf(agentFeatures, "sleepingService")].flatMap(
+    ({ installedWith, unit }) => (missing.includes(installedWith) ? unit : []),
+  );
+  await switchAtBoot("disable", sleeping);
   if (wasClusterActive) return;
   context.step("task.packages.install.disable");
   // Exit codes differ by version where the unit is not there.

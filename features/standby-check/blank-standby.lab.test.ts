@@ -314,6 +314,15 @@ it(
   LONG_MS,
 );
 
+it("starts no job's unit for packages that are installed", async () => {
+  const started = () => alpha("ls /var/lib/understudy/jobs/*/starts.json");
+  const before = await started();
+  const run = new OperationRun(randomUUID(), "admin", tested.parts.hub, () => {});
+  const { installed } = await installOnServer(run, participant("alpha"), ["pacemaker"]);
+  expect(installed).toEqual({ pacemaker: (await packageOf("pacemaker")).version });
+  expect(await started()).toBe(before);
+});
+
 it(
   "keeps certificates for each node's own name, and copies one for both",
   async () => {
