@@ -29,13 +29,11 @@ export const startCluster: Executor<"cluster.start"> = async ({ seconds }, conte
   const timeoutMs = Math.min(seconds * 1000, context.remainingMs());
   await writeFirstCib();
   const services = await readServices();
-  const units = ["corosync", "pacemaker"] as const;
-  const disabled = units.filter((unit) => !services[unit].enabled).map((unit) => `${unit}.service`);
-  await switchAtBoot("enable", disabled, timeoutMs);
-  for (const unit of units) {
+  for (const unit of ["corosync", "pacemaker"] as const) {
     context.step(`task.cluster.start.${unit}`);
     // A unit that failed too often before would be refused.
     await runCommand("systemctl", ["reset-failed", `${unit}.service`], { accept: "any" });
+    if (!services[unit].enabled) await switchAtBoot("enable", [`${unit}.service`], timeoutMs);
     await withoutStartDelay(() => systemctl("start", unit, timeoutMs));
   }
   const conf = await readFile(paths.corosyncConf, "utf8");
