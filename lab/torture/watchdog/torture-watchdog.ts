@@ -16,7 +16,12 @@ import type { RunOptions } from "@/lab/torture/run";
 import { LedgerWriter } from "@/lab/torture/samplers/ledger-writer";
 import { LEDGER_FOLDER } from "@/lab/torture/stage";
 import { OwnerSampler } from "@/lab/torture/watchdog/owner-sampler";
-import { hasVotes, planWatchdogRound, type Scene } from "@/lab/torture/watchdog/watchdog-faults";
+import {
+  hasVotes,
+  planWatchdogRound,
+  roundWithoutWatchdog,
+  type Scene,
+} from "@/lab/torture/watchdog/watchdog-faults";
 
 /** Longer than the cluster waits for a watchdog. */
 const HOLD_MS = 27_000;
@@ -69,7 +74,7 @@ export async function tortureWatchdog({
     const latest = monotonicMs() + (minutes ?? Number.POSITIVE_INFINITY) * 60_000;
     for (const { number } of rounds) {
       if (monotonicMs() > latest || signal?.aborted) break;
-      const round = planWatchdogRound(seed, number);
+      const round = fencing ? planWatchdogRound(seed, number) : roundWithoutWatchdog;
       const { owner, standby } = await findOwner(stand, LEDGER_FOLDER);
       const [host, other] = round.on === "owner" ? [owner, standby] : [standby, owner];
       const began = monotonicMs();

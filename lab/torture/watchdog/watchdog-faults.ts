@@ -63,13 +63,26 @@ const watchdogFaults = {
   },
   "killed-pacemaker": { make: ({ host }) => signal(host, "pacemaker", "KILL"), resets: 1 },
   "fast-reboot": { make: ({ host }) => host.crash().then(() => host.start()), resets: 1 },
+  // Only the watchdog ends this owner. With a link, DRBD would refuse a second one; with Corosync, it would miss its quorum.
+  "hang-and-partition": {
+    async make({ lab, host }) {
+      await signal(host, "corosync", "STOP");
+      await lab.partition([host.name]);
+    },
+    resets: 1,
+  },
 } satisfies Record<string, WatchdogFault>;
 
+type Round = WatchdogFault & { name: string; on: Target };
+
+export const roundWithoutWatchdog: Round = {
+  ...watchdogFaults["hang-and-partition"],
+  name: "hang-and-partition",
+  on: "owner",
+};
+
 /** The fault of a round, counted from 1: first each one on the owner, then as the seed chooses. */
-export function planWatchdogRound(
-  seed: number,
-  number: number,
-): WatchdogFault & { name: string; on: Target } {
+export function planWatchdogRound(seed: number, number: number): Round {
   const random = randomOf(seed, number);
   const planned = (on: Target) =>
     Object.entries<WatchdogFault>(watchdogFaults).map(([name, fault]) => ({ ...fault, name, on }));
