@@ -212,7 +212,7 @@ it("a failed disk is replaced, but not by a small one", async () => {
   await expect(replace(standby.name, "/dev/lab/small")).rejects.toThrow(/smaller than 160 MB/);
   await expect(replace(standby.name, "/dev/lab/data")).rejects.toThrow(/cannot be read|not empty/);
   await screen.press("Replace Failed Disk…");
-  await screen.dialog.getByLabel("Empty disk").selectOption({ label: "lab-spare (160 MiB)" });
+  await screen.dialog.getByLabel("Disk or free space").selectOption({ label: "lab-spare (160 MiB)" });
   await screen.commit("Replace Disk");
   await isComplete(owner);
   // DRBD writes past the page cache.
