@@ -4,7 +4,8 @@ import { type DiskScene, setDiskScene } from "@/e2e/disk-scene";
 
 // Only hosts with their own kernel have their own memory and processor.
 let scene: DiskScene;
-setDiskScene("standby", {}, (ready) => {
+// The idle cluster takes about 430 MiB, so one busy service fits beside it and two do not.
+setDiskScene("standby", { memoryMiB: 1024 }, (ready) => {
   scene = ready;
 });
 
