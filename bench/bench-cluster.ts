@@ -1,6 +1,6 @@
-import { mkdir, writeFile } from "node:fs/promises";
 import { setTimeout as pause } from "node:timers/promises";
 import { io } from "socket.io-client";
+import { writeReport } from "@/bench/report";
 import { servedByOwner } from "@/e2e/served-by-owner";
 import { makeWebCluster, openStand, type Stand, type WebCluster } from "@/lab/stand/stand";
 import { until } from "@/lab/stand/until";
@@ -90,8 +90,7 @@ export async function benchCluster(): Promise<void> {
       outageToBaseline: Number((median(crashes.map(({ outageMs }) => outageMs)) / baselineMs).toFixed(2)),
       medianCrashToScreenMs: Math.round(median(crashes.map(({ screenMs }) => screenMs))),
     };
-    await mkdir("test-results", { recursive: true });
-    await writeFile("test-results/bench.json", JSON.stringify(figures, null, 2));
+    await writeReport("bench", figures);
     console.log(JSON.stringify(figures, null, 2));
   } finally {
     await stand.close();

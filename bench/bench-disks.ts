@@ -1,7 +1,7 @@
-import { mkdir, writeFile } from "node:fs/promises";
 import { loadavg } from "node:os";
 import { describeMachine } from "@/bench/failover/machine";
 import { quantile } from "@/bench/failover/quantile";
+import { writeReport } from "@/bench/report";
 import type { LabHost } from "@/lab/lab";
 import { findOwner, makeDiskCluster, makeReplicatedDisk, makeVolumes } from "@/lab/stand/disk-cluster";
 import { openStand } from "@/lab/stand/stand";
@@ -72,9 +72,8 @@ export async function benchDisks({ rounds }: { rounds: number }): Promise<void> 
     };
     console.table({ resync });
 
-    await mkdir("test-results", { recursive: true });
     const report = { ...(await describeMachine()), load: loadavg(), writes, resync, samples };
-    await writeFile("test-results/bench-disks.json", JSON.stringify(report, null, 2));
+    await writeReport("bench-disks", report);
   } finally {
     await stand.close();
   }

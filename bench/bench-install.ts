@@ -1,7 +1,8 @@
-import { chmod, mkdir, mkdtemp, rm, stat, writeFile } from "node:fs/promises";
+import { chmod, mkdtemp, rm, stat } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
+import { writeReport } from "@/bench/report";
 import type { LabHost } from "@/lab/lab";
 import { openLab } from "@/lab/open-lab";
 import { command } from "@/lab/run-command";
@@ -30,8 +31,7 @@ export async function benchInstall(): Promise<void> {
   };
   await measurePackage(report);
   await measureCheckout(report);
-  await mkdir("test-results", { recursive: true });
-  await writeFile("test-results/bench-install.json", JSON.stringify(figures, null, 2));
+  await writeReport("bench-install", figures);
 }
 
 const secondsSince = (began: number) => (performance.now() - began) / 1000;

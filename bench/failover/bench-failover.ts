@@ -1,4 +1,3 @@
-import { mkdir, writeFile } from "node:fs/promises";
 import type { Contestant } from "@/bench/failover/contestant";
 import { type Figures, figuresOf } from "@/bench/failover/figures";
 import { handTuned, makeHandMadeCluster, stock } from "@/bench/failover/hand-made-cluster";
@@ -8,6 +7,7 @@ import { makeOurCluster, type OurKind, ourKinds, ours, serversOf } from "@/bench
 import { phaseTable } from "@/bench/failover/phases";
 import { play, type Round } from "@/bench/failover/play";
 import { type SceneName, scenes } from "@/bench/failover/scenes";
+import { writeReport } from "@/bench/report";
 import type { LabHost } from "@/lab/lab";
 import { openStand, type Stand } from "@/lab/stand/stand";
 import { groupAddress } from "@/lab/stand/web-cluster";
@@ -172,9 +172,8 @@ async function tell(
   );
   console.log("Where the time of a node's crash went, medians in ms of each phase:");
   console.table(phaseTable(crashes));
-  await mkdir("test-results", { recursive: true });
   const report = { ...about, baseline: BASELINE, results };
-  await writeFile("test-results/bench-failover.json", JSON.stringify(report, null, 2));
+  await writeReport("bench-failover", report);
 }
 
 const ratio = (figures: Figures, base: Figures) => Number((figures.medianMs / base.medianMs).toFixed(2));

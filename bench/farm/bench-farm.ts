@@ -1,7 +1,7 @@
-import { mkdir, writeFile } from "node:fs/promises";
 import { loadavg } from "node:os";
 import { setTimeout as pause } from "node:timers/promises";
 import { makeByHand } from "@/bench/farm/by-hand";
+import { writeReport } from "@/bench/report";
 import {
   answeredBy,
   lostOf,
@@ -76,11 +76,7 @@ export async function benchFarm({ rounds }: { rounds: number }): Promise<void> {
         rows.push(...measured);
         if (kind === "cable") await lab.host(node).plug("public");
       }
-    await mkdir("test-results", { recursive: true });
-    await writeFile(
-      "test-results/bench-farm.json",
-      JSON.stringify({ load: loadavg(), throughput, rows }, null, 2),
-    );
+    await writeReport("bench-farm", { load: loadavg(), throughput, rows });
   } finally {
     await stand.close();
   }

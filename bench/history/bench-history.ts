@@ -1,8 +1,9 @@
-import { chmod, mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
+import { chmod, mkdtemp, rm } from "node:fs/promises";
 import { loadavg, tmpdir } from "node:os";
 import { join } from "node:path";
 import { describeMachine } from "@/bench/failover/machine";
 import { generateHistory } from "@/bench/history/generate-history";
+import { writeReport } from "@/bench/report";
 import { openFleet } from "@/bench/scale/fleet";
 import { readRecording } from "@/bench/scale/recording";
 import { ConsoleProcess } from "@/lab/stand/console-process";
@@ -89,9 +90,8 @@ export async function benchHistory({ rounds, years }: { rounds: number; years: n
     const machine = { ...(await describeMachine()), loadAverage: loadavg()[0] };
     console.table(results);
     console.log({ machine, missed });
-    await mkdir("test-results", { recursive: true });
     const report = { machine, rounds, years, results, missed };
-    await writeFile("test-results/bench-history.json", JSON.stringify(report, null, 2));
+    await writeReport("bench-history", report);
     if (missed.length > 0) process.exitCode = 1;
   } finally {
     for (const cleanup of cleanups) await cleanup();

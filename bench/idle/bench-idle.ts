@@ -1,4 +1,3 @@
-import { mkdir, writeFile } from "node:fs/promises";
 import { setTimeout as pause } from "node:timers/promises";
 import { describeMachine } from "@/bench/failover/machine";
 import { makeOurCluster } from "@/bench/failover/our-cluster";
@@ -6,6 +5,7 @@ import { quantile } from "@/bench/failover/quantile";
 import { type ChangeDelay, changeDelay } from "@/bench/idle/change-delay";
 import { LiveListener } from "@/bench/idle/live-listener";
 import { sharesOf, type Used, usedByAgentProcesses, usedByGroups } from "@/bench/idle/processor-share";
+import { writeReport } from "@/bench/report";
 import type { LabHost } from "@/lab/lab";
 import { openStand } from "@/lab/stand/stand";
 
@@ -51,10 +51,9 @@ export async function benchIdle({ seconds }: { seconds: number }): Promise<void>
     const [withoutAgent] = await sharesDuring(seconds, hosts, [usedByGroups]);
     console.table(withoutAgent);
 
-    await mkdir("test-results", { recursive: true });
     const shares = { withAgent, agent, withoutAgent };
     const report = { ...(await describeMachine()), seconds, shares, delay, delays };
-    await writeFile("test-results/bench-idle.json", JSON.stringify(report, null, 2));
+    await writeReport("bench-idle", report);
   } finally {
     live.close();
     await stand.close();

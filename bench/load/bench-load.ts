@@ -1,10 +1,10 @@
-import { mkdir, writeFile } from "node:fs/promises";
 import os from "node:os";
 import { setTimeout as pause } from "node:timers/promises";
 import { describeMachine } from "@/bench/failover/machine";
 import { makeOurCluster, type OurKind, timingOf } from "@/bench/failover/our-cluster";
 import { keepBusy } from "@/bench/load/busy";
 import { type Steadiness, steadinessOf } from "@/bench/load/steadiness";
+import { writeReport } from "@/bench/report";
 import { servedByOwner } from "@/e2e/served-by-owner";
 import { OutageProbe } from "@/lab/stand/outage-probe";
 import { openStand, type Stand } from "@/lab/stand/stand";
@@ -80,9 +80,8 @@ async function tell(rows: Row[], minutes: number, each: number): Promise<void> {
       consoleWarns: consoleWarns.join("; "),
     })),
   );
-  await mkdir("test-results", { recursive: true });
   const report = { ...(await describeMachine()), minutes, busyPerHost: each, rows };
-  await writeFile("test-results/bench-load.json", JSON.stringify(report, null, 2));
+  await writeReport("bench-load", report);
   const unwarned = rows.filter(
     ({ fenced, moved, consoleWarns }) => (fenced > 0 || moved) && consoleWarns.length === 0,
   );

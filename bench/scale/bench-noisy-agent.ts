@@ -1,9 +1,10 @@
 import { type ChildProcess, fork } from "node:child_process";
-import { chmod, mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
+import { chmod, mkdtemp, rm } from "node:fs/promises";
 import { loadavg, tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { describeMachine } from "@/bench/failover/machine";
+import { writeReport } from "@/bench/report";
 import { openFleet } from "@/bench/scale/fleet";
 import { clustersWithoutGap } from "@/bench/scale/history-gaps";
 import { measureLoad, type Scale, settled } from "@/bench/scale/measure-scale";
@@ -79,8 +80,7 @@ export async function benchNoisyAgent(options: NoisyBenchOptions): Promise<void>
     const machine = { ...(await describeMachine()), loadAverage: loadavg()[0] };
     const report = { machine, options, quiet, steady, flood, ratios, missed };
     console.log(report);
-    await mkdir("test-results", { recursive: true });
-    await writeFile("test-results/bench-noisy-agent.json", JSON.stringify(report, null, 2));
+    await writeReport("bench-noisy-agent", report);
     if (missed.length > 0) process.exitCode = 1;
   } finally {
     for (const each of opened) each.close();

@@ -1,8 +1,9 @@
-import { chmod, mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
+import { chmod, mkdtemp, rm } from "node:fs/promises";
 import { loadavg, tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { describeMachine } from "@/bench/failover/machine";
+import { writeReport } from "@/bench/report";
 import { openFleet } from "@/bench/scale/fleet";
 import { measureLoad, measureRestart, settled } from "@/bench/scale/measure-scale";
 import { readRecording } from "@/bench/scale/recording";
@@ -57,9 +58,8 @@ export async function benchScale(options: ScaleBenchOptions): Promise<void> {
     }).flatMap(([goal, isMissed]) => (isMissed ? goal : []));
     const machine = { ...(await describeMachine()), loadAverage: loadavg()[0] };
     console.log({ restart, machine, missed });
-    await mkdir("test-results", { recursive: true });
     const report = { machine, options, load, idle, restart, missed };
-    await writeFile("test-results/bench-scale.json", JSON.stringify(report, null, 2));
+    await writeReport("bench-scale", report);
     if (missed.length > 0) process.exitCode = 1;
   } finally {
     for (const each of opened) each.close();

@@ -1,9 +1,9 @@
-import { mkdir, writeFile } from "node:fs/promises";
 import { setTimeout as pause } from "node:timers/promises";
 import { chromium, type Page } from "@playwright/test";
 import { describeMachine } from "@/bench/failover/machine";
 import { makeOurCluster } from "@/bench/failover/our-cluster";
 import { quantile } from "@/bench/failover/quantile";
+import { writeReport } from "@/bench/report";
 import { type Happening, happenings } from "@/bench/screen/happenings";
 import { seenInRow, type Wanted } from "@/bench/screen/seen-in-row";
 import playwrightConfig from "@/e2e/playwright.config";
@@ -41,9 +41,8 @@ export async function benchScreen({ rounds }: { rounds: number }): Promise<void>
     const results = [...samples].map(([{ name }, ms]) => row(name, ms));
     results.push(row("all", [...samples.values()].flat()));
     console.table(results);
-    await mkdir("test-results", { recursive: true });
     const report = { ...(await describeMachine()), results, samples: [...samples.values()] };
-    await writeFile("test-results/bench-screen.json", JSON.stringify(report, null, 2));
+    await writeReport("bench-screen", report);
   } finally {
     await browser.close();
     await stand.close();

@@ -1,7 +1,7 @@
 import { type ChildProcess, fork } from "node:child_process";
 import { once } from "node:events";
-import { mkdir, writeFile } from "node:fs/promises";
 import { type Browser, chromium, type Page } from "@playwright/test";
+import { writeReport } from "@/bench/report";
 import { firstRouteScripts } from "@/bench/ui/first-route";
 import { CLUSTER_ID, resourceName } from "@/bench/ui/many-resources";
 import { notedIn, scrollingFrames, untilPainted, watchPaints } from "@/bench/ui/painted";
@@ -71,8 +71,7 @@ export async function benchUi(): Promise<void> {
       budgets,
       over,
     };
-    await mkdir("test-results", { recursive: true });
-    await writeFile("test-results/bench-ui.json", JSON.stringify(report, null, 2));
+    await writeReport("bench-ui", report);
     console.table(
       Object.fromEntries(
         figures.map((figure) => [
