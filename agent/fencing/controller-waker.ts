@@ -4,7 +4,7 @@ import { basename } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { processListOf } from "@/agent/distribution/system-paths";
 import { isOptionOn } from "@/agent/fencing/fencing-options";
-import { childNamed, childrenNamed, type XmlElement } from "@/agent/pacemaker/xml";
+import type { XmlElement } from "@/agent/pacemaker/xml";
 
 /** A signal also ends the sleeps of retry loops, which would give up early without these limits. */
 const WATCH_MS = 2000;
@@ -22,11 +22,8 @@ export class ControllerWaker {
 
   constructor(private readonly findProcess: () => Promise<number | null> = findController) {}
 
-  /** With more than two nodes the controller also sleeps on purpose, while it looks for the DC. */
   follow(cib: XmlElement): void {
-    const nodes = childNamed(childNamed(cib, "configuration"), "nodes");
-    this.#isEnabled =
-      !!nodes && childrenNamed(nodes, "node").length === 2 && isOptionOn(cib, "understudy-wake-controller");
+    this.#isEnabled = isOptionOn(cib, "understudy-wake-controller");
   }
 
   /** Watches the controller for a short time after the loss. Returns the number of signals sent. */

@@ -8,8 +8,8 @@ const descriptions = {
     zh: "两个节点互相断电后，先启动的节点自动为另一个节点上电",
   },
   "understudy-wake-controller": {
-    en: "In a two-node cluster, skip the second that Pacemaker may wait after a node is lost",
-    zh: "双节点群集中节点丢失后，跳过 Pacemaker 可能出现的 1 秒等待",
+    en: "Skip the second that Pacemaker may wait after a node is lost",
+    zh: "节点丢失后，跳过 Pacemaker 可能出现的 1 秒等待",
   },
 };
 
