@@ -155,6 +155,7 @@ export const groupPropertiesSchema = z.strictObject({
   failoverLimit: failoverLimitSchema.nullable(),
   /** It leaves a node that loses one of these networks. */
   watchedNetworks: z.array(z.string()),
+  waitsForFencing: z.boolean(),
 });
 export type GroupProperties = z.infer<typeof groupPropertiesSchema>;
 

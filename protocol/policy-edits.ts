@@ -36,6 +36,11 @@ export const policyEdits = [
     networks: z.array(objectNameSchema).max(16).describe("it leaves a node that loses one of these"),
   }),
   z.strictObject({
+    type: z.literal("set-fencing-wait"),
+    group: cibIdSchema,
+    waits: z.boolean().describe("false: it starts elsewhere while its lost node is being fenced"),
+  }),
+  z.strictObject({
     type: z.literal("set-possible-owners"),
     /** A group or a resource. */
     id: cibIdSchema,

@@ -12,6 +12,7 @@ import { failoverLimitOf } from "@/compiler/editing/failover-limit";
 import type { FeatureEdit } from "@/compiler/editing/feature-decisions";
 import { applyFeatureEdit, featureSubject, isFeatureEdit } from "@/compiler/editing/feature-edits";
 import { applyFencingEdit, isFencingEdit } from "@/compiler/editing/fence-devices";
+import { resourcesNotWaiting } from "@/compiler/editing/fencing-wait";
 import { changePrimitive, changeResource, findResource } from "@/compiler/editing/find-resource";
 import { checkIntervals, healthChecksOf } from "@/compiler/editing/health-checks";
 import { makePreferences } from "@/compiler/editing/make-constraints";
@@ -175,6 +176,7 @@ export function groupProperties(definition: Definition, name: string): GroupProp
     possibleOwners: possibleOwnersOf(definition, name),
     failoverLimit: failoverLimitOf(definition, name),
     watchedNetworks: networkWatchOf(definition, name),
+    waitsForFencing: resourcesNotWaiting(definition, group).length === 0,
   };
 }
 

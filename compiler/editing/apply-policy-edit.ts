@@ -1,5 +1,6 @@
 import { checkDetection, withDetection } from "@/compiler/editing/detection";
 import { withFailoverLimit } from "@/compiler/editing/failover-limit";
+import { withFencingWait } from "@/compiler/editing/fencing-wait";
 import { changePrimitive, findResource } from "@/compiler/editing/find-resource";
 import { checkHealthChecks, checkIntervals, withHealthChecks } from "@/compiler/editing/health-checks";
 import { withValue } from "@/compiler/editing/name-values";
@@ -30,9 +31,11 @@ export function applyPolicyEdit(definition: Definition, edit: PolicyEdit): Defin
       });
     case "set-network-watch":
       requireNone(problemsOf((report) => checkNetworkWatch(definition, edit.networks, report)));
-      if (!findResource(definition, edit.group))
-        requireNone(problemsOf((report) => report("group", "group.without-resources")));
+      requireResources(definition, edit.group);
       return withNetworkWatch(definition, edit.group, edit.networks);
+    case "set-fencing-wait":
+      requireResources(definition, edit.group);
+      return withFencingWait(definition, edit.group, edit.waits);
     case "set-possible-owners":
       requireNone(problemsOf((report) => checkPossibleOwners(definition, edit.owners, report)));
       return atField("owners", "owners.not-kept", () => withPossibleOwners(definition, edit.id, edit.owners));
@@ -53,4 +56,9 @@ export function applyPolicyEdit(definition: Definition, edit: PolicyEdit): Defin
         ),
       }));
   }
+}
+
+function requireResources(definition: Definition, group: string): void {
+  if (!findResource(definition, group))
+    requireNone(problemsOf((report) => report("group", "group.without-resources")));
 }

@@ -3,6 +3,7 @@ import { claimedTwice } from "@/compiler/safety/claimed-twice";
 import type { Danger } from "@/compiler/safety/danger";
 import { dataWithoutFencing } from "@/compiler/safety/data-without-fencing";
 import { groupsWithoutOwner } from "@/compiler/safety/groups-without-owner";
+import { startsBeforeFencing } from "@/compiler/safety/starts-before-fencing";
 import { strandedAddresses } from "@/compiler/safety/stranded-addresses";
 import { unfenceableKey, unfenceableNodes } from "@/compiler/safety/unfenceable-nodes";
 import { unusableAddresses } from "@/compiler/safety/unusable-addresses";
@@ -18,6 +19,7 @@ const nothingKnown: Surroundings = { subnets: [], isComplete: false };
 export const dangersOf = (definition: Definition, around = nothingKnown): Danger[] => [
   ...unfenceableNodes(definition),
   ...dataWithoutFencing(definition),
+  ...startsBeforeFencing(definition),
   ...groupsWithoutOwner(definition),
   ...claimedTwice(definition),
   ...unusableAddresses(definition, around),

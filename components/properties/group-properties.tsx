@@ -12,6 +12,7 @@ import { OwnerOrder } from "@/components/forms/owner-order";
 import { TextField } from "@/components/forms/text-field";
 import type { Place } from "@/components/place/place";
 import { FailbackFields, sameHours } from "@/components/properties/failback-fields";
+import { FencingWait } from "@/components/properties/fencing-wait";
 import { PossibleOwners } from "@/components/properties/possible-owners";
 import { WatchedNetworks } from "@/components/properties/watched-networks";
 import { FollowRename } from "@/components/shape/follow-rename";
@@ -109,6 +110,14 @@ function Form({
           onChange={(watchedNetworks) => setNow({ ...now, watchedNetworks })}
         />
       )}
+      {cluster && !empty && (moves || !before.waitsForFencing) ? (
+        <FencingWait
+          cluster={cluster}
+          group={name}
+          waits={now.waitsForFencing}
+          onChange={(waitsForFencing) => setNow({ ...now, waitsForFencing })}
+        />
+      ) : null}
       <FailoverLimitFields
         value={now.failoverLimit}
         counted={group?.failovers?.count}
@@ -166,6 +175,9 @@ function editsOf(before: Properties, now: Properties): Edit[] {
       : []),
     ...(differs(before.failoverLimit, now.failoverLimit)
       ? [{ type: "set-failover-limit" as const, group: name, limit: now.failoverLimit }]
+      : []),
+    ...(differs(before.waitsForFencing, now.waitsForFencing)
+      ? [{ type: "set-fencing-wait" as const, group: name, waits: now.waitsForFencing }]
       : []),
     ...(differs(before.watchedNetworks, now.watchedNetworks)
       ? [{ type: "set-network-watch" as const, group: name, networks: now.watchedNetworks }]

@@ -34,6 +34,10 @@ export const applications = {
     "It is unknown whether {node} has the only current copy of the data of {application}. Bring {application} online on another node first.",
   "safety.rename-unprotected":
     "The copy of {application} on {node} is not known to be current, and a rename would make the cluster forget which copy is the newest. Rename when all copies are current.",
+  "safety.data-before-fencing":
+    "With data, {application} must wait for fencing: otherwise two nodes could write at once. In its properties, under Failover, choose to start after fencing.",
+  "safety.no-majority-before-fencing":
+    "{application} may start before fencing only with a witness server or three nodes, and only if nodes without quorum stop their groups. In its properties, under Failover, choose to start after fencing.",
   "safety.data-without-fencing":
     "{application} needs fencing. Without it, one network failure lets two nodes write its data. Configure a fence device, and keep fencing enabled.",
   "step.follow-cluster": "Update the applications' settings and keys on {node}",

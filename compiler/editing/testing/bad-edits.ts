@@ -290,6 +290,10 @@ export const badEdits: Record<string, TriedRequest> = {
       "networks.*": [...notNames, unknown],
     },
   },
+  "set-fencing-wait": {
+    good: { group: "Web", waits: true },
+    bad: { type, group: notGroups, waits: [...notBooleans, MISSING] },
+  },
   "set-detection": {
     good: { resource: "Server", detection: "fast", pidFile: "/run/server.pid" },
     bad: {

@@ -28,6 +28,7 @@ export const drift = {
     members: "Resources",
     preferredOwners: "Preferred owners",
     possibleOwners: "Possible owners",
+    waitsForFencing: "Waits for fencing",
     watchedNetworks: "Watched networks",
     online: "Online",
     maintenance: "Maintenance",

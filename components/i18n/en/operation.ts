@@ -93,6 +93,7 @@ export const operation = {
     "set-network-path": "network path",
     "set-failover-limit": "failover limit",
     "set-health-checks": "health checks",
+    "set-fencing-wait": "waiting for fencing",
     "set-network-watch": "watched networks",
     "set-possible-owners": "possible owners",
     "set-critical": "effect on the group",

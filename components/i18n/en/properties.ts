@@ -50,6 +50,14 @@ export const properties = {
     "If not selected: after too many failures this resource stays stopped, and the resources before it in the group keep running where they are. The resources after it still need it.",
   retryHint:
     "After this period its failures no longer count, and a node on which it failed too often may run it again. If all restarts failed, the next attempt also comes after this period.",
+  fencingWait: {
+    title: "When its node is lost, it starts on another node",
+    after: "After fencing",
+    atOnce: "At once, while the node is being fenced",
+    hint: "At worst, it runs twice and its address answers twice until the lost node is fenced or stops it. Choose this only if it writes no data.",
+    hasData: "An application with data always waits for fencing.",
+    noMajority: "Starting at once needs a witness server or three nodes.",
+  },
   networkWatch: {
     title: "When its node loses one of these networks, it moves to another node",
     hint: "Each node reports at once when its adapter loses the cable or its address, even while this console is off. A network with path targets (see its properties) is also lost when none of them answers. Select the networks that clients use. If no node has the network, nothing moves; when the network returns, nothing moves back.",

@@ -29,6 +29,7 @@ export const drift: typeof en = {
     members: "资源",
     preferredOwners: "首选所有者",
     possibleOwners: "可能所有者",
+    waitsForFencing: "等待隔离",
     watchedNetworks: "监视的网络",
     online: "联机",
     maintenance: "维护",

@@ -91,6 +91,7 @@ export const operation: typeof en = {
     "set-network-path": "网络路径",
     "set-failover-limit": "故障转移限制",
     "set-health-checks": "运行状况检查",
+    "set-fencing-wait": "等待隔离",
     "set-network-watch": "监视的网络",
     "set-possible-owners": "可能所有者",
     "set-critical": "对组的影响",
