@@ -24,7 +24,7 @@ program
 program
   .command("failover")
   .description("for how long clients are not served, by kind of failure")
-  .option("--rounds <number>", "of each kind with each contestant", count, 5)
+  .option("--rounds <number>", "of each kind with each contestant", count, 10)
   .option("--minutes <number>", "begin no further round after so long", count, 60)
   .option(
     "--scenes <names>",

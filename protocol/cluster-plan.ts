@@ -10,7 +10,7 @@ import {
 import { mergedParts } from "@/protocol/feature-list";
 import { objectNameSchema, textSchema } from "@/protocol/names";
 import { timingSchema } from "@/protocol/timing";
-import { profileTiming } from "@/protocol/timing-profile";
+import { LAN_SAFE_FOR_ANY_NODES } from "@/protocol/timing-profile";
 
 export const plannedDecisions = mergedParts(protocolFeatures, "plannedDecisions");
 
@@ -31,12 +31,16 @@ export const clusterPlanSchema = z.strictObject({
     /** false only after a typed confirmation: two servers may then own the same data. */
     enabled: z.boolean(),
     devices: z.array(fenceDeviceDefinitionSchema).default([]),
+    fitDelay: z
+      .boolean()
+      .optional()
+      .describe("two nodes: the fencing delay follows from the response times of the last fencing.check"),
   }),
   address: clusterAddressSchema.nullable().default(null),
   groups: z.array(groupDefinitionSchema).default([]),
   timing: timingSchema
     .extend({ dcDeadtimeSeconds: z.number().int().min(1).max(120).default(2) })
-    .default({ ...profileTiming("lan-safe", 2), dcDeadtimeSeconds: 2 }),
+    .default({ ...LAN_SAFE_FOR_ANY_NODES, dcDeadtimeSeconds: 2 }),
   ...plannedDecisions,
 });
 export type ClusterPlan = z.infer<typeof clusterPlanSchema>;

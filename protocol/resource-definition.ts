@@ -23,5 +23,9 @@ export const resourceDefinitionSchema = z.strictObject({
   stopTimeoutSeconds: z.number().int().min(1).max(86400).optional().describe("missing: the pending timeout"),
   /** It keeps running while it moves, if its agent can do that (Pacemaker's allow-migrate). */
   liveMigration: z.boolean().optional(),
+  fastDetection: z
+    .boolean()
+    .optional()
+    .describe("where that works, its process is watched; of an address, its group watches its network"),
 });
 export type ResourceDefinition = z.infer<typeof resourceDefinitionSchema>;

@@ -6,10 +6,13 @@ export type ProfileName = (typeof profileNames)[number];
 
 const values = (said: Partial<Timing> & { tokenMs: number }): Timing => timingSchema.parse(said);
 
+/** LAN-safe with Corosync's own consensus, which suits any number of nodes. A plan without timing gets it. */
+export const LAN_SAFE_FOR_ANY_NODES = values({ tokenMs: 1000, linkMode: "active" });
+
 /**
  * - LAN-fast: below a second. Two nodes agree at once, so their consensus is short; all networks carry the heartbeat,
  *   since knet notices a dead one later than this token is lost.
- * - LAN-safe: holds through pauses of most of a second; Corosync derives the rest. All networks carry here too: with one
+ * - LAN-safe: holds through pauses of most of a second. Consensus and networks are as above: with one network
  *   at a time, one that fails twice within nine seconds would cost the token, and a node (`flappingWindowSeconds`).
  * - Cloud: holds through half a minute in which a provider moves or mends the machine beneath. In that time knet has
  *   noticed any dead network, one that flaps too, so one at a time costs nothing and the traffic is not sent twice.
@@ -26,7 +29,7 @@ export function profileTiming(profile: ProfileName, nodes: number): Timing {
         linkMode: "active",
       });
     case "lan-safe":
-      return values({ tokenMs: 1000, linkMode: "active" });
+      return { ...LAN_SAFE_FOR_ANY_NODES, consensusMs: nodes > 2 ? null : 200 };
     case "cloud":
       return values({ tokenMs: 30_000 });
   }
@@ -40,6 +43,7 @@ export function profileOf(running: RunningTiming, nodes: number, links: number):
     own.pingIntervalMs === running.pingIntervalMs &&
     own.pingTimeoutMs === running.pingTimeoutMs &&
     (links < 2 || own.linkMode === running.linkMode);
+  if (same(runningTiming(LAN_SAFE_FOR_ANY_NODES, nodes))) return "lan-safe";
   return profileNames.find((name) => same(runningTiming(profileTiming(name, nodes), nodes))) ?? null;
 }
 

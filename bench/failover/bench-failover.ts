@@ -1,4 +1,5 @@
 import type { Contestant } from "@/bench/failover/contestant";
+import { crashGoals } from "@/bench/failover/crash-goals";
 import { type Figures, figuresOf } from "@/bench/failover/figures";
 import { handTuned, makeHandMadeCluster, stock } from "@/bench/failover/hand-made-cluster";
 import { installKeepalived, keepalivedName, keepalivedPair } from "@/bench/failover/keepalived-pair";
@@ -7,10 +8,12 @@ import { makeOurCluster, type OurKind, ourKinds, ours, serversOf } from "@/bench
 import { phaseTable } from "@/bench/failover/phases";
 import { play, type Round } from "@/bench/failover/play";
 import { type SceneName, scenes } from "@/bench/failover/scenes";
+import { printGoals } from "@/bench/goals";
 import { writeReport } from "@/bench/report";
 import type { LabHost } from "@/lab/lab";
 import { openStand, type Stand } from "@/lab/stand/stand";
 import { groupAddress } from "@/lab/stand/web-cluster";
+import { SwitchControl } from "@/lab/switch-control";
 
 export interface FailoverBenchOptions {
   /** Of each scene with each contestant. */
@@ -25,7 +28,7 @@ export interface FailoverBenchOptions {
 /** A server that was switched on again takes no time from the one that takes over meanwhile. */
 const FIRMWARE_MS = 5000;
 /** Only by name: over a minute for each crash, three hosts, or another arrangement. */
-const UNASKED = /Cloud|three nodes|witness|address alone|defaults/;
+const UNASKED = /Cloud|three nodes|witness|address alone|no data/;
 /** What the others are held against. */
 const BASELINE = "keepalived 0.1 s";
 
@@ -45,6 +48,7 @@ export async function benchFailover(options: FailoverBenchOptions): Promise<void
   });
   try {
     const { contestants, about } = await gather(stand, chosen, options.only, say);
+    const power = new SwitchControl(stand.lab);
     const rounds = new Map<string, Round[]>();
     for (let number = 1; number <= options.rounds; number++)
       for (const scene of options.scenes)
@@ -52,7 +56,7 @@ export async function benchFailover(options: FailoverBenchOptions): Promise<void
           if (performance.now() > until) continue;
           if (scene === options.scenes[0]) await takeTurn(contestant, number);
           const key = keyOf(scene, contestant);
-          const round = await play(contestant, scenes[scene]);
+          const round = await withItsFencing(power, contestant, () => play(contestant, scenes[scene]));
           rounds.set(key, [...(rounds.get(key) ?? []), round]);
           say(`${number}/${options.rounds} ${scenes[scene].name}, ${contestant.name}: ${told(round)}`);
         }
@@ -66,6 +70,20 @@ export async function benchFailover(options: FailoverBenchOptions): Promise<void
 async function takeTurn(contestant: Contestant, round: number): Promise<void> {
   const first = contestant.hosts[round % contestant.hosts.length];
   if (first && (await contestant.ready()).name !== first.name) await contestant.move(first);
+}
+
+/** All contestants share the power switch. It stays slow until this one's node is back. */
+async function withItsFencing(
+  power: SwitchControl,
+  contestant: Contestant,
+  act: () => Promise<Round>,
+): Promise<Round> {
+  if (!contestant.fencingMs) return act();
+  await power.behave({ delayMs: contestant.fencingMs });
+  const round = await act();
+  await contestant.ready();
+  await power.behave({});
+  return round;
 }
 
 const keyOf = (scene: SceneName, contestant: Contestant) => `${scene} ${contestant.name}`;
@@ -172,6 +190,7 @@ async function tell(
   );
   console.log("Where the time of a node's crash went, medians in ms of each phase:");
   console.table(phaseTable(crashes));
+  printGoals(crashGoals(results.filter(({ scene }) => scene === scenes.crash.name)));
   const report = { ...about, baseline: BASELINE, results };
   await writeReport("bench-failover", report);
 }

@@ -1,9 +1,11 @@
 import type { Contestant } from "@/bench/failover/contestant";
 import { servedByOwner } from "@/e2e/served-by-owner";
+import { createDefaultNginx } from "@/features/application-templates/testing/default-nginx";
 import type { LabHost } from "@/lab/lab";
 import { delayInMilliseconds } from "@/lab/stand/delay-in-milliseconds";
 import { joinServers } from "@/lab/stand/join-servers";
-import { makeWebCluster, type Stand, type WebCluster } from "@/lab/stand/stand";
+import { makeCluster, makeWebCluster, type Stand, type WebCluster } from "@/lab/stand/stand";
+import { groupAddress } from "@/lab/stand/web-cluster";
 import { SHORT_WITNESS_TIMEOUT_MS } from "@/protocol/definition";
 import type { Edit } from "@/protocol/edit";
 import { detectionMs, runningTiming, type Timing } from "@/protocol/timing";
@@ -19,18 +21,26 @@ interface Kind {
   witness?: true;
   /** As keepalived has it: the web server runs on all nodes, and the group is its address alone. */
   addressAlone?: true;
-  /** As the dialogs make a group: without fast detection and network watch. */
-  untuned?: true;
+  /** Cluster and application as the wizards make them from names and an address. */
+  byWizards?: true;
+  /** It starts before fencing, with a power switch that takes so long to switch off. */
+  fencingMs?: number;
 }
 /** What is measured: each profile on two nodes, and the quickest where no node has a head start or little has to be started. */
 export const ourKinds = {
   "ours, two nodes, LAN-fast": { profile: "lan-fast", nodes: 2 },
   "ours, LAN-safe": { profile: "lan-safe", nodes: 2 },
-  "ours, defaults": { profile: "lan-safe", nodes: 2, untuned: true },
+  "ours, defaults": { profile: "lan-safe", nodes: 2, byWizards: true },
   "ours, Cloud": { profile: "cloud", nodes: 2 },
   "ours, three nodes, LAN-fast": { profile: "lan-fast", nodes: 3 },
   "ours, with a witness, LAN-fast": { profile: "lan-fast", nodes: 2, witness: true },
   "ours, address alone, LAN-fast": { profile: "lan-fast", nodes: 2, addressAlone: true },
+  "ours, no data, slow fencing, LAN-fast": {
+    profile: "lan-fast",
+    nodes: 3,
+    byWizards: true,
+    fencingMs: 8000,
+  },
 } satisfies Record<string, Kind>;
 export type OurKind = keyof typeof ourKinds;
 
@@ -54,17 +64,27 @@ export async function makeOurCluster(
   kind: OurKind,
   addressOffset: number,
 ): Promise<WebCluster> {
-  const { nodes: count, addressAlone, profile, untuned }: Kind = ourKinds[kind];
+  const { nodes: count, addressAlone, profile, byWizards, fencingMs }: Kind = ourKinds[kind];
   const nodes = hosts.slice(0, count);
   const witness = hosts[nodes.length];
   if (witness) await Promise.all(nodes.map(withoutRealTime));
-  const cluster = await makeWebCluster(stand, {
+  const plan = {
     name: `ours-${addressOffset}`,
     hosts: nodes.map(({ name }) => name),
     timing: timingOf(kind),
-    addressOffset,
-    fastAgents: true,
-  });
+  };
+  if (byWizards) {
+    const made = await makeCluster(stand, { ...plan, isLikeWizard: true });
+    const cluster = { ...made, name: plan.name, address: groupAddress(stand.lab, addressOffset) };
+    await createDefaultNginx(stand.client, cluster);
+    // The default limit would end the rounds.
+    await change(stand, cluster, [
+      { type: "set-failover-limit", group: "Web", limit: { threshold: 100, periodHours: 1 } },
+    ]);
+    if (fencingMs) await change(stand, cluster, [{ type: "set-fencing-wait", group: "Web", waits: false }]);
+    return cluster;
+  }
+  const cluster = await makeWebCluster(stand, { ...plan, addressOffset, fastAgents: true });
   if (witness) await addWitness(stand, cluster, witness);
   else if (count === 2 && profile === "lan-fast") await delayInMilliseconds(stand.client, cluster.id);
   if (addressAlone) await serveOnAll(stand, cluster);
@@ -75,7 +95,7 @@ export async function makeOurCluster(
   ];
   await change(stand, cluster, [
     { type: "set-health-checks", resource: "Web-Server", isAlive: null, looksAlive },
-    ...(untuned ? [] : tuning),
+    ...tuning,
   ]);
   return cluster;
 }
@@ -128,8 +148,6 @@ export function ours(
     await servedByOwner(stand, cluster);
     await client.operate({ type: "cluster.clean", clusterId: cluster.id });
     const owner = await servedByOwner(stand, cluster);
-    const { untuned }: Kind = ourKinds[name];
-    if (untuned) return stand.lab.host(owner);
     await client.waitForState("its process is watched", 30, (state) =>
       Boolean(
         state.clusters[cluster.id]?.resources["Web-Server"]?.watches.some(
@@ -141,8 +159,9 @@ export function ours(
   };
   const move = (to: LabHost) =>
     client.operate({ type: "group.move", clusterId: cluster.id, group: "Web", node: to.name });
+  const { fencingMs }: Kind = ourKinds[name];
   const patienceSeconds = 20 + detectionMs(runningTiming(timingOf(name), hosts.length)) / 1000;
-  return { name, hosts, address: cluster.address, fences: true, patienceSeconds, ready, move };
+  return { name, hosts, address: cluster.address, fences: true, fencingMs, patienceSeconds, ready, move };
 }
 
 async function change({ client }: Stand, { id }: WebCluster, edits: Edit[]): Promise<void> {

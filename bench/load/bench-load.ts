@@ -11,14 +11,14 @@ import { openStand, type Stand } from "@/lab/stand/stand";
 import { SwitchControl } from "@/lab/switch-control";
 import { monotonicMs } from "@/lab/torture/monotonic";
 
-const timings: OurKind[] = ["ours, two nodes, LAN-fast", "ours, LAN-safe"];
+const timings: OurKind[] = ["ours, two nodes, LAN-fast", "ours, defaults"];
 /** The last look is this long before the load ends. */
 const LOOK_MS = 5000;
 /** A session nobody uses ends, and an hour is longer than that. */
 const ASK_EVERY_MS = 60_000;
 
 /**
- * `npm run bench -- load`: two clusters, LAN-fast and LAN-safe, with every processor of their hosts busy all the time and
+ * `npm run bench -- load`: two clusters, LAN-fast and the wizards' defaults, with every processor of their hosts busy all the time and
  * nothing else done to them. None may lose a node, or the console has said that its hosts are not fit for the timing.
  * Writes test-results/bench-load.json; ends with 1 where a failover came without that warning.
  */

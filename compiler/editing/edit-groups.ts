@@ -1,5 +1,6 @@
 import { fenceDevicesOf } from "@/compiler/editing/cluster-objects";
 import { withFailoverLimit } from "@/compiler/editing/failover-limit";
+import { withAddressesWatched } from "@/compiler/editing/fast-detection";
 import { changeResource } from "@/compiler/editing/find-resource";
 import { makePause, makePreferences } from "@/compiler/editing/make-constraints";
 import { makeGroup, makePrimitive } from "@/compiler/editing/make-group";
@@ -29,7 +30,8 @@ export function withGroup(definition: Definition, group: GroupDefinition): Defin
       ...pausesOf(definition, group.name),
     ],
   }));
-  return group.failoverLimit ? withFailoverLimit(made, group.name, group.failoverLimit) : made;
+  const watched = withAddressesWatched(made, group.name, members);
+  return group.failoverLimit ? withFailoverLimit(watched, group.name, group.failoverLimit) : watched;
 }
 
 /** A new member of a group, where its dependencies allow it; the first one makes an empty group a real one. */
@@ -43,9 +45,10 @@ export function withMember(
     const notes = withoutNotes(definition.notes, [groupName]);
     return withGroup({ ...definition, notes }, { ...waiting, resources: [resource] });
   }
-  const member = makePrimitive(hostedResource(fenceDevicesOf(definition), resource));
+  const hosted = hostedResource(fenceDevicesOf(definition), resource);
+  const member = makePrimitive(hosted);
   const notes = notesOnResource(definition.notes, resource);
-  return withConfiguration({ ...definition, notes }, ({ resources, constraints }) => ({
+  const made = withConfiguration({ ...definition, notes }, ({ resources, constraints }) => ({
     constraints,
     resources: resources.map((each) =>
       each.element === "group" && each.id === groupName
@@ -53,6 +56,7 @@ export function withMember(
         : each,
     ),
   }));
+  return withAddressesWatched(made, groupName, [hosted]);
 }
 
 /** Wanted online, or taken offline (Pacemaker's target-role=Stopped): a group or a resource, wherever it stands. */

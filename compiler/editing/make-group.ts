@@ -1,9 +1,11 @@
+import { hasKnownProcess } from "@/compiler/editing/fast-detection";
 import { nameValueSets } from "@/compiler/editing/name-values";
 import { inStartOrder } from "@/compiler/member-order";
 import { isCarriedWhole } from "@/compiler/pacemaker-text";
 import { type Primitive, primitiveSchema } from "@/protocol/cib-model/primitives";
 import { type Group, groupSchema } from "@/protocol/cib-model/resources";
 import type { GroupDefinition, ResourceDefinition } from "@/protocol/definition";
+import { DETECTION_META } from "@/protocol/detection";
 
 /** Used where the administrator gave no pending timeout. */
 const DEFAULT_TIMEOUT_SECONDS = 60;
@@ -39,6 +41,7 @@ export function makePrimitive(resource: ResourceDefinition): Primitive {
     metaAttributes: nameValueSets(`${resource.name}.meta`, {
       ...(!resource.online && { "target-role": "Stopped" }),
       ...(resource.liveMigration && { "allow-migrate": "true" }),
+      ...(resource.fastDetection && hasKnownProcess(resource.type) && { [DETECTION_META]: "fast" }),
     }),
     operations: {
       operations: [

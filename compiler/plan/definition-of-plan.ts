@@ -1,4 +1,5 @@
 import { withLinkNumbers } from "@/compiler/corosync-conf/links";
+import { withAddressesWatched } from "@/compiler/editing/fast-detection";
 import { decisionsOf } from "@/compiler/editing/feature-decisions";
 import { makePause, makePreferences } from "@/compiler/editing/make-constraints";
 import { makeFenceDevice } from "@/compiler/editing/make-fence-device";
@@ -30,7 +31,7 @@ export function definitionOfPlan(plan: ClusterPlan): Definition {
       .filter((group) => paused && !paused.keeps.includes(group.name))
       .map((group) => makePause(group.name, name)),
   );
-  return definitionSchema.parse({
+  const definition = definitionSchema.parse({
     name: plan.name,
     description: plan.description,
     nodes: plan.nodes,
@@ -65,6 +66,10 @@ export function definitionOfPlan(plan: ClusterPlan): Definition {
     ),
     notes: groups.reduce(notesOn, undefined),
   });
+  return full.reduce(
+    (before, { name, resources }) => withAddressesWatched(before, name, resources),
+    definition,
+  );
 }
 
 function clusterOptions({ name, fencing, timing }: ClusterPlan) {

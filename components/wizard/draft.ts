@@ -122,6 +122,7 @@ export function toPlan(draft: Draft, servers: ServerState[], secrets: Secrets): 
       : {
           enabled: true,
           devices: devicesOf(fencing, secrets, FENCE_DEVICE),
+          fitDelay: true,
         },
     address: address.network && address.address ? address : null,
     timing: profileTiming(draft.profile, servers.length),

@@ -8,6 +8,7 @@ import { ConsoleProcess } from "@/lab/stand/console-process";
 import { handOutNode } from "@/lab/stand/hand-out-node";
 import type { LabIdentityProvider } from "@/lab/stand/identity-provider";
 import { joinServers } from "@/lab/stand/join-servers";
+import { likeWizard } from "@/lab/stand/like-wizard";
 import {
   groupAddress,
   type LabCluster,
@@ -95,6 +96,8 @@ interface ClusterOptions {
   groups?: LabCluster["groups"];
   /** Without the power switch. */
   isUnfenced?: boolean;
+  /** With the wizard's timing and its test of the power switch, instead of the API's defaults. */
+  isLikeWizard?: boolean;
   onStep?: (sentence: string) => void;
 }
 
@@ -106,7 +109,8 @@ export async function makeCluster(
   const hosts = plan.hosts.map((name) => lab.host(name));
   const serverIds = await joinServers(client, hosts);
   await writeStartPages(hosts);
-  const planned = labClusterPlan(lab, { ...plan, hosts, serverIds });
+  const plain = labClusterPlan(lab, { ...plan, hosts, serverIds });
+  const planned = plan.isLikeWizard ? await likeWizard(client, plain, labClusterSecrets(lab)) : plain;
   const { onStep } = plan;
   const started = performance.now();
   await client.operate(

@@ -4,6 +4,7 @@ import type { Lab, LabHost } from "@/lab/lab";
 import { command } from "@/lab/run-command";
 import { delayInMilliseconds } from "@/lab/stand/delay-in-milliseconds";
 import { joinServers } from "@/lab/stand/join-servers";
+import { likeWizard } from "@/lab/stand/like-wizard";
 import { openStand, type Stand } from "@/lab/stand/stand";
 import { addressResource, groupAddress, labClusterPlan, labClusterSecrets } from "@/lab/stand/web-cluster";
 import { LEDGER_PORT } from "@/lab/torture/ledger/ledger-client";
@@ -33,7 +34,7 @@ export interface StageOptions {
   name: string;
   /** false: the nodes are never fenced, and a split makes two owners. */
   fencing: boolean;
-  /** The timing LAN-fast, a fencing delay in milliseconds and the fast address agent. */
+  /** The timing LAN-fast, the shortest fencing delay and the fast address agent. */
   fast?: boolean;
   onProgress: (line: string) => void;
 }
@@ -57,7 +58,8 @@ async function setStage(stand: Stand, { fencing, fast, onProgress: say }: StageO
   const [tokenDisk = "", ledgerDisk = ""] = lab.sharedDiskDevices;
   await command(["mkfs.ext4", "-q", ledgerDisk]);
   const timing = fast ? profileTiming("lan-fast", lab.hosts.length) : undefined;
-  const planned = labClusterPlan(lab, { name: "torture", hosts: lab.hosts, serverIds, timing });
+  const plain = labClusterPlan(lab, { name: "torture", hosts: lab.hosts, serverIds, timing });
+  const planned = await likeWizard(client, plain, labClusterSecrets(lab));
   say("cluster: making it, with the ledger");
   await client.operate(
     fencing

@@ -84,6 +84,7 @@ export const resourceFields: Bad = {
   startTimeoutSeconds: seconds,
   stopTimeoutSeconds: seconds,
   liveMigration: notBooleans,
+  fastDetection: notBooleans,
 };
 export const newResources: Bad = {
   resources: [...notLists, MISSING, []],

@@ -56,6 +56,7 @@ export interface Clusters {
   forgetFenceTest(clusterId: string, device: string): Promise<void>;
   /** A test made before there is a cluster: it counts for one that is made with the same device. */
   keepFenceCheck: DraftFenceTests["keep"];
+  fenceChecksOf: DraftFenceTests["of"];
   /** @throws ProblemError `attention.past` */
   acknowledge(clusterId: string, item: Attention, how: NonNullable<Attention["acknowledged"]>): Promise<void>;
   withdrawAcknowledgement(clusterId: string, item: string): Promise<void>;

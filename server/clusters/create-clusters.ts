@@ -315,6 +315,7 @@ export async function createClusters(parts: ClustersParts): Promise<Clusters> {
       recompute(clusterId);
     },
     keepFenceCheck: (...check) => draftFenceTests.keep(...check),
+    fenceChecksOf: (...planned) => draftFenceTests.of(...planned),
     async acknowledge(clusterId, item, how) {
       await acknowledgements.acknowledge(clusterId, item, how);
       recompute(clusterId);

@@ -167,6 +167,7 @@ const planFields: Bad = {
   ],
   "networks.*.link": [...orNull(notWholeNumbers(0, 7)), refusedAt("networks.1.link", 1)],
   "fencing.enabled": [...flags, MISSING],
+  "fencing.fitDelay": flags,
   "fencing.devices": [...notLists, []],
   ...under("fencing.devices.*", deviceFields),
   "fencing.devices.*.parameters": [

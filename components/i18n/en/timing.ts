@@ -5,7 +5,7 @@ export const timing = {
   profile: { "lan-fast": "LAN-fast", "lan-safe": "LAN-safe", cloud: "Cloud", custom: "Custom" },
   forWhom: {
     "lan-fast": "Less than a second, for your own servers on a quiet network",
-    "lan-safe": "A few seconds, for your own servers and most virtual machines",
+    "lan-safe": "For your own servers and most virtual machines",
     cloud: "For machines that a provider moves or freezes while they run",
     custom: "Your own values",
   },

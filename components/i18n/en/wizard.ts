@@ -137,6 +137,8 @@ export const wizard = {
     role: { public: "clients", private: "heartbeat", mixed: "clients and heartbeat" },
     timing: "A silent node is declared lost after {seconds, number} s.",
     fencing: "A lost node is fenced by {type}.",
+    delay:
+      "If the fence device passed its test, the fencing delay in the CIB below is adjusted to its response time.",
     noFencing: "No fencing: after a failure, two servers may use the same data.",
     address: "The cluster answers at {address}.",
     noAddress: "The cluster has no address of its own.",

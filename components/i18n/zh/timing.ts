@@ -5,7 +5,7 @@ export const timing = {
   profile: { "lan-fast": "局域网快速", "lan-safe": "局域网稳妥", cloud: "云", custom: "自定义" },
   forWhom: {
     "lan-fast": "一秒以内，适用于低负载网络中的自有服务器",
-    "lan-safe": "几秒，适用于自有服务器和大多数虚拟机",
+    "lan-safe": "适用于自有服务器和大多数虚拟机",
     cloud: "适用于运行中会被云服务商迁移或冻结的机器",
     custom: "自己设定的值",
   },

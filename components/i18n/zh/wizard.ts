@@ -108,6 +108,7 @@ export const wizard: typeof en = {
     role: { public: "客户端", private: "心跳", mixed: "客户端和心跳" },
     timing: "无响应的节点在 {seconds, number} 秒后判定为失联。",
     fencing: "失联的节点由 {type} 隔离。",
+    delay: "如果隔离设备通过了测试，下方 CIB 中的隔离延迟会按其响应时间调整。",
     noFencing: "无隔离：故障后两台服务器可能同时使用相同的数据。",
     address: "群集地址为 {address}。",
     noAddress: "群集没有自己的地址。",

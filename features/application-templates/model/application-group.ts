@@ -22,6 +22,7 @@ export interface Member {
   pendingTimeoutSeconds?: number;
   startTimeoutSeconds?: number;
   liveMigration?: boolean;
+  fastDetection?: boolean;
 }
 
 /** How often an address without a service of its own is checked, seconds. */
@@ -52,6 +53,7 @@ export function partsOf(draft: ApplicationDraft, site: ApplicationSite): Member[
       parameters: { ...entered, ...finish?.(entered) },
       ...(recoversAtStart ? recoveryTimeouts : timeoutOf(draft)),
       ...(liveMigration && { liveMigration }),
+      fastDetection: true,
     };
   });
 }
@@ -67,7 +69,8 @@ function addressOf(draft: ApplicationDraft, site: ApplicationSite): Member {
 export function membersOf(draft: ApplicationDraft, site: ApplicationSite): Member[] {
   const { name } = draft;
   const template = templateOf(draft.template, draft.system);
-  const address = addressOf(draft, site);
+  // A replicated disk may be unable to follow a group that leaves for a lost network.
+  const address = { ...addressOf(draft, site), fastDetection: !chosenDisk(draft, site)?.isReplicated };
   const disk: Member = {
     name: `${name}-Disk`,
     type: "ocf:heartbeat:Filesystem",

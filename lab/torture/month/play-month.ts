@@ -101,7 +101,12 @@ async function setUp(stand: Stand, subject: Subject, say: Scene["say"]): Promise
     client,
     servers.map((name) => lab.host(name)),
   );
-  const { id: clusterId } = await makeCluster(stand, { name: "month", hosts: servers.slice(0, 2), timing });
+  const { id: clusterId } = await makeCluster(stand, {
+    name: "month",
+    hosts: servers.slice(0, 2),
+    timing,
+    isLikeWizard: true,
+  });
   const scene = new Scene({ stand, clusterId, address: groupAddress(lab), servers }, subject, say);
   await subject.create(scene.place, lab.host("alpha"), true);
   scene.otherSite = (await subject.addSite?.(scene.place)) ?? null;

@@ -89,6 +89,7 @@ export function executorParts(
     setApproval: (clusterId, on) => clusters.setApproval(clusterId, on),
     recordFenceTest: (stored, device, test) => clusters.recordFenceTest(stored, device, test),
     keepFenceCheck: clusters.keepFenceCheck,
+    fenceChecksOf: clusters.fenceChecksOf,
     forgetFenceTest: (clusterId, device) => clusters.forgetFenceTest(clusterId, device),
     clusterMade() {},
     perform: () => Promise.reject(new Error("only a running operation has parts")),

@@ -38,6 +38,7 @@ export type ExecutorParts = ClusterParts &
     revisionSecrets: Clusters["revisionSecrets"];
     recordFenceTest: Clusters["recordFenceTest"];
     keepFenceCheck: Clusters["keepFenceCheck"];
+    fenceChecksOf: Clusters["fenceChecksOf"];
     forgetFenceTest: Clusters["forgetFenceTest"];
   };
 

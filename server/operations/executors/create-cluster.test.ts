@@ -63,6 +63,7 @@ function scene(
     participant: (serverId: string) => ({ name: serverId, serverId }),
     // Told one look later than the tasks know it.
     nodeState: () => (seen++ === 0 ? ("joining" as const) : ("up" as const)),
+    fenceChecksOf: () => ({}),
     clusterMade: () => {},
     definitions: {
       create: async () => void book.push("created"),

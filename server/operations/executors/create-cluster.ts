@@ -14,11 +14,13 @@ import { phrase, problemError } from "@/protocol/phrase";
 import { ProblemError } from "@/protocol/problem";
 import { revisionReason } from "@/protocol/revision-summary";
 import { isInSubnet } from "@/protocol/subnet";
+import type { DraftFenceTests } from "@/server/clusters/draft-fence-tests";
 import { requireSupported } from "@/server/operations/checks/require-supported";
 import { type ClusterParts, participantsOf } from "@/server/operations/engine/commander";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
 import { settleAll } from "@/server/operations/engine/settle-all";
 import { checkFenceDevices } from "@/server/operations/steps/check-fence-devices";
+import { fitFenceDelays } from "@/server/operations/steps/fit-fence-delays";
 import { installOnServer } from "@/server/operations/steps/install-on-server";
 import { removePrepared } from "@/server/operations/steps/remove-prepared";
 import { waitReportedUp } from "@/server/operations/steps/wait-reported";
@@ -27,17 +29,20 @@ import { waitReportedUp } from "@/server/operations/steps/wait-reported";
 export async function createCluster(
   run: OperationRun,
   request: RequestOf<"cluster.create">,
-  parts: ClusterParts & { clusterMade(clusterId: string): void },
+  parts: ClusterParts & { clusterMade(clusterId: string): void; fenceChecksOf: DraftFenceTests["of"] },
 ): Promise<void> {
   const { plan, secrets } = request;
   await run.step(phrase("step.check-definition"), {}, async () => {
     requireValidPlan(plan);
     requireFencingConfirmed(plan, request.confirmNoFencing);
   });
-  const definition = definitionOfPlan(plan);
+  const planned = definitionOfPlan(plan);
   // Before anything is recorded: a server that is taken, silent or dead ends it with nothing made.
-  await checkServers(run, definition);
-  await checkFenceDevices(run, parts, plan.fencing.devices, secrets, participantsOf(definition));
+  await checkServers(run, planned);
+  await checkFenceDevices(run, parts, plan.fencing.devices, secrets, participantsOf(planned));
+  const definition = plan.fencing.fitDelay
+    ? await fitFenceDelays(run, planned, parts.fenceChecksOf(planned, secrets))
+    : planned;
   const clusterId = randomUUID();
   await parts.definitions.create({
     clusterId,

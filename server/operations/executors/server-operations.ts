@@ -63,14 +63,14 @@ export async function checkFencing(
     asks.map(({ device, node, target, plug }) => {
       const title = phrase("step.fence-check", { device: device.name, node: node.name, plug });
       return run.step(title, { node: node.name, section: phrase("section.fencing") }, async () => {
-        const { power } = await run.task(node, "fence-device.check", {
+        const { power, tookMs } = await run.task(node, "fence-device.check", {
           type: device.type,
           parameters: device.parameters,
           secretParameters: { ...known[device.name], ...request.secrets[device.name] },
           plug,
         });
         if (power === "unknown") throw powerUnknown(device.name, plug);
-        answers.get(device.name)?.push({ from: node.name, target, power, text: "", tookMs: null });
+        answers.get(device.name)?.push({ from: node.name, target, power, text: "", tookMs });
       });
     }),
   );

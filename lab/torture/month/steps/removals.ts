@@ -19,7 +19,12 @@ async function removeAndSetUpAgain(scene: Scene, remove: () => Promise<boolean>)
   for (const name of hosts) await scene.requireNoLeftovers(name, "application");
   const { stand } = scene.place;
   if (!(await stand.client.state()).clusters[cluster.id]) {
-    const { id } = await makeCluster(stand, { name: cluster.name, hosts, timing: scene.subject.timing });
+    const { id } = await makeCluster(stand, {
+      name: cluster.name,
+      hosts,
+      timing: scene.subject.timing,
+      isLikeWizard: true,
+    });
     scene.place = { ...scene.place, clusterId: id };
   }
   await scene.subject.create(scene.place, scene.host(newest.place), false);

@@ -1,0 +1,48 @@
+import { locationsOf } from "@/compiler/editing/locations";
+import { networkWatchOf, withNetworkWatch } from "@/compiler/editing/network-watch";
+import { isOptIn } from "@/compiler/editing/possible-owners";
+import { scoreNumber } from "@/compiler/score";
+import { isNative } from "@/protocol/cib-model/native-part";
+import type { Definition, ResourceDefinition } from "@/protocol/definition";
+import type { Typed } from "@/protocol/hosting";
+import { addressKindOf, usualTypeOf } from "@/protocol/resource-claims";
+import { isInSubnet } from "@/protocol/subnet";
+
+/** Whether a node finds the main process of this type without being told a PID file. */
+export const hasKnownProcess = (type: string): boolean =>
+  /^(systemd:[^.]+|ocf:heartbeat:(nginx|apache|pgsql|mysql))$/.test(usualTypeOf(type));
+
+/** The networks of a group's addresses, if watching them changes nothing about where the group may run. */
+export function networksToWatch(
+  definition: Definition,
+  group: string,
+  resources: readonly Typed[],
+): string[] {
+  const addresses = resources.flatMap((each) => (addressKindOf(each) === "lan" && each.parameters.ip) || []);
+  if (addresses.length === 0 || isOptIn(definition) || hasWeakBan(definition, group)) return [];
+  return definition.networks
+    .filter(({ enabled, subnet }) => enabled && addresses.some((address) => isInSubnet(address, subnet)))
+    .map(({ name }) => name);
+}
+
+/** A finite negative score keeps a group off a node only until the watch's score is added. */
+const hasWeakBan = (definition: Definition, group: string): boolean =>
+  locationsOf(definition, group)
+    .flatMap(({ score, rules }) => [score, ...rules.map((rule) => (isNative(rule) ? undefined : rule.score))])
+    .map((score) => scoreNumber(score))
+    .some((score) => score < 0 && score > scoreNumber("-INFINITY"));
+
+/** The group also watches the networks of those new addresses that ask for fast detection. */
+export function withAddressesWatched(
+  definition: Definition,
+  group: string,
+  added: readonly ResourceDefinition[],
+): Definition {
+  const networks = networksToWatch(
+    definition,
+    group,
+    added.filter(({ fastDetection }) => fastDetection),
+  );
+  if (networks.length === 0) return definition;
+  return withNetworkWatch(definition, group, [...networkWatchOf(definition, group), ...networks]);
+}
