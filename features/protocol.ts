@@ -29,6 +29,7 @@ import { planningProtocol } from "@/features/planning/protocol";
 import { retentionProtocol } from "@/features/retention/protocol";
 import { discoveryProtocol } from "@/features/service-discovery/protocol";
 import { protectionProtocol } from "@/features/service-protection/protocol";
+import { speedUpProtocol } from "@/features/speed-up/protocol";
 import { standbyProtocol } from "@/features/standby-check/protocol";
 import { storageProtocol } from "@/features/storage/disks/protocol";
 import { targetProtocol } from "@/features/storage/iscsi-target/protocol";
@@ -72,6 +73,7 @@ export const protocolFeatures = [
   definitionFileProtocol,
   drillProtocol,
   failoverCostProtocol,
+  speedUpProtocol,
   logProtocol,
   metricProtocol,
   notificationProtocol,

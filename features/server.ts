@@ -25,6 +25,7 @@ import { planningServer } from "@/features/planning/server";
 import { retentionServer } from "@/features/retention/server";
 import { discoveryServer } from "@/features/service-discovery/server";
 import { protectionServer } from "@/features/service-protection/server";
+import { speedUpServer } from "@/features/speed-up/server";
 import { standbyServer } from "@/features/standby-check/server";
 import { storageServer } from "@/features/storage/disks/server";
 import { targetServer } from "@/features/storage/iscsi-target/server";
@@ -66,6 +67,7 @@ export const serverFeatures = [
   backupServer,
   retentionServer,
   failoverCost,
+  speedUpServer,
   drills,
   patchingServer,
   notificationServer({ ...windows, ...drills.provides }),

@@ -21,6 +21,7 @@ import { planningCases } from "@/features/planning/testing/cases";
 import { retentionCases } from "@/features/retention/testing/cases";
 import { discoveryCases } from "@/features/service-discovery/testing/cases";
 import { protectionCases } from "@/features/service-protection/testing/cases";
+import { speedUpCases } from "@/features/speed-up/testing/cases";
 import { standbyCases } from "@/features/standby-check/testing/cases";
 import { storageCases } from "@/features/storage/disks/testing/cases";
 import { targetCases } from "@/features/storage/iscsi-target/testing/cases";
@@ -60,6 +61,7 @@ const featureCases = [
   patchingCases,
   planningCases,
   retentionCases,
+  speedUpCases,
   storageCases,
   targetCases,
   remoteSiteCases,

@@ -24,6 +24,7 @@ import { planningUi } from "@/features/planning/ui";
 import { retentionUi } from "@/features/retention/ui";
 import { discoveryUi } from "@/features/service-discovery/ui";
 import { protectionUi } from "@/features/service-protection/ui";
+import { speedUpUi } from "@/features/speed-up/ui";
 import { standbyUi } from "@/features/standby-check/ui";
 import { storageUi } from "@/features/storage/disks/ui";
 import { targetUi } from "@/features/storage/iscsi-target/ui";
@@ -43,6 +44,7 @@ export const uiFeatures = [
   timeUi,
   definitionFileUi,
   failoverCostUi,
+  speedUpUi,
   drillUi,
   storageUi,
   replicatedDiskUi,

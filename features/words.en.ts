@@ -25,6 +25,7 @@ import { planningWords } from "@/features/planning/words.en";
 import { retentionWords } from "@/features/retention/words.en";
 import { discoveryWords } from "@/features/service-discovery/words.en";
 import { protectionWords } from "@/features/service-protection/words.en";
+import { speedUpWords } from "@/features/speed-up/words.en";
 import { standbyWords } from "@/features/standby-check/words.en";
 import { storageWords } from "@/features/storage/disks/words.en";
 import { targetWords } from "@/features/storage/iscsi-target/words.en";
@@ -51,6 +52,7 @@ export const featureTexts = [
   watchdogWords,
   drillWords,
   failoverCostWords,
+  speedUpWords,
   farmWords,
   standbyWords,
   firewallWords,

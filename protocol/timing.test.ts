@@ -89,7 +89,7 @@ describe("a profile", () => {
     const seconds = (name: (typeof profileNames)[number], nodes: number) =>
       detectionMs(runningTiming(profileTiming(name, nodes), nodes)) / 1000;
     expect([2, 3].map((nodes) => seconds("lan-fast", nodes))).toEqual([0.5, 0.71]);
-    expect([2, 3].map((nodes) => seconds("lan-safe", nodes))).toEqual([2.25, 3.68]);
+    expect([2, 3].map((nodes) => seconds("lan-safe", nodes))).toEqual([1.25, 3.68]);
     expect(seconds("cloud", 2)).toBe(66.05);
   });
 

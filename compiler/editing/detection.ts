@@ -23,6 +23,9 @@ export function detectionOf(primitive: Primitive): Chosen {
   return { detection: meta[DETECTION_META] === FAST ? FAST : "normal", pidFile };
 }
 
+export const canDetectFaster = (primitive: Primitive): boolean =>
+  detectionOf(primitive).detection === "normal" && checksOf(primitive).length > 0;
+
 /** Both others are about what a check finds: without one there is nothing to ignore, and nothing to tell an end by. */
 export function checkDetection(primitive: Primitive, { detection }: Chosen, report: Report): void {
   if (detection !== "normal" && checksOf(primitive).length === 0) report("detection", "detection.no-check");

@@ -186,6 +186,7 @@ export const endpointRules: Readonly<Record<EndpointName, Rule>> = {
   previewPorts: administrator,
   previewNodePorts: ofAll,
   listFailoverCosts: viewer,
+  getSpeedProposals: viewer,
 
   listAudit: owner,
   exportAudit: owner,

@@ -54,7 +54,7 @@ export const properties: typeof en = {
     after: "隔离完成后",
     atOnce: "立即启动，同时隔离该节点",
     hint: "最坏情况下，它会同时在两处运行，其地址也会有两处应答，直到失联节点被隔离或自行将其停止。仅当它不写入数据时才选择此项。",
-    hasData: "带有数据的应用程序始终等待隔离完成。",
+    hasData: "带有数据的应用始终等待隔离完成。",
     noMajority: "立即启动需要见证服务器或三个节点。",
   },
   networkWatch: {

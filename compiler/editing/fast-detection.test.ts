@@ -1,0 +1,40 @@
+import { expect, it } from "vitest";
+import { applyEdits, groupProperties, resourceProperties } from "@/compiler/editing/apply-edit";
+import { withMember } from "@/compiler/editing/edit-groups";
+import { definitionOfPlan } from "@/compiler/plan/definition-of-plan";
+import { threeNodes } from "@/compiler/safety/testing/three-nodes";
+import { clusterPlanSchema } from "@/protocol/cluster-plan";
+import { type Definition, resourceDefinitionSchema } from "@/protocol/definition";
+import type { Edit } from "@/protocol/edit";
+
+const cluster = definitionOfPlan(clusterPlanSchema.parse(threeNodes));
+const address = { type: "ocf:heartbeat:IPaddr2", parameters: { ip: "192.0.2.51" } };
+const adding = (resource: object, to = cluster) =>
+  withMember(to, "Web", resourceDefinitionSchema.parse({ name: "New", fastDetection: true, ...resource }));
+const watched = (definition: Definition) => groupProperties(definition, "Web").watchedNetworks;
+
+it.each([
+  ["ocf:understudy:nginx", "fast"],
+  ["systemd:named", "fast"],
+  ["systemd:backup.timer", "normal"],
+  ["ocf:heartbeat:Filesystem", "normal"],
+])("a new %s gets the detection %s", (type, detection) => {
+  expect(resourceProperties(adding({ type }), "New").detection).toBe(detection);
+});
+
+it("a new address makes its group watch its network, if the request asks for that", () => {
+  expect(watched(adding(address))).toEqual(["Public"]);
+  expect(watched(adding({ ...address, fastDetection: undefined }))).toEqual([]);
+});
+
+it.each<Edit>([
+  { type: "set-cluster-options", options: { "symmetric-cluster": "false" } },
+  {
+    type: "set-element",
+    section: "constraints",
+    id: null,
+    xml: '<rsc_location id="no" rsc="Web" node="bravo" score="-50"/>',
+  },
+])("no watch is added that would allow the group on more nodes: $type", (edit) => {
+  expect(watched(adding(address, applyEdits(cluster, [edit])))).toEqual([]);
+});

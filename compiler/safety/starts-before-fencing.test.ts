@@ -1,0 +1,72 @@
+import { expect, it } from "vitest";
+import { applyEdits, groupProperties } from "@/compiler/editing/apply-edit";
+import { withMember } from "@/compiler/editing/edit-groups";
+import { withoutNode } from "@/compiler/editing/edit-nodes";
+import { nameValueSets } from "@/compiler/editing/name-values";
+import { definitionOfPlan } from "@/compiler/plan/definition-of-plan";
+import { dangersOfChange } from "@/compiler/safety/check-safety";
+import { withForeignClone } from "@/compiler/safety/testing/data-cluster";
+import { threeNodes } from "@/compiler/safety/testing/three-nodes";
+import { clusterPlanSchema } from "@/protocol/cluster-plan";
+import { type Definition, resourceDefinitionSchema } from "@/protocol/definition";
+
+const cluster = withForeignClone(definitionOfPlan(clusterPlanSchema.parse(threeNodes)));
+const waiting = (waits: boolean, group = "Web", before = cluster) =>
+  applyEdits(before, [{ type: "set-fencing-wait", group, waits }]);
+const early = waiting(false);
+const caused = (before: Definition, after: Definition) =>
+  dangersOfChange(before, after).caused.map(({ phrase }) => phrase.code);
+const DATA = ["safety.data-before-fencing"];
+const NO_MAJORITY = ["safety.no-majority-before-fencing"];
+
+it("a group without data may start before fencing on three nodes, and waiting again leaves no trace", () => {
+  expect(caused(cluster, early)).toEqual([]);
+  expect(groupProperties(early, "Web").waitsForFencing).toBe(false);
+  expect(waiting(true, "Web", early)).toEqual(cluster);
+});
+
+it.each(["Ledger", "ms_pg"])("%s, a part of a database, may not", (group) => {
+  expect(caused(cluster, waiting(false, group))).toEqual(DATA);
+});
+
+it.each(["Filesystem", "LVM-activate", "pgsql", "VirtualDomain"])(
+  "L1: such a group cannot get a %s later",
+  (agent) => {
+    const member = resourceDefinitionSchema.parse({ name: "New", type: `ocf:heartbeat:${agent}` });
+    expect(caused(early, withMember(early, "Web", member))).toEqual(DATA);
+  },
+);
+
+it("two nodes need a witness, also after an eviction", () => {
+  const pair = withoutNode(early, "charlie");
+  expect(caused(early, pair)).toEqual(NO_MAJORITY);
+  expect(caused(early, { ...pair, witness: { serverId: "w", address: "192.0.2.9" } })).toEqual([]);
+});
+
+it.each(["ignore", "freeze"])("a minority must not go on by the policy %s", (policy) => {
+  expect(
+    caused(
+      early,
+      applyEdits(early, [{ type: "set-cluster-options", options: { "no-quorum-policy": policy } }]),
+    ),
+  ).toEqual(NO_MAJORITY);
+});
+
+it("L1: a default for all resources is refused because of the database, and a group can overrule it", () => {
+  const resourceDefaults = nameValueSets("all", { requires: "nothing" });
+  const after = { ...cluster, configuration: { ...cluster.configuration, resourceDefaults } };
+  expect(caused(cluster, after)).toEqual(DATA);
+  expect(groupProperties(waiting(true, "Web", after), "Web").waitsForFencing).toBe(true);
+});
+
+it.each([
+  '<meta_attributes id="m"><nvpair id="p" name="requires" value="Quorum"/></meta_attributes>',
+  '<meta_attributes id-ref="Web.meta"/>',
+  '<meta_attributes id="m"><nvpair id-ref="Web.meta.requires"/></meta_attributes>',
+  '<meta_attributes id="m"><rule id="r" score="0"><date_expression id="d" operation="gt" start="2030-01-01"/></rule><nvpair id="p" name="requires" value="nothing"/></meta_attributes>',
+])("L1: a mount is refused with %s", (meta) => {
+  const xml = `<primitive id="Files" class="ocf" provider="heartbeat" type="Filesystem">${meta}</primitive>`;
+  expect(
+    caused(early, applyEdits(early, [{ type: "set-element", section: "resources", id: null, xml }])),
+  ).toEqual(DATA);
+});
