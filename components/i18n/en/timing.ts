@@ -12,7 +12,7 @@ export const timing = {
   promise: "declared lost after {seconds, number} s",
   watchdog: "Fencing by watchdog takes {seconds} s.",
   thenFencing:
-    "After that, the node is fenced and its groups start on another node. This takes additional time.",
+    "After that, the node is fenced and its groups start on another node. This takes additional time. If all nodes fail together, there is no failover: the cluster has to start again, and two nodes wait for each other.",
   headStart: "If two nodes lose contact, fencing of {node} is delayed by {seconds} s.",
   witness:
     "With a witness, the other nodes may wait a few seconds longer, until the witness has detected the loss too and given its vote.",

@@ -11,7 +11,8 @@ export const timing = {
   },
   promise: "{seconds, number} 秒后判定为失联",
   watchdog: "看门狗隔离需要 {seconds} 秒。",
-  thenFencing: "随后隔离该节点，其上的组在其他节点启动。还要加上这些操作所需的时间。",
+  thenFencing:
+    "随后隔离该节点，其上的组在其他节点启动。还要加上这些操作所需的时间。如果所有节点同时故障，则不会发生故障转移：群集须重新启动，双节点还会互相等待。",
   headStart: "两个节点互相失联时，对 {node} 的隔离延迟 {seconds} 秒。",
   witness: "有见证时，其他节点可能还要多等几秒，直到见证也发现失联并投票。",
   cost: {

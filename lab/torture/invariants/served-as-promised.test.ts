@@ -6,8 +6,8 @@ import type { MadeFault } from "@/lab/torture/records";
 describe("I3, served as promised", () => {
   const round = (faults: MadeFault[], gap: [number, number], healthy: number | null = 19_000) => ({
     faults,
-    writes: writes(20_000, gap),
-    to: 20_000,
+    writes: writes(30_000, gap),
+    to: 30_000,
     healthy,
     promiseMs: 3000,
   });
@@ -29,12 +29,12 @@ describe("I3, served as promised", () => {
     expect(servedAsPromised(round([fault("all-cables")], [1000, 8200]))).toHaveLength(1);
   });
 
-  it("counts from the end of what leaves nobody to serve, where a fault has struck each of the hosts, and not one of them twice", () => {
+  it("allows for a restart from the end of what leaves nobody to serve, where a fault has struck each of the hosts, and not one of them twice", () => {
     const crash = fault("crash", { from: 3000, to: 6000 });
     const frozen = fault("freeze-twenty-tokens", { host: "bravo", owned: false, from: 1000, to: 12_000 });
     const found = (until: number, ...faults: MadeFault[]) => servedAsPromised(round(faults, [3000, until]));
-    expect(found(14_900, crash, frozen)).toEqual([]);
-    expect(found(15_200, crash, frozen)).toMatchObject([{ invariant: "I3" }]);
+    expect(found(24_900, crash, frozen)).toEqual([]);
+    expect(found(25_200, crash, frozen)).toMatchObject([{ invariant: "I3" }]);
     const others = [
       { ...frozen, fault: "stop-agent" as const },
       { ...frozen, host: "alpha" },

@@ -3,6 +3,8 @@ import type { MadeFault, RoundRecord, Violation, Write } from "@/lab/torture/rec
 
 /** What a client may notice where nothing should interrupt the service, ms. */
 const UNNOTICED_MS = 1000;
+/** When all hosts were lost, they boot, wait for each other and elect a DC. That is no failover. */
+const RESTART_MS = 10_000;
 
 export interface Outage {
   from: number;
@@ -48,10 +50,15 @@ export function servedAsPromised(
     ...record.faults.filter((_, i) => kinds[i] === "while-it-lasts"),
     ...leavingNobody(record.faults),
   ];
+  const allLost = [
+    ...record.faults.filter(({ fault }) => fault === "power-cut"),
+    ...leavingNobody(record.faults),
+  ];
   const found = outages(record.writes, record.to, UNNOTICED_MS).flatMap(({ from, to }) => {
     const lasting = withoutEnd.filter((fault) => fault.from <= to && fault.to >= from);
     const promised = takeovers === 0 ? UNNOTICED_MS : Math.max(UNNOTICED_MS, takeovers * record.promiseMs);
-    const latest = Math.max(from, ...lasting.map((fault) => fault.to)) + promised;
+    const restart = lasting.some((fault) => allLost.includes(fault)) ? RESTART_MS : 0;
+    const latest = Math.max(from, ...lasting.map((fault) => fault.to)) + restart + promised;
     return to <= latest
       ? []
       : [
