@@ -79,7 +79,8 @@ async function withItsFencing(
   act: () => Promise<Round>,
 ): Promise<Round> {
   if (!contestant.fencingMs) return act();
-  await power.behave({ delayMs: contestant.fencingMs });
+  // A reboot is two requests: off and on.
+  await power.behave({ delayMs: contestant.fencingMs / 2 });
   const round = await act();
   await contestant.ready();
   await power.behave({});

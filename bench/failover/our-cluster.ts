@@ -23,7 +23,7 @@ interface Kind {
   addressAlone?: true;
   /** Cluster and application as the wizards make them from names and an address. */
   byWizards?: true;
-  /** It starts before fencing, with a power switch that takes so long to switch off. */
+  /** It starts before fencing, with a power switch that takes so long for a reboot. */
   fencingMs?: number;
 }
 /** What is measured: each profile on two nodes, and the quickest where no node has a head start or little has to be started. */

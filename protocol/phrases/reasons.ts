@@ -23,6 +23,8 @@ export const reasons = {
   "reason.other-cluster": "This server is configured for another cluster: {name}.",
   "reason.service-stopped": "The cluster service is stopped.",
   "reason.service-starting": "The cluster service is starting.",
+  "reason.starting-unseen":
+    "The cluster service is starting. {node} does not report, so it is unknown whether this node can join.",
   "reason.not-member-yet": "The cluster service is running, but {by} does not see the node as a member.",
   "reason.cut-off": "The node is running, but it and {by} cannot reach each other.",
   "reason.shutting-down": "The cluster service is stopping.",
@@ -40,6 +42,7 @@ export const reasons = {
   "reason.reading-overdue":
     "Pacemaker on {node} does not answer its agent in time. The last known state may be out of date.",
   "reason.owner-not-vouched": "It was last on {node}, whose state is unknown.",
+  "reason.maybe-twice": "It may also still run on {node}, which is not fenced yet.",
   "reason.first-start": "It is being set up, and has not started yet.",
   "reason.not-configured": "It is not in the cluster's configuration yet.",
   "reason.taken-offline": "Taken offline by an administrator.",

@@ -7,6 +7,7 @@ import {
   groupsOf,
 } from "@/compiler/editing/cluster-objects";
 import { fenceDeviceProperties } from "@/compiler/editing/fence-devices";
+import { resourcesNotWaiting } from "@/compiler/editing/fencing-wait";
 import { networkPathOf } from "@/compiler/editing/network-path";
 import { tellsEvents } from "@/compiler/editing/our-alert";
 import type { Definition } from "@/protocol/definition";
@@ -24,6 +25,9 @@ function read(definition: Definition) {
       ...groupsOf(definition).flatMap(({ resources }) => resources.map(({ name }) => name)),
       ...fencePrimitivesOf(definition).map(({ id }) => id),
     ]) as ReadonlySet<string>,
+    startBeforeFencing: new Set(
+      groupsOf(definition).flatMap((group) => resourcesNotWaiting(definition, group)),
+    ) as ReadonlySet<string>,
     fenceDevices: fenceDevicesOf(definition).map(({ name }) => fenceDeviceProperties(definition, name)),
     /** By network name. */
     linkNumbers: linkNumbers(definition),

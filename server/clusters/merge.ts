@@ -10,6 +10,7 @@ import { concludeAttention } from "@/server/attention/conclude-attention";
 import { clusterStateName } from "@/server/clusters/cluster-state-name";
 import { decidedIn } from "@/server/clusters/decided";
 import { collectEvidence, type NodeReport } from "@/server/clusters/evidence";
+import { fencingHistory } from "@/server/clusters/fencing-history";
 import { beforeFirstStart } from "@/server/clusters/first-start";
 import { heartbeatCarriers } from "@/server/clusters/heartbeat-carriers";
 import { interfaceState, linkMatrix, networkState, pathState } from "@/server/clusters/network-state";
@@ -149,6 +150,7 @@ export function mergeCluster(input: MergeInput): ClusterState {
         online: group.online && resource.online,
         dependsOn: resource.dependsOn,
         everywhere: group.kind === "clone" || group.kind === "promotable",
+        startsBeforeFencing: decided.startBeforeFencing.has(resource.name),
       });
       const { name, description, type, parameters, maintenance } = resource;
       resources[name] = {
@@ -239,7 +241,7 @@ export function mergeCluster(input: MergeInput): ClusterState {
     fencing: {
       enabled: chosen?.pacemaker.fencingEnabled ?? null,
       devices,
-      history: chosen?.pacemaker.fencing ?? [],
+      history: fencingHistory(evidence),
       ...(watchdog && { watchdog }),
     },
     survives: survives !== null && (nextFailureCosts || promotable.nextFailureCosts) ? 0 : survives,

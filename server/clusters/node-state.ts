@@ -48,14 +48,13 @@ export function nodeState(
     return { state: "joining", reason: phrase("reason.being-set-up") };
   if (view.engine === "none") return { state: "down", reason: phrase("reason.no-cluster-here") };
   if (view.engine === "stopped") return { state: "down", reason: phrase("reason.service-stopped") };
-  if (view.engine === "starting" || !view.pacemaker) {
-    return { state: "joining", reason: phrase("reason.service-starting") };
-  }
+  if (view.engine === "starting" || !view.pacemaker)
+    return joining(evidence, phrase("reason.service-starting"));
   if (!chosen) return { state: "unknown", reason: nobodyTells(evidence) };
   if (!seen?.online) {
     return evidence.sides
       ? { state: "unknown", reason: phrase("reason.cut-off", { by }) }
-      : { state: "joining", reason: phrase("reason.not-member-yet", { by }) };
+      : joining(evidence, phrase("reason.not-member-yet", { by }));
   }
   if (seen.pending) return { state: "joining", reason: phrase("reason.service-starting") };
   if (seen.maintenance || chosen.pacemaker.maintenance) return { state: "maintenance", reason: null };
@@ -71,4 +70,12 @@ export function nodeState(
   if (node.definition.paused) return { state: "paused", reason: phrase("reason.paused") };
   if (!chosen.pacemaker.quorate) return { state: "up", reason: phrase("reason.no-quorum") };
   return { state: "up", reason: seen.health ? phrase(`reason.health-${seen.health}`) : null };
+}
+
+/** A node whose agent is silent may have quorum, and be about to fence the one that starts. */
+function joining({ nodes, chosen, changing }: Evidence, reason: Phrase): JudgedNode {
+  const silent = changing || chosen?.pacemaker.quorate ? undefined : nodes.find(({ live }) => !live);
+  return silent
+    ? { state: "unknown", reason: phrase("reason.starting-unseen", { node: silent.definition.name }) }
+    : { state: "joining", reason };
 }

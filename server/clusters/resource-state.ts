@@ -27,6 +27,7 @@ interface Wanted {
   dependsOn: readonly string[];
   /** Runs on every node that is up, not on one. */
   everywhere?: boolean;
+  startsBeforeFencing?: boolean;
 }
 
 const nowhere: Whereabouts = { owner: null, nodes: [], promotedOn: [] };
@@ -40,7 +41,11 @@ export function resourceState(name: string, evidence: Evidence, wanted: Wanted):
   if (!chosen) return { state: "unknown", reason: nobodyTells(evidence), ...nowhere };
   const { quorate } = chosen.pacemaker;
   const index = indexOf(evidence);
-  const instances = index.instancesOf(name);
+  const reported = index.instancesOf(name);
+  const left = wanted.startsBeforeFencing && quorate ? unfencedNodeOf(reported, evidence) : undefined;
+  const instances = left
+    ? reported.map((seen) => ({ ...seen, nodes: seen.nodes.filter((node) => node !== left) }))
+    : reported;
   if (instances.length === 0) {
     return quorate
       ? { state: "offline", reason: phrase("reason.not-configured"), ...nowhere }
@@ -57,6 +62,8 @@ export function resourceState(name: string, evidence: Evidence, wanted: Wanted):
     instanceState(seen, troubles, evidence, chosen, wanted),
   );
   const worst = judged.reduce((a, b) => (severity.indexOf(b.state) < severity.indexOf(a.state) ? b : a));
+  if (left && worst.state === "online")
+    return { ...worst, reason: phrase(MAYBE_TWICE, { node: left }), owner, nodes, promotedOn };
   const lacksPromoted =
     promotedOn.length === 0 &&
     active.some(({ role, targetRole }) => role === "unpromoted" && targetRole !== role);
@@ -71,6 +78,13 @@ export function resourceState(name: string, evidence: Evidence, wanted: Wanted):
   return { ...worst, owner, nodes, promotedOn };
 }
 
+/** The lost node on which Pacemaker still lists a resource that it has started elsewhere. */
+const unfencedNodeOf = ([only, other]: readonly Seen[], evidence: Evidence): string | undefined =>
+  !other && only?.nodes.length === 2
+    ? only.nodes.find((node) => indexOf(evidence).nodes.get(node)?.[0]?.unclean)
+    : undefined;
+
+const MAYBE_TWICE = "reason.maybe-twice";
 const NOT_EVERYWHERE = "reason.not-everywhere";
 const NOT_PROMOTED = "reason.not-promoted";
 const TO_BE_STOPPED = "reason.to-be-stopped";
@@ -222,10 +236,11 @@ export function groupState(
   );
   if (partial) return { state: "partially-online", reason: partial.reason, ...where };
   const unmanaged = first("unmanaged");
+  const twice = members.find(({ reason }) => reason?.code === MAYBE_TWICE);
   if (online.length === members.length)
     return unmanaged
       ? { state: "unmanaged", reason: unmanaged.reason, ...where }
-      : { state: "online", reason: null, ...where };
+      : { state: "online", reason: twice?.reason ?? null, ...where };
   const missing = first("offline");
   if (online.length > 0)
     return { state: "partially-online", reason: missing ? because(missing) : null, ...where };
