@@ -2,12 +2,19 @@
 import { useQuery } from "@tanstack/react-query";
 import { useTranslations } from "use-intl";
 import { callApi } from "@/components/console/api-client";
+import { Queries } from "@/components/console/queries";
 import { VerbButton } from "@/components/verbs/verb-button";
 import { offersOf } from "@/features/speed-up/model/offers";
 import type { ClusterState } from "@/protocol/console-state";
 
 /** Offers faster settings while nothing else about the cluster needs its administrator. */
-export function SpeedLine({ cluster: { id, revision, state } }: { cluster: ClusterState }) {
+export const SpeedLine = ({ cluster }: { cluster: ClusterState }) => (
+  <Queries>
+    <Line cluster={cluster} />
+  </Queries>
+);
+
+function Line({ cluster: { id, revision, state } }: { cluster: ClusterState }) {
   const t = useTranslations("speedUp");
   const isUp = state === "up";
   const { data } = useQuery({
