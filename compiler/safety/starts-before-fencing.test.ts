@@ -14,8 +14,9 @@ const cluster = withForeignClone(definitionOfPlan(clusterPlanSchema.parse(threeN
 const waiting = (waits: boolean, group = "Web", before = cluster) =>
   applyEdits(before, [{ type: "set-fencing-wait", group, waits }]);
 const early = waiting(false);
-const caused = (before: Definition, after: Definition) =>
-  dangersOfChange(before, after).caused.map(({ phrase }) => phrase.code);
+const caused = (before: Definition, after: Definition) => [
+  ...new Set(dangersOfChange(before, after).caused.map(({ phrase }) => phrase.code)),
+];
 const DATA = ["safety.data-before-fencing"];
 const NO_MAJORITY = ["safety.no-majority-before-fencing"];
 
@@ -29,13 +30,15 @@ it.each(["Ledger", "ms_pg"])("%s, a part of a database, may not", (group) => {
   expect(caused(cluster, waiting(false, group))).toEqual(DATA);
 });
 
-it.each(["Filesystem", "LVM-activate", "pgsql", "VirtualDomain"])(
-  "L1: such a group cannot get a %s later",
-  (agent) => {
-    const member = resourceDefinitionSchema.parse({ name: "New", type: `ocf:heartbeat:${agent}` });
-    expect(caused(early, withMember(early, "Web", member))).toEqual(DATA);
-  },
-);
+it.each([
+  "ocf:heartbeat:Filesystem",
+  "ocf:heartbeat:VirtualDomain",
+  "systemd:postgresql@15-main",
+  "systemd:srv.mount",
+])("L1: such a group cannot get a %s later", (type) => {
+  const member = resourceDefinitionSchema.parse({ name: "New", type });
+  expect(caused(early, withMember(early, "Web", member))).toEqual(DATA);
+});
 
 it("two nodes need a witness, also after an eviction", () => {
   const pair = withoutNode(early, "charlie");
@@ -69,4 +72,22 @@ it.each([
   expect(
     caused(early, applyEdits(early, [{ type: "set-element", section: "resources", id: null, xml }])),
   ).toEqual(DATA);
+});
+
+it("L1: it cannot be tied to a group with data", () => {
+  const xml = '<rsc_colocation id="tie" rsc="Address" with-rsc="Ledger" score="INFINITY"/>';
+  expect(
+    caused(early, applyEdits(early, [{ type: "set-element", section: "constraints", id: null, xml }])),
+  ).toEqual(DATA);
+});
+
+it("an adopted address that does not wait is no excuse for the disk in its group", () => {
+  const xml = `<group id="Old"><primitive id="Ip" class="ocf" provider="heartbeat" type="IPaddr2">
+    <meta_attributes id="m"><nvpair id="p" name="requires" value="quorum"/></meta_attributes></primitive>
+    <primitive id="Disk" class="ocf" provider="heartbeat" type="Filesystem"/></group>`;
+  const adopted = applyEdits(cluster, [{ type: "set-element", section: "resources", id: null, xml }]);
+  expect(caused(adopted, waiting(false, "Old", adopted))).toEqual(DATA);
+  expect(caused(adopted, withoutNode(adopted, "charlie"))).toEqual(NO_MAJORITY);
+  const share = resourceDefinitionSchema.parse({ name: "Share", type: "ocf:heartbeat:exportfs" });
+  expect(caused(adopted, withMember(adopted, "Old", share))).toEqual([]);
 });

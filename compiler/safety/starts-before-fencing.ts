@@ -1,33 +1,27 @@
-import { applicationsOf } from "@/compiler/applications/applications";
 import { hasForeignWitness } from "@/compiler/corosync-conf/foreign-witness";
-import { objectsByName } from "@/compiler/editing/cluster-objects";
+import { groupsOf, objectsByName } from "@/compiler/editing/cluster-objects";
 import { resourcesNotWaiting } from "@/compiler/editing/fencing-wait";
 import { possibleValues } from "@/compiler/editing/possible-values";
 import type { Danger } from "@/compiler/safety/danger";
+import { groupsWithData } from "@/compiler/safety/groups-with-data";
 import type { Definition } from "@/protocol/definition";
 import { phrase } from "@/protocol/phrase";
 
-/** Agents of storage, databases and virtual machines. Their data may be none of the console's data sets. */
-const KEEPS_DATA =
-  /:(Filesystem|LVM(-activate)?|ZFS|Raid1|mdraid|crypt|drbd|iscsi|iSCSI\w+|nfsserver|exportfs|pgsql\w*|mysql|mariadb|galera|redis|oracle|db2|SAP\w+|VirtualDomain|Xen)$/;
-
-/** Applications that do not wait for fencing although they have data, or although two parts of the cluster could both go on. */
+/** Resources that do not wait for fencing although they have data, or although two parts of the cluster could both go on. */
 export function startsBeforeFencing(definition: Definition): Danger[] {
-  return applicationsOf(definition).flatMap(({ name: application, groups: names, claims }): Danger[] => {
-    const groups = names.flatMap((name) => objectsByName(definition).groups.get(name) ?? []);
-    if (groups.every((group) => resourcesNotWaiting(definition, group).length === 0)) return [];
-    const data = [
-      ...claims.filter(({ data, otherMounts }) => data ?? otherMounts).map(({ kind, id }) => `${kind} ${id}`),
-      ...groups
-        .flatMap(({ resources }) => resources.map(({ type }) => type))
-        .filter((type) => KEEPS_DATA.test(type)),
+  const early = groupsOf(definition).flatMap((group) =>
+    resourcesNotWaiting(definition, group).map((resource) => ({ group: group.name, resource })),
+  );
+  if (early.length === 0) return [];
+  const withData = groupsWithData(definition);
+  const hasMajority = onlyMajorityRuns(definition);
+  return early.flatMap((params) => {
+    const type = objectsByName(definition).resources.get(params.resource)?.type;
+    const codes = [
+      ...(withData.has(params.group) ? (["safety.data-before-fencing"] as const) : []),
+      ...(hasMajority ? [] : (["safety.no-majority-before-fencing"] as const)),
     ];
-    const [hasData, noMajority] = [
-      phrase("safety.data-before-fencing", { application }),
-      phrase("safety.no-majority-before-fencing", { application }),
-    ];
-    if (data.length > 0) return [{ phrase: hasData, key: `before fencing ${data.sort().join()}` }];
-    return onlyMajorityRuns(definition) ? [] : [{ phrase: noMajority, key: "before fencing" }];
+    return codes.map((code) => ({ phrase: phrase(code, params), key: `${code} ${type}` }));
   });
 }
 

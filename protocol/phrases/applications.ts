@@ -35,9 +35,9 @@ export const applications = {
   "safety.rename-unprotected":
     "The copy of {application} on {node} is not known to be current, and a rename would make the cluster forget which copy is the newest. Rename when all copies are current.",
   "safety.data-before-fencing":
-    "With data, {application} must wait for fencing: otherwise two nodes could write at once. In its properties, under Failover, choose to start after fencing.",
+    "{resource} must wait for fencing if it runs with data: otherwise two nodes could write at once. In the properties of {group}, under Failover, choose to start after fencing.",
   "safety.no-majority-before-fencing":
-    "{application} may start before fencing only with a witness server or three nodes, and only if nodes without quorum stop their groups. In its properties, under Failover, choose to start after fencing.",
+    "{resource} may start before fencing only with a witness server or three nodes, and only if nodes without quorum stop their groups. In the properties of {group}, under Failover, choose to start after fencing.",
   "safety.data-without-fencing":
     "{application} needs fencing. Without it, one network failure lets two nodes write its data. Configure a fence device, and keep fencing enabled.",
   "step.follow-cluster": "Update the applications' settings and keys on {node}",

@@ -29,6 +29,8 @@ export const operations = {
   "step.remove-configuration": "Remove the cluster's configuration from {node}",
   "step.clean-up": "Remove the cluster's configuration from {node}",
   "create.other-cluster": "{node} now has another cluster, which was not changed",
+  "evict.starts-before-fencing":
+    "{group} starts before fencing, but the two remaining nodes have no witness during the eviction. In its properties, under Failover, choose to start after fencing until then.",
   "evict.nodes-away":
     "The agents on {nodes} are not connected. These nodes would bring {node} back when they return, and the cluster would start nothing until it is removed again. Nothing was changed. Start these servers and their agents first, or evict them first.",
   "evict.missed":

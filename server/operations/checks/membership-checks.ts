@@ -6,7 +6,7 @@ import { withoutWitness } from "@/compiler/editing/edit-witness";
 import { addedNodeId } from "@/compiler/editing/next-node-id";
 import { problemsOf, requireNone } from "@/compiler/field-problems";
 import { requireDataSafe } from "@/compiler/safety/check-data";
-import { requireSafe } from "@/compiler/safety/check-safety";
+import { dangersOfChange, requireSafe } from "@/compiler/safety/check-safety";
 import { requireValid } from "@/compiler/validate-definition";
 import type { ClusterState, NodeState } from "@/protocol/console-state";
 import type { Definition } from "@/protocol/definition";
@@ -45,6 +45,14 @@ function followedSafely(before: Definition, changed: Definition): Definition {
   requireValid(definition);
   for (const stage of [withoutWitness(definition), definition]) requireAsDecided(stage, before);
   requireSafe(before, definition);
+  // The witness leaves for the change, and may fail to return.
+  const alone = dangersOfChange(before, withoutWitness(definition)).caused;
+  const early = alone.find(({ phrase }) => phrase.code === "safety.no-majority-before-fencing");
+  if (early)
+    throw problemError({
+      code: "evict.starts-before-fencing",
+      params: { group: String(early.phrase.params.group) },
+    });
   return definition;
 }
 

@@ -32,9 +32,9 @@ export const applications: Record<keyof typeof english, string> = {
   "safety.rename-unprotected":
     "无法确认 {application} 在 {node} 上的副本已同步，而重命名会使群集忘记哪个副本最新。请在所有副本同步后再重命名。",
   "safety.data-before-fencing":
-    "{application} 带有数据时必须等待隔离完成，否则两个节点可能同时写入。请在其属性的“故障转移”页中选择隔离完成后启动。",
+    "{resource} 与数据一起运行时必须等待隔离完成，否则两个节点可能同时写入。请在 {group} 属性的“故障转移”页中选择隔离完成后启动。",
   "safety.no-majority-before-fencing":
-    "仅当群集有见证服务器或三个节点，且失去仲裁的节点会停止其组时，{application} 才能在隔离完成前启动。请在其属性的“故障转移”页中选择隔离完成后启动。",
+    "仅当群集有见证服务器或三个节点，且失去仲裁的节点会停止其组时，{resource} 才能在隔离完成前启动。请在 {group} 属性的“故障转移”页中选择隔离完成后启动。",
   "safety.data-without-fencing":
     "{application} 需要隔离。没有隔离时，一次网络故障就会使两个节点同时写入其数据。请配置隔离设备，并保持隔离启用。",
   "step.follow-cluster": "更新 {node} 上的应用程序设置和密钥",

@@ -30,6 +30,8 @@ export const operations: Record<keyof typeof english, string> = {
   "step.remove-configuration": "删除 {node} 上的群集配置",
   "step.clean-up": "删除 {node} 上的群集配置",
   "create.other-cluster": "{node} 上现在有另一个群集，未对其做任何更改",
+  "evict.starts-before-fencing":
+    "{group} 设置为在隔离完成前启动，而逐出期间剩下的两个节点没有见证。请先在其属性的“故障转移”页中选择隔离完成后启动。",
   "evict.nodes-away":
     "{nodes} 上的代理未连接。这些节点恢复后会把 {node} 带回群集，在再次移除它之前，群集不会启动任何资源。未做任何更改。请先启动这些服务器及其代理，或先逐出它们。",
   "evict.missed":

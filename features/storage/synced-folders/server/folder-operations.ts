@@ -2,6 +2,7 @@ import { groupsOf } from "@/compiler/editing/cluster-objects";
 import { withoutResource } from "@/compiler/editing/deletion";
 import { atField } from "@/compiler/field-problems";
 import { requireDataSafe } from "@/compiler/safety/check-data";
+import { requireSafe } from "@/compiler/safety/check-safety";
 import { disksOverlapping } from "@/features/storage/synced-folders/compiler/folder-dangers";
 import { foldersOf, withFolder, withWatchedPaths } from "@/features/storage/synced-folders/compiler/folders";
 import { overlap, requireOrdinaryFolder } from "@/features/storage/synced-folders/compiler/paths";
@@ -58,6 +59,7 @@ export const folderOperations = ({
       const isTuned = SAFETY_SETTINGS.some((name) => settings[name] !== SAFETY_DEFAULTS[name]);
       const nodes = requireNodes(hub, definition, isTuned ? SAFETY_SINCE : FOLDERS_SINCE);
       const folder = { id: request.id, resource: freeName(definition, group), group, ...known, settings };
+      requireSafe(definition, withFolder(definition, folder));
       await checkNodes(run, nodes, settings);
       await installOn(run, nodes, [...folderPackages]);
       const rollback = new Rollback();
