@@ -2,7 +2,7 @@
 import { operationSucceeds } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
 import { expect } from "@/e2e/stand";
-import { NAMES, served, test } from "@/e2e/trio";
+import { served, test } from "@/e2e/trio";
 import { firstNetworks } from "@/lab/layout";
 import { SwitchControl } from "@/lab/switch-control";
 
@@ -50,8 +50,9 @@ test("a group without data is served again while its lost node is still being fe
       .poll(() => owner.run(["ip", "-o", "address"]), { timeout: 20_000 })
       .not.toContain(` ${address}/`);
     const web = async () => (await stand.client.state()).clusters[clusterId]?.groups.Web;
-    await expect.soft.poll(web, { timeout: 10_000 }).toMatchObject({ state: "online", owner: next });
+    await expect.poll(web, { timeout: 10_000 }).toMatchObject({ state: "online", owner: next });
     expect(await power.doneSince(0)).toEqual([]);
+    await expect(page.getByRole("main").getByRole("row", { name: /Web/ }).first()).toContainText(next);
     await seen(page, "served-before-fencing");
   });
 
@@ -61,8 +62,10 @@ test("a group without data is served again while its lost node is still being fe
       .poll(() => power.doneSince(0), { timeout: 60_000 })
       .toContainEqual(expect.objectContaining({ plug: owner.name, action: "off" }));
     for (const network of firstNetworks) await owner.plug(network);
-    await stand.client.waitForState("all nodes are up", 90, ({ clusters }) =>
-      NAMES.every((name) => clusters[clusterId]?.nodes[name]?.state === "up"),
+    await stand.client.waitForState(
+      "the cluster is up",
+      90,
+      ({ clusters }) => clusters[clusterId]?.state === "up",
     );
     await seen(page, "after-fencing");
   });

@@ -59,3 +59,11 @@ it("in a partition, fencing that failed on the other side is in the history, onc
     fencing: { history: [failed(2000), failed(1000)] },
   });
 });
+
+it("a fence device that ran on the lost node is online where it was started to fence that node", () => {
+  const reports = well();
+  silence(reports, BETA);
+  withoutBeta(reports, { unclean: true });
+  for (const resource of viewOf(reports, ALPHA).pacemaker.resources) resource.nodes = ["alpha", "beta"];
+  expect(merge(reports).fencing.devices.Power).toMatchObject({ state: "online", owner: "alpha" });
+});

@@ -189,7 +189,12 @@ export function mergeCluster(input: MergeInput): ClusterState {
   });
 
   const devices = record(decided.fenceDevices, byName, ({ name, fenceType: type, plugs, delay }) => {
-    const { state, reason, owner } = resourceState(name, evidence, { online: true, dependsOn: [] });
+    // Pacemaker starts a lost node's fence device elsewhere at once.
+    const { state, reason, owner } = resourceState(name, evidence, {
+      online: true,
+      dependsOn: [],
+      startsBeforeFencing: true,
+    });
     const since = stateSince({ state }, previous?.fencing.devices[name]);
     return {
       name,
