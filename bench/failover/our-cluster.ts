@@ -21,7 +21,7 @@ interface Kind {
   witness?: true;
   /** As keepalived has it: the web server runs on all nodes, and the group is its address alone. */
   addressAlone?: true;
-  /** Cluster and application as the wizards make them from names and an address. */
+  /** Cluster and application as the wizards make them from names, an address and the profile. */
   byWizards?: true;
   /** It starts before fencing, with a power switch that takes so long for a reboot. */
   fencingMs?: number;
@@ -32,7 +32,7 @@ export const ourKinds = {
   "ours, LAN-safe": { profile: "lan-safe", nodes: 2 },
   "ours, defaults": { profile: "lan-safe", nodes: 2, byWizards: true },
   "ours, Cloud": { profile: "cloud", nodes: 2 },
-  "ours, three nodes, LAN-fast": { profile: "lan-fast", nodes: 3 },
+  "ours, three nodes, LAN-fast": { profile: "lan-fast", nodes: 3, byWizards: true },
   "ours, with a witness, LAN-fast": { profile: "lan-fast", nodes: 2, witness: true },
   "ours, address alone, LAN-fast": { profile: "lan-fast", nodes: 2, addressAlone: true },
   "ours, no data, slow fencing, LAN-fast": {

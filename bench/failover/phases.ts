@@ -47,7 +47,8 @@ export function crashIn(journal: string, crashedAt: number): Crash | null {
   let before = crashedAt;
   const phases = {} as Record<Phase, number>;
   for (const phase of phaseNames) {
-    const at = ended(phase);
+    // A web server that runs on every node is not started.
+    const at = ended(phase) ?? (phase === "server" ? before : undefined);
     if (at === undefined) return null;
     phases[phase] = Math.round(at - before);
     before = at;

@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
 import { applyEdits, groupProperties, resourceProperties } from "@/compiler/editing/apply-edit";
-import { withMember } from "@/compiler/editing/edit-groups";
+import { withGroup, withMember } from "@/compiler/editing/edit-groups";
 import { definitionOfPlan } from "@/compiler/plan/definition-of-plan";
 import { threeNodes } from "@/compiler/safety/testing/three-nodes";
 import { clusterPlanSchema } from "@/protocol/cluster-plan";
-import { type Definition, resourceDefinitionSchema } from "@/protocol/definition";
+import { type Definition, groupDefinitionSchema, resourceDefinitionSchema } from "@/protocol/definition";
 import type { Edit } from "@/protocol/edit";
 
 const cluster = definitionOfPlan(clusterPlanSchema.parse(threeNodes));
@@ -15,8 +15,7 @@ const watched = (definition: Definition) => groupProperties(definition, "Web").w
 
 it.each([
   ["ocf:understudy:nginx", "fast"],
-  ["systemd:named", "fast"],
-  ["systemd:backup.timer", "normal"],
+  ["systemd:understudy", "normal"],
   ["ocf:heartbeat:Filesystem", "normal"],
 ])("a new %s gets the detection %s", (type, detection) => {
   expect(resourceProperties(adding({ type }), "New").detection).toBe(detection);
@@ -37,4 +36,14 @@ it.each<Edit>([
   },
 ])("no watch is added that would allow the group on more nodes: $type", (edit) => {
   expect(watched(adding(address, applyEdits(cluster, [edit])))).toEqual([]);
+});
+
+it("a new group may have the former name of a group with a watch", () => {
+  const renamed = applyEdits(adding(address), [{ type: "rename", id: "Web", name: "Old" }]);
+  const resources = [{ ...address, name: "Other", fastDetection: true }];
+  const { constraints = [] } = withGroup(
+    renamed,
+    groupDefinitionSchema.parse({ name: "Web", resources }),
+  ).configuration;
+  expect(new Set(constraints.map((each) => "id" in each && each.id)).size).toBe(2);
 });

@@ -8,9 +8,9 @@ import type { Typed } from "@/protocol/hosting";
 import { addressKindOf, usualTypeOf } from "@/protocol/resource-claims";
 import { isInSubnet } from "@/protocol/subnet";
 
-/** Whether a node finds the main process of this type without being told a PID file. */
+/** Types whose main process a node finds by itself. Not systemd's units: package updates restart those, which is no failure. */
 export const hasKnownProcess = (type: string): boolean =>
-  /^(systemd:[^.]+|ocf:heartbeat:(nginx|apache|pgsql|mysql))$/.test(usualTypeOf(type));
+  /^ocf:heartbeat:(nginx|apache|pgsql|mysql)$/.test(usualTypeOf(type));
 
 /** The networks of a group's addresses, if watching them changes nothing about where the group may run. */
 export function networksToWatch(

@@ -1,3 +1,4 @@
+import { freeId } from "@/compiler/editing/free-id";
 import { valuesOf, withValue } from "@/compiler/editing/name-values";
 import { secondsOf } from "@/compiler/editing/seconds-of";
 import type { Report } from "@/compiler/field-problems";
@@ -113,11 +114,4 @@ function checksIn({ operations }: Primitive): { shallow: CibOperation | null; de
       null,
     ),
   };
-}
-
-function freeId(wanted: string, used: ReadonlySet<string>): string {
-  for (let number = 1; ; number++) {
-    const id = number === 1 ? wanted : `${wanted}${number}`;
-    if (!used.has(id)) return id;
-  }
 }

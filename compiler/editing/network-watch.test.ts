@@ -15,7 +15,7 @@ const watched = (edited: typeof definition) => groupProperties(edited, "Web").wa
 it("a group prefers nodes that have the network, and is forbidden none", () => {
   const xml = xmlOf(applyEdit(definition, watch("Public")));
   expect(xml).toMatch(
-    /<rsc_location id="network-watch.Web.192.0.2.0_24" rsc="Web"><rule [^>]*score="500000"[^>]*boolean-op="or"/,
+    /<rsc_location id="network-watch.Web.192.0.2.0_24" rsc="Web"><rule [^>]*score="50000"[^>]*boolean-op="or"/,
   );
   expect(xml).toMatch(/attribute="understudy-network-192.0.2.0_24" operation="not_defined"/);
   expect(xml).toMatch(/attribute="understudy-network-192.0.2.0_24" operation="ne" value="lost"/);

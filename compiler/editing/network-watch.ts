@@ -1,3 +1,4 @@
+import { freeId } from "@/compiler/editing/free-id";
 import { locationsOf } from "@/compiler/editing/locations";
 import { withConfiguration } from "@/compiler/editing/with-configuration";
 import type { Report } from "@/compiler/field-problems";
@@ -6,8 +7,11 @@ import { isNative } from "@/protocol/cib-model/native-part";
 import type { Definition, NetworkDefinition } from "@/protocol/definition";
 import { NETWORK_LOST, networkAttribute, subnetOfAttribute } from "@/protocol/network-watch";
 
-/** Above any preference and stickiness that is not infinite; not infinite itself, so that nothing is forbidden. */
-const SCORE = 500_000;
+/**
+ * Above the preferences and the stickiness of any usual group. The watches of groups that run together add up, and must stay
+ * below INFINITY: otherwise all nodes tie, and nothing can be moved.
+ */
+const SCORE = 50_000;
 
 /** Networks that a group leaves a node for when the node loses them, by name. */
 export function networkWatchOf({ configuration, networks }: Definition, group: string): string[] {
@@ -46,7 +50,7 @@ export function withNetworkWatch(
       isWatch(each) && each.resource === group ? subnetsOf(each) : [],
     );
     const missing = subnets.filter((subnet) => !standing.includes(subnet));
-    return { resources, constraints: [...kept, ...missing.map((subnet) => rule(group, subnet))] };
+    return { resources, constraints: [...kept, ...missing.map((subnet) => rule(group, subnet, kept))] };
   });
 }
 
@@ -60,7 +64,7 @@ export function withWatchesFollowing(before: Definition, after: Definition): Def
       const [subnet = ""] = subnetsOf(each);
       const next = moved.get(subnet);
       if (next === undefined || next === subnet) return [each];
-      return next === null ? [] : [rule(each.resource ?? "", next)];
+      return next === null ? [] : [rule(each.resource ?? "", next, constraints)];
     }),
   }));
 }
@@ -94,8 +98,10 @@ const subnetsOf = (location: Location): string[] => [
   ),
 ];
 
-function rule(group: string, subnet: string): Location {
-  const id = `network-watch.${group}.${subnet.replace(/[^\w.]/g, "_")}`;
+function rule(group: string, subnet: string, others: readonly Constraint[]): Location {
+  // A renamed group keeps the ids of its rules.
+  const used = new Set(others.flatMap((each) => (isNative(each) ? [] : each.id)));
+  const id = freeId(`network-watch.${group}.${subnet.replace(/[^\w.]/g, "_")}`, used);
   const attribute = networkAttribute(subnet);
   const expression = (end: string, rest: object) => ({
     element: "expression",

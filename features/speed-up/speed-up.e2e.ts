@@ -35,7 +35,7 @@ test("an existing cluster gets faster settings only by choice, and keeps serving
   await expect(timing).not.toBeChecked();
   await timing.check();
   await expect(dialog).toContainText("Days so far: 0.");
-  await expect(dialog.getByText("totem.consensus").first()).toBeVisible({ timeout: 20_000 });
+  await expect(dialog).toContainText("totem.consensus", { timeout: 20_000 });
   await seen(page, "speed-up");
   await dialog.getByRole("button", { name: "Apply" }).click();
   await operationSucceeds(dialog, 120_000);

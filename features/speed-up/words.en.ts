@@ -23,6 +23,6 @@ const speedUp = {
   untimed: "Test the fence device to see whether its delay can be skipped for a node that is already off.",
   measuring:
     "LAN-fast is proposed after {needed} days without long pauses of hosts or networks. Days so far: {days}.",
-} as const;
+};
 
 export const speedUpWords = { screens: { speedUp } } as const;
