@@ -284,7 +284,10 @@ it("drbdadm for version 9 accepts the file, and would run the commands that the 
     device: "/dev/lab/more",
     address: addresses.private,
   }));
-  const file = withSecret(withSettings(drbdFile("Nine", 9, 7799, copies, 9), defaultSettings), "abc");
+  const file = withSecret(
+    withSettings(drbdFile("Nine", 9, 7799, copies, 9), defaultSettings, { bytes: 2 ** 30, pageBytes: 4096 }),
+    "abc",
+  );
   await stand.lab.host("alpha").writeFile("/run/nine.conf", `global { usage-count no; }\n${file}`);
   const plan = (...args: string[]) =>
     run(

@@ -8,6 +8,8 @@ import { parameterWord } from "@/protocol/shell-line";
 
 /** The first agent protocol with the tasks of this file. */
 export const UPKEEP_SINCE = 6;
+/** The first agent protocol with the setting `fastResync`. */
+export const FAST_RESYNC_SINCE = 25;
 /** DRBD's own limit. */
 export const COPY_LIMIT_MAX_MIB = 4096;
 export const COMPARE_EVERY_MAX_DAYS = 365;
@@ -21,6 +23,10 @@ const diskSettingsSchema = z.strictObject({
     .max(COPY_LIMIT_MAX_MIB)
     .describe("per second, for resyncs and comparisons"),
   compareEveryDays: z.number().int().min(1).max(COMPARE_EVERY_MAX_DAYS).nullable().describe("null: never"),
+  fastResync: z
+    .boolean()
+    .optional()
+    .describe("lets a resync exceed 40 MiB/s; missing: unchanged in a request, otherwise off"),
 });
 export type DiskSettings = z.infer<typeof diskSettingsSchema>;
 

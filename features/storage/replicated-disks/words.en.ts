@@ -89,6 +89,7 @@ export const replicatedDisks = {
     size: "Size: {size}",
     inFlight: "Not yet on the other node: {size}, about {seconds} s of writes (measured every 10 s)",
     limit: "Bandwidth limit: {limit} MiB/s",
+    slowResync: "Fast resync is off. You can turn it on in Replication Settings.",
     schedule: "Days between comparisons: {days}",
     equal: "Last comparison: {at}, no differences",
     different: "Last comparison: {at}, {size} differed",
@@ -111,6 +112,7 @@ export const replicatedDisks = {
     limit: "Bandwidth limit (MiB/s)",
     limitHint:
       "For resyncs and comparisons. Writes of applications are not limited. If clients share the network, allow about a third of it.",
+    fastResync: "Fast resync: use more memory to exceed 40 MiB/s",
     scheduled: "Compare the copies on a schedule",
     days: "Days between comparisons",
     daysHint: "A comparison starts at 01:30 in the node's time zone, also while the console is off.",

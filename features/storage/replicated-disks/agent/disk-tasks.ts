@@ -30,12 +30,13 @@ import {
   requireTakeover,
 } from "@/features/storage/replicated-disks/agent/existing-data";
 import { writeHandler, writeOwnFile } from "@/features/storage/replicated-disks/agent/own-file";
+import { readMemory } from "@/features/storage/replicated-disks/agent/read-memory";
 import { switchRefill } from "@/features/storage/replicated-disks/agent/space/disk-files";
 import { hasSnapshots, removeSpace } from "@/features/storage/replicated-disks/agent/space/remove-space";
 import { isConnected, volumesOf } from "@/features/storage/replicated-disks/agent/volumes";
 import { drbdFile } from "@/features/storage/replicated-disks/compiler/drbd-file";
 import {
-  defaultSettings,
+  newDiskSettings,
   withSecret,
   withSettings,
 } from "@/features/storage/replicated-disks/compiler/edit-drbd-file";
@@ -59,10 +60,15 @@ const makeCopy: Executor<"drbd.make-copy"> = async ({
   const record = { name: drbd, device, kind: hasData ? "source" : "copy" } as const;
   await recordUnfinished(record);
   await writeHandler();
+  const version = await requireDrbd();
   await writeOwnFile(
     drbd,
     withSecret(
-      withSettings(drbdFile(drbd, minor, port, copies, await requireDrbd()), defaultSettings),
+      withSettings(
+        drbdFile(drbd, minor, port, copies, version),
+        newDiskSettings(version),
+        await readMemory(),
+      ),
       secret,
     ),
   );

@@ -9,6 +9,7 @@ import {
   writeHandler,
   writeOwnFile,
 } from "@/features/storage/replicated-disks/agent/own-file";
+import { readMemory } from "@/features/storage/replicated-disks/agent/read-memory";
 import { isApart, volumesOf } from "@/features/storage/replicated-disks/agent/volumes";
 import { drbdFile } from "@/features/storage/replicated-disks/compiler/drbd-file";
 import {
@@ -42,7 +43,10 @@ const prepareCopy: Executor<"drbd.prepare-copy"> = async ({
   await writeHandler();
   await writeOwnFile(
     drbd,
-    withSecret(withSettings(drbdFile(drbd, minor, port, copies, version), settings), secret),
+    withSecret(
+      withSettings(drbdFile(drbd, minor, port, copies, version), settings, await readMemory()),
+      secret,
+    ),
   );
   return {};
 };

@@ -18,6 +18,7 @@ import {
   setupIn,
   writeOwnFile,
 } from "@/features/storage/replicated-disks/agent/own-file";
+import { readMemory } from "@/features/storage/replicated-disks/agent/read-memory";
 import { switchRefill } from "@/features/storage/replicated-disks/agent/space/disk-files";
 import {
   isApart,
@@ -28,7 +29,7 @@ import {
 } from "@/features/storage/replicated-disks/agent/volumes";
 import {
   layoutIn,
-  optionsOf,
+  optionsToApply,
   withDevice,
   withSettings,
 } from "@/features/storage/replicated-disks/compiler/edit-drbd-file";
@@ -57,11 +58,13 @@ const inspect: Executor<"drbd.inspect"> = async ({ drbd }) => {
 
 const configure: Executor<"drbd.configure"> = async ({ drbd, settings }) => {
   if ((await requireDrbd()) === 9) throw problemError({ code: "disk.drbd-too-new", params: { drbd } });
-  await writeOwnFile(drbd, withSettings(await requireOwnFile(drbd), settings));
+  const before = await requireOwnFile(drbd);
+  const after = withSettings(before, settings, await readMemory());
+  await writeOwnFile(drbd, after);
   const [volume] = await volumesIfUp(drbd);
   // These commands take options only from their arguments, not from the file.
   const apply = (section: "disk" | "net") => {
-    const options = optionsOf(settings).flatMap(([of, name, value]) =>
+    const options = optionsToApply(before, after).flatMap(([of, name, value]) =>
       of === section ? [`--${name}=${value}`] : [],
     );
     return drbdadm([`${section}-options`, ...options, drbd], SLOW);

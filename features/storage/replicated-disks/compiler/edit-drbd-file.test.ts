@@ -5,6 +5,8 @@ import {
   deviceIn,
   hasOwnBuffers,
   layoutIn,
+  newDiskSettings,
+  optionsToApply,
   settingsIn,
   withCopies,
   withDevice,
@@ -15,6 +17,7 @@ const file = drbdFile("Data", 0, 7789, [
   { hostname: "db-10", device: "/dev/sdb", address: "10.0.0.1" },
   { hostname: "db-1", device: "/dev/sdb", address: "10.0.0.2" },
 ]);
+const memory = { bytes: 2 ** 33, pageBytes: 4096 };
 const settings = { mode: "asynchronous", copyLimitMib: 3, compareEveryDays: 7 } as const;
 
 it("a file without settings has DRBD's defaults", () => {
@@ -22,15 +25,15 @@ it("a file without settings has DRBD's defaults", () => {
 });
 
 it("settings are read as they were written, and leave nothing behind when they are changed back", () => {
-  const changed = withSettings(file, settings);
+  const changed = withSettings(file, settings, memory);
   expect(settingsIn(changed)).toEqual(settings);
   expect(changed.startsWith(MADE_HERE)).toBe(true);
-  expect(withSettings(changed, defaultSettings)).toBe(withSettings(file, defaultSettings));
+  expect(withSettings(changed, defaultSettings, memory)).toBe(withSettings(file, defaultSettings, memory));
 });
 
 it("an administrator's lines stay, and own buffer sizes are noticed", () => {
   const edited = file.replace("  net {", "  net {\n    sndbuf-size 10M;");
-  expect(withSettings(edited, settings)).toContain("sndbuf-size 10M;");
+  expect(withSettings(edited, settings, memory)).toContain("sndbuf-size 10M;");
   expect([file, edited].map(hasOwnBuffers)).toEqual([false, true]);
 });
 
@@ -53,4 +56,36 @@ it("another host takes the place of a former one, and an administrator's lines s
   const changed = withCopies(`${drbdFile("Data", 3, 7790, [alpha, former])}# mine\n`, copies);
   expect(changed).toBe(`${drbdFile("Data", 3, 7790, copies)}# mine\n`);
   expect(layoutIn(changed)).toEqual({ minor: 3, port: 7790, copies });
+});
+
+const fast = newDiskSettings(8);
+
+it("fast resync is read back, and switching it off restores the file and DRBD's defaults", () => {
+  const before = withSettings(file, defaultSettings, memory);
+  const after = withSettings(before, fast, memory);
+  expect(settingsIn(after)).toEqual(fast);
+  expect(hasOwnBuffers(after)).toBe(false);
+  expect(withSettings(after, defaultSettings, memory)).toBe(before);
+  expect(optionsToApply(before, after)).toContainEqual(["net", "max-buffers", "32000"]);
+  expect(optionsToApply(after, before)).toContainEqual(["net", "max-buffers", "2048"]);
+  expect(optionsToApply(before, before).flat()).not.toContain("max-buffers");
+});
+
+it.each([
+  { copyLimitMib: 3, gib: 64, pageBytes: 4096, buffers: 2048 },
+  { copyLimitMib: 4096, gib: 64, pageBytes: 4096, buffers: 131_072 },
+  { copyLimitMib: 500, gib: 0.5, pageBytes: 4096, buffers: 8192 },
+  { copyLimitMib: 500, gib: 8, pageBytes: 65_536, buffers: 8192 },
+])(
+  "$copyLimitMib MiB/s get $buffers buffers of $pageBytes bytes on a node with $gib GiB",
+  ({ copyLimitMib, gib, pageBytes, buffers }) => {
+    const changed = withSettings(file, { ...fast, copyLimitMib }, { bytes: gib * 2 ** 30, pageBytes });
+    expect(changed).toContain(`max-buffers ${buffers};`);
+  },
+);
+
+it("an administrator's number of buffers stays, with fast resync and without", () => {
+  const on = withSettings(file.replace("  net {", "  net { max-buffers 8000;"), fast, memory);
+  for (const text of [on, withSettings(on, defaultSettings, memory)])
+    expect(text.match(/^[^#\n]*max-buffers.*/gm)).toEqual([expect.stringContaining("8000;")]);
 });

@@ -1,4 +1,10 @@
 import { addressOf } from "@/features/storage/replicated-disks/compiler/drbd-file";
+import {
+  type DrbdOption,
+  fastResyncOptions,
+  type Memory,
+  slowResyncOptions,
+} from "@/features/storage/replicated-disks/compiler/fast-resync";
 import type { Copy } from "@/features/storage/replicated-disks/protocol-new-disk";
 import {
   COMPARE_EVERY_MAX_DAYS,
@@ -16,9 +22,14 @@ export const defaultSettings: DiskSettings = {
   copyLimitMib: 100,
   compareEveryDays: null,
 };
+/** DRBD 9 paces a resync differently, and the console cannot change its settings afterwards. */
+export const newDiskSettings = (version: 8 | 9): DiskSettings =>
+  version === 9 ? defaultSettings : { ...defaultSettings, copyLimitMib: 500, fastResync: true };
 /** Under load, DRBD slows a resync to 250 KiB/s by default, which takes days for a large disk. */
 const COPY_FLOOR_MIB = 10;
 const SCHEDULE = /^# Days between comparisons: ([1-9]\d*)\n/m;
+/** A line of its own for the setting, and the end of each line that the setting adds. */
+const FAST_RESYNC = "# Fast resync";
 const mibPerUnit: Record<string, number> = { M: 1, G: 1024 };
 
 const optionLine = (name: string) => new RegExp(`^[ \\t]*${name}\\s+([^;\\s]+)\\s*;`, "m");
@@ -35,11 +46,11 @@ export function settingsIn(file: string): DiskSettings {
     mode: optionLine("protocol").exec(file)?.[1] === "A" ? "asynchronous" : "synchronous",
     copyLimitMib: Math.min(Math.max(1, Math.round(mib)), COPY_LIMIT_MAX_MIB),
     compareEveryDays: days ? Math.min(Number(days), COMPARE_EVERY_MAX_DAYS) : null,
+    ...(file.includes(`\n${FAST_RESYNC}\n`) && { fastResync: true }),
   };
 }
 
-/** DRBD's options for the settings: section, name, value. */
-export const optionsOf = ({ mode, copyLimitMib }: DiskSettings): ["net" | "disk", string, string][] => [
+const optionsOf = ({ mode, copyLimitMib }: DiskSettings): DrbdOption[] => [
   ["net", "protocol", mode === "asynchronous" ? "A" : "C"],
   // DRBD refuses resource-and-stonith with protocol A.
   ["disk", "fencing", mode === "asynchronous" ? "resource-only" : "resource-and-stonith"],
@@ -49,15 +60,39 @@ export const optionsOf = ({ mode, copyLimitMib }: DiskSettings): ["net" | "disk"
   ["disk", "c-fill-target", "1M"],
 ];
 
-export function withSettings(file: string, settings: DiskSettings): string {
+/** The options that a running disk needs after its file has changed. */
+export function optionsToApply(before: string, after: string): DrbdOption[] {
+  const ofResync = slowResyncOptions.flatMap(([section, name, usual]): DrbdOption[] => {
+    const value = optionLine(name).exec(after)?.[1];
+    return value || optionLine(name).test(before) ? [[section, name, value ?? usual]] : [];
+  });
+  return [...optionsOf(settingsIn(after)), ...ofResync];
+}
+
+const withLine = (file: string, section: string, line: string): string =>
+  file.replace(new RegExp(`^\\s*${section}\\s*\\{[^}\\n]*`, "m"), `$&\n    ${line}`);
+
+/** An option that an administrator has set keeps its value. */
+function withFastResync(file: string, { fastResync, copyLimitMib }: DiskSettings, memory: Memory): string {
+  const plain = file.replace(new RegExp(`^.*${FAST_RESYNC}\\n`, "gm"), "");
+  if (!fastResync) return plain;
+  return fastResyncOptions(copyLimitMib, memory)
+    .filter(([, name]) => !new RegExp(`^[^#\\n]*\\b${name}\\s`, "m").test(plain))
+    .reduce(
+      (text, [section, name, value]) => withLine(text, section, `${name} ${value}; ${FAST_RESYNC}`),
+      plain.replace("\n", `\n${FAST_RESYNC}\n`),
+    );
+}
+
+export function withSettings(file: string, settings: DiskSettings, memory: Memory): string {
   const { compareEveryDays } = settings;
   const schedule = compareEveryDays === null ? "" : `# Days between comparisons: ${compareEveryDays}\n`;
   return optionsOf(settings).reduce(
     (text, [section, name, value]) =>
       optionLine(name).test(text)
         ? text.replace(optionLine(name), `    ${name} ${value};`)
-        : text.replace(new RegExp(`^\\s*${section}\\s*\\{`, "m"), `$&\n    ${name} ${value};`),
-    file.replace(SCHEDULE, "").replace("\n", `\n${schedule}`),
+        : withLine(text, section, `${name} ${value};`),
+    withFastResync(file, settings, memory).replace(SCHEDULE, "").replace("\n", `\n${schedule}`),
   );
 }
 

@@ -68,7 +68,11 @@ export function ownerOf(copies: readonly InspectedCopy[], disk: string): Partici
 }
 
 /** @throws ProblemError `disk.agent-too-old` */
-export function requireCurrentAgents(run: OperationRun, nodes: readonly Participant[]): void {
-  const old = nodes.find((node) => run.isOlderThan(node, SAFE_SET_UP_SINCE));
+export function requireCurrentAgents(
+  run: OperationRun,
+  nodes: readonly Participant[],
+  since = SAFE_SET_UP_SINCE,
+): void {
+  const old = nodes.find((node) => run.isOlderThan(node, since));
   if (old) throw problemError({ code: "disk.agent-too-old", params: { node: old.name } });
 }

@@ -1,6 +1,7 @@
 import { clusterDisksOf } from "@/compiler/editing/cluster-disks";
 import { groupsOnDisk } from "@/features/storage/replicated-disks/model/drbd-resources";
 import { type Copy, newDiskPackages } from "@/features/storage/replicated-disks/protocol-new-disk";
+import { FAST_RESYNC_SINCE } from "@/features/storage/replicated-disks/protocol-upkeep";
 import {
   type InspectedCopy,
   requireCurrentAgents,
@@ -48,6 +49,7 @@ export async function prepareCopy(
   const old = [source.node, node].find((each) => run.isOlderThan(each, FOLLOWS_SINCE));
   if (old) throw problemError({ code: "disk.agent-too-old", params: { node: old.name } });
   if (source.secretId) requireCurrentAgents(run, [node]);
+  if (source.settings.fastResync) requireCurrentAgents(run, [node], FAST_RESYNC_SINCE);
   const hostnameOf = ({ serverId }: Participant) => parts.participant(serverId).name;
   const { layout, settings } = source;
   const own = layout?.copies.find(({ hostname }) => hostname === hostnameOf(source.node));

@@ -1,10 +1,17 @@
 import { isDeepStrictEqual } from "node:util";
 import { problemsOf, requireNone } from "@/compiler/field-problems";
 import type { RequireUnusedDisks } from "@/features/storage/disks/server/require-unused-disks";
-import type { upkeepOperations as entries } from "@/features/storage/replicated-disks/protocol-upkeep";
+import {
+  type upkeepOperations as entries,
+  FAST_RESYNC_SINCE,
+} from "@/features/storage/replicated-disks/protocol-upkeep";
 import { checkResource } from "@/features/storage/replicated-disks/server/data-operations";
 import { growDisk } from "@/features/storage/replicated-disks/server/grow-disk";
-import { inspectCopies, ownerOf } from "@/features/storage/replicated-disks/server/inspect-copies";
+import {
+  inspectCopies,
+  ownerOf,
+  requireCurrentAgents,
+} from "@/features/storage/replicated-disks/server/inspect-copies";
 import { renewSecret } from "@/features/storage/replicated-disks/server/peer-secret";
 import { replaceDisk } from "@/features/storage/replicated-disks/server/replace-disk";
 import type { TypeOf } from "@/protocol/operation-entry";
@@ -24,9 +31,19 @@ export const upkeepOperations = (
     check: checkResource,
     async execute(run, request, parts) {
       const { drbd, copies } = await inspectCopies(run, request, parts);
+      const { fastResync = copies.every(({ settings }) => settings.fastResync), ...others } =
+        request.settings;
+      if (fastResync)
+        requireCurrentAgents(
+          run,
+          copies.map(({ node }) => node),
+          FAST_RESYNC_SINCE,
+        );
+      // Older agents refuse the field even when it is false.
+      const wanted = { ...others, ...(fastResync && { fastResync }) };
       if (request.newSecret) {
         await renewSecret(run, drbd, copies);
-        if (copies.every(({ settings }) => isDeepStrictEqual(settings, request.settings))) return;
+        if (copies.every(({ settings }) => isDeepStrictEqual(settings, wanted))) return;
       }
       // Nodes with different modes do not connect, so both change or neither does.
       const rollback = new Rollback();
@@ -34,7 +51,7 @@ export const upkeepOperations = (
         for (const { node, settings } of copies) {
           rollback.add(() => run.task(node, "drbd.configure", { drbd, settings }, TASK_S));
           await run.step(phrase("step.configure-copy", { node: node.name }), { node: node.name }, () =>
-            run.task(node, "drbd.configure", { drbd, settings: request.settings }, TASK_S),
+            run.task(node, "drbd.configure", { drbd, settings: wanted }, TASK_S),
           );
         }
       } catch (thrown) {

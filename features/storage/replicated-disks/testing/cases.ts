@@ -78,6 +78,7 @@ export const replicatedDiskCases = {
         ...badCluster,
         resource: [...notIds, MISSING, unknownName],
         "settings.mode": [...notTexts, MISSING, "C"],
+        "settings.fastResync": notBooleans,
         newSecret: notBooleans,
         "settings.copyLimitMib": [...notWholeNumbers(1, 4096), MISSING],
         "settings.compareEveryDays": orNull(notWholeNumbers(1, 365)),

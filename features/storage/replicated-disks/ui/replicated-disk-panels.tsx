@@ -108,6 +108,7 @@ function Facts({ disk }: { disk: ReplicatedDisk }) {
         <li>{t("inFlight", { size: sizeText(inFlight.bytes, locale), seconds: inFlight.seconds })}</li>
       ) : null}
       {settings ? <li>{t("limit", { limit: settings.copyLimitMib })}</li> : null}
+      {settings && !settings.fastResync && !disk.version9 ? <li>{t("slowResync")}</li> : null}
       {settings?.compareEveryDays ? <li>{t("schedule", { days: settings.compareEveryDays })}</li> : null}
       {last ? (
         <li>

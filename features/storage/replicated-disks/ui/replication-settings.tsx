@@ -52,6 +52,11 @@ export function ReplicationSettings({ clusterId, resource }: DiskProps) {
             onChange={(copyLimitMib) => change({ copyLimitMib })}
           />
           <Checkbox
+            label={t("fastResync")}
+            checked={settings.fastResync === true}
+            onChange={(event) => change({ fastResync: event.target.checked })}
+          />
+          <Checkbox
             label={t("scheduled")}
             checked={settings.compareEveryDays !== null}
             onChange={(event) => change({ compareEveryDays: event.target.checked ? USUAL_DAYS : null })}
