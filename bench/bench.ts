@@ -60,8 +60,17 @@ program
 program
   .command("disks")
   .description("writes to a replicated disk against the same disk alone, and a full resync")
-  .option("--rounds <number>", "of each mode", count, 5)
-  .action(async (options: { rounds: number }) => (await import("@/bench/bench-disks")).benchDisks(options));
+  .option("--rounds <number>", "of each mode", count, 10)
+  .action(async (options: { rounds: number }) =>
+    (await import("@/bench/disks/bench-disks")).benchDisks(options),
+  );
+program
+  .command("disk-failover")
+  .description("crashes under PostgreSQL on a replicated disk, against the same made by hand")
+  .option("--rounds <number>", "of each contestant", count, 10)
+  .action(async (options: { rounds: number }) =>
+    (await import("@/bench/disks/bench-disk-failover")).benchDiskFailover(options),
+  );
 program
   .command("farm")
   .description("web farms against keepalived with HAProxy: requests per second, lost and late requests")
