@@ -47,6 +47,32 @@ const isComplete = async (host: LabHost) => {
   });
 };
 
+it("a new disk has fast resync, and a disk without it gets it only on request, while it stays connected", async () => {
+  const { hosts } = stand.lab;
+  const expectOptions = async (options: string[]) => {
+    for (const host of hosts)
+      expect((await host.run(["drbdsetup", "show"])).match(/max-buffers|c-plan-ahead/g) ?? []).toEqual(
+        options,
+      );
+  };
+  const settings = { mode: "synchronous", copyLimitMib: 100, compareEveryDays: null } as const;
+  const configure = (more = {}) =>
+    stand.client.operate({ type: "replicated-disk.configure", ...disk, settings: { ...settings, ...more } });
+  for (const host of hosts) await host.run(["dmesg", "--clear"]);
+  await configure();
+  await expectOptions(["max-buffers", "c-plan-ahead"]);
+  await configure({ fastResync: false });
+  await configure();
+  await expectOptions([]);
+
+  await screen.shows(/Fast resync is off/, "disk-slow-resync");
+  await screen.press("Replication Settings…");
+  await screen.dialog.getByLabel("Fast resync").check();
+  await screen.commit("Apply Settings");
+  await expectOptions(["max-buffers", "c-plan-ahead"]);
+  for (const host of hosts) expect(await host.run(["dmesg"])).not.toContain("conn(");
+}, 400_000);
+
 it("a scheduled comparison keeps the bandwidth limit, and finds a block that was changed behind DRBD", async () => {
   const { owner, standby } = await findOwner(stand, mountPoint);
   await screen.press("Replication Settings…");

@@ -133,6 +133,15 @@ it("a new machine gets packages and DRBD's file, which names none of its disks y
   });
 });
 
+it("a new machine gets the fast resync of the other copy, unless its agent is too old for it", async () => {
+  const event = { node: { name: "beta", serverId: BETA }, isNewMachine: true };
+  const settings = { ...defaultSettings, fastResync: true };
+  const replace = (protocol: number) =>
+    hook("replaceServer", event, { withFile: ["alpha"], inspected: { alpha: { settings } }, protocol });
+  expect(await replace(25)).toMatchObject({ "drbd.prepare-copy beta": { settings } });
+  expect(await replace(24)).toEqual({});
+});
+
 it("a changed address of the replication network reaches both files, or is refused (L5)", async () => {
   const address = "198.51.100.7";
   const moved = (name: string | undefined): Definition => ({
