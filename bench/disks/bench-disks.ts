@@ -29,8 +29,8 @@ export async function benchDisks({ rounds }: { rounds: number }): Promise<void> 
     const clusterId = await makeDisks(stand);
     const samples: Round[] = [];
     for (let round = 1; round <= rounds; round++) {
-      console.log(`round ${round} of ${rounds}`);
       samples.push(await playRound(stand, clusterId));
+      console.log(`round ${round} of ${rounds}: ${JSON.stringify(samples.at(-1))}`);
     }
     print(samples);
     const journals = await Promise.all(
@@ -53,7 +53,7 @@ export async function benchDisks({ rounds }: { rounds: number }): Promise<void> 
 
 /** Returns the cluster's id. */
 async function makeDisks(stand: Stand): Promise<string> {
-  const { id: clusterId } = await makeCluster(stand, { name: "disks", hosts: diskNodes });
+  const { id: clusterId } = await makeCluster(stand, { name: "disks", hosts: diskNodes, isLikeWizard: true });
   for (const host of stand.lab.hosts) await makeVolumes(host, { data: DISK_MIB, alone: 128 });
   await makeReplicatedDisk(stand, { clusterId, name: "Data", device: "/dev/lab/data", mountPoint });
   const { owner, standby } = await findOwner(stand, mountPoint);
