@@ -44,11 +44,12 @@ export function crashIn(journal: string, crashedAt: number): Crash | null {
     })
     .sort((a, b) => a.at - b.at);
   const ended = (phase: Phase) => lines.find(({ line }) => ends[phase].test(line))?.at;
+  // An instance of a clone, which already runs on the survivor.
+  const isEverywhere = lines.some(({ line }) => /Web-Server:\d/.test(line));
   let before = crashedAt;
   const phases = {} as Record<Phase, number>;
   for (const phase of phaseNames) {
-    // A web server that runs on every node is not started.
-    const at = ended(phase) ?? (phase === "server" ? before : undefined);
+    const at = phase === "server" && isEverywhere ? before : ended(phase);
     if (at === undefined) return null;
     phases[phase] = Math.round(at - before);
     before = at;

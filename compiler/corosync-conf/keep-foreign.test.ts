@@ -108,7 +108,8 @@ describe("a corosync.conf made elsewhere", () => {
     expect(conf.match(/knet_ping_timeout: 600/g)).toHaveLength(2);
     expect(conf).toContain("max_messages: 20");
     const safe = compile(withTiming(fast, profileTiming("lan-safe", 2)), "masked").corosyncConf;
-    expect(safe).not.toMatch(/consensus|coefficient|knet_ping/);
+    expect(safe).toContain("consensus: 200");
+    expect(safe).not.toMatch(/coefficient|knet_ping/);
     expect(timingOf({ ...fast, foreignCorosyncConf: safe })).toEqual(profileTiming("lan-safe", 2));
   });
 
