@@ -60,6 +60,9 @@ export type ViewResource = z.infer<typeof viewResourceSchema>;
 const promotionScoreSchema = z.strictObject({ resource: z.string(), node: z.string(), score: z.number() });
 export type PromotionScore = z.infer<typeof promotionScoreSchema>;
 
+const lostNetworkSchema = z.strictObject({ node: z.string(), subnet: z.string() });
+export type LostNetwork = z.infer<typeof lostNetworkSchema>;
+
 export const viewFailureSchema = z.strictObject({
   resource: z.string(),
   node: z.string(),
@@ -177,6 +180,8 @@ export const clusterViewSchema = z.strictObject({
       watches: z.array(processWatchSchema).optional(),
       /** Of the networks with targets; missing from an agent that pings none. */
       paths: z.array(pathViewSchema).optional(),
+      /** The watched networks that nodes have marked as lost in the CIB; missing from an older agent. */
+      lostNetworks: z.array(lostNetworkSchema).optional(),
     })
     .nullable(),
 });

@@ -75,7 +75,7 @@ test("changes of adapters are not reported before the first full report", async 
   pull();
   await vi.advanceTimersByTimeAsync(ADAPTERS_MS + 20);
   expect(taken).toEqual([]);
-  await vi.advanceTimersByTimeAsync(WHOLE_MS);
+  await vi.advanceTimersByTimeAsync(2 * WHOLE_MS);
   expect(taken).toMatchObject([{ carrier: false }]);
 });
 

@@ -5,6 +5,8 @@ import type { HostReport } from "@/protocol/host-report";
 
 /** Adapters and gateways are read again after this time even if no change was reported. */
 const NETWORK_HOLDS_MS = 60_000;
+/** A change of the network may start a failover, which needs the processor more than the full report does. */
+const FULL_REPORT_DELAY_MS = 250;
 
 export interface HostWatchParts {
   /** Reads this server's report; a given `network` is reused instead of read. */
@@ -24,6 +26,7 @@ export interface HostWatchParts {
 export class HostWatch {
   readonly #host: DebouncedJob;
   readonly #interfaces: DebouncedJob;
+  #fullReportDue: NodeJS.Timeout | undefined;
   #interfacesReadAt = Number.NEGATIVE_INFINITY;
   #network = { changedAt: 0, readAt: Number.NEGATIVE_INFINITY };
 
@@ -58,10 +61,14 @@ export class HostWatch {
   triggerInterfaces(): void {
     this.#network.changedAt = performance.now();
     this.#interfaces.trigger();
-    this.#host.trigger();
+    this.#fullReportDue ??= setTimeout(() => {
+      this.#fullReportDue = undefined;
+      this.#host.trigger();
+    }, FULL_REPORT_DELAY_MS);
   }
 
   stop(): void {
+    clearTimeout(this.#fullReportDue);
     this.#host.stop();
     this.#interfaces.stop();
   }

@@ -4,6 +4,7 @@ import { parseInterfaces } from "@/agent/host/interfaces";
 import {
   attributesToSet,
   decidedPaths,
+  lostNetworks,
   placeOn,
   transientAttributes,
   watchedSubnets,
@@ -98,5 +99,6 @@ describe("what the agent reports to the cluster", () => {
     expect(watchedSubnets(cib)).toEqual([subnet]);
     expect(transientAttributes(cib, "alpha").get(name)).toBe("lost");
     expect(transientAttributes(cib, "bravo").size).toBe(0);
+    expect(lostNetworks(cib, ["alpha", "bravo"])).toEqual([{ node: "alpha", subnet }]);
   });
 });

@@ -2,6 +2,7 @@ import type { Place } from "@/agent/network-watch/ping";
 import { constraintsOf } from "@/agent/pacemaker/cib-changes";
 import { plainValues } from "@/agent/pacemaker/plain-values";
 import { childNamed, childrenNamed, descendants, type XmlElement } from "@/agent/pacemaker/xml";
+import type { LostNetwork } from "@/protocol/cluster-view";
 import type { HostInterface } from "@/protocol/host-report";
 import { type NetworkPath, type PathView, parsePath, subnetOfOption } from "@/protocol/network-path";
 import { NETWORK_HERE, NETWORK_LOST, networkAttribute, subnetOfAttribute } from "@/protocol/network-watch";
@@ -29,6 +30,17 @@ export function transientAttributes(cib: XmlElement, node: string): Map<string, 
       .filter(({ name }) => name === "nvpair")
       .map(({ attributes }): [string, string] => [attributes.name ?? "", attributes.value ?? ""]),
   );
+}
+
+/** Only of watched subnets: no agent updates the attribute of another one. */
+export function lostNetworks(cib: XmlElement, nodes: readonly string[]): LostNetwork[] {
+  const subnets = watchedSubnets(cib);
+  return nodes.flatMap((node) => {
+    const attributes = transientAttributes(cib, node);
+    return subnets
+      .filter((subnet) => attributes.get(networkAttribute(subnet)) === NETWORK_LOST)
+      .map((subnet) => ({ node, subnet }));
+  });
 }
 
 /** Subnet → what must answer for it to be there, as the cluster's options say. */

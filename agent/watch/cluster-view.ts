@@ -2,6 +2,7 @@ import { readOwnMembership } from "@/agent/corosync/membership";
 import { failoverCounts } from "@/agent/failover-limit/failover-counts";
 import { readClusterFiles } from "@/agent/host/existing-cluster";
 import { readServices } from "@/agent/host/services";
+import { lostNetworks } from "@/agent/network-watch/watched-subnets";
 import { ownName } from "@/agent/own-name";
 import { readCib } from "@/agent/pacemaker/cib";
 import { askCrmMon } from "@/agent/pacemaker/live";
@@ -75,6 +76,10 @@ async function readPacemaker({
     failoverCounts: failoverCounts(cib, Date.now()),
     promotionScores: promotionScores(cib),
     paths: networks.follow(cib, ownName.now),
+    lostNetworks: lostNetworks(
+      cib,
+      status.nodes.map(({ name }) => name),
+    ),
     watches: await processes.follow(cib, ownName.now, status.resources),
   };
 }

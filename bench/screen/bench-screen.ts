@@ -3,6 +3,7 @@ import { chromium, type Page } from "@playwright/test";
 import { describeMachine } from "@/bench/failover/machine";
 import { makeOurCluster } from "@/bench/failover/our-cluster";
 import { quantile } from "@/bench/failover/quantile";
+import { printGoals } from "@/bench/goals";
 import { writeReport } from "@/bench/report";
 import { type Happening, happenings } from "@/bench/screen/happenings";
 import { seenInRow, type Wanted } from "@/bench/screen/seen-in-row";
@@ -39,8 +40,13 @@ export async function benchScreen({ rounds }: { rounds: number }): Promise<void>
         say(`${round}/${rounds} ${happening.name}: ${ms === null ? "never painted" : `${ms} ms`}`);
       }
     const results = [...samples].map(([{ name }, ms]) => row(name, ms));
-    results.push(row("all", [...samples.values()].flat()));
+    const all = row("all", [...samples.values()].flat());
+    results.push(all);
     console.table(results);
+    printGoals([
+      { what: "event to pixel, p50", rounds, measured: all.p50Ms, unit: "ms", limit: { atMost: 100 } },
+      { what: "event to pixel, p95", rounds, measured: all.p95Ms, unit: "ms", limit: { atMost: 250 } },
+    ]);
     const report = { ...(await describeMachine()), results, samples: [...samples.values()] };
     await writeReport("bench-screen", report);
   } finally {
@@ -50,9 +56,9 @@ export async function benchScreen({ rounds }: { rounds: number }): Promise<void>
 }
 
 function row(name: string, taken: readonly (number | null)[]) {
-  const ms = taken.filter((each) => each !== null);
+  const ms = taken.map((each) => each ?? MISSED_MS);
   const figures = { p50Ms: quantile(ms, 0.5), p95Ms: quantile(ms, 0.95), maxMs: quantile(ms, 1) };
-  return { name, n: taken.length, neverPainted: taken.length - ms.length, ...figures };
+  return { name, n: taken.length, neverPainted: taken.filter((each) => each === null).length, ...figures };
 }
 
 async function requireInRow(page: Page, wanted: Wanted, timeoutMs = 30_000): Promise<void> {

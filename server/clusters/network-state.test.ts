@@ -37,16 +37,21 @@ function judge({
   apart = [],
   paths = {},
   silent = [],
+  marks = {},
 }: {
   unplugged?: Name[];
   apart?: [Name, Name][];
   paths?: Partial<Record<Name, PathView["state"]>>;
   silent?: Name[];
+  /** The nodes that each view has marked as without the network. The view of b is the newest. */
+  marks?: Partial<Record<Name, Name[]>>;
 }) {
   const isApart = (x: string, y: string) =>
     unplugged.some((name) => name === x || name === y) ||
     apart.some(([p, q]) => (p === x && q === y) || (p === y && q === x));
+  const marksOf = (name: Name) => marks[name]?.map((node) => ({ node, subnet: network.subnet }));
   const evidence = {
+    chosen: { pacemaker: { lostNetworks: marksOf("b") } },
     nodes: names.map((name, i) => ({
       definition: { name, nodeId: i + 1 },
       live: !silent.includes(name),
@@ -61,7 +66,7 @@ function judge({
         ],
       },
       view: {
-        pacemaker: { paths: reportedPath(paths[name]) },
+        pacemaker: { paths: reportedPath(paths[name]), lostNetworks: marksOf(name) },
         membership: {
           links: [
             {
@@ -88,6 +93,26 @@ function judge({
 
 const reportedPath = (state: PathView["state"] | undefined) =>
   state && [{ subnet: network.subnet, targets: ["10.0.0.254"], patienceSeconds: 3, state, since: 7 }];
+
+describe("a network that a node has marked as lost in the CIB", () => {
+  it("has failed there as soon as another node reports the mark", () =>
+    expect(judge({ marks: { a: [], b: ["a"] } })).toMatchObject({
+      states: ["failed", "up", "up", "partitioned"],
+      reasons: ["reason.network-lost", null, null],
+    }));
+
+  it("is up if the node itself reports both the mark and a working adapter", () =>
+    expect(judge({ marks: { a: ["a"], b: ["a"] } }).states[0]).toBe("up"));
+
+  it("follows the node's own report if its agent is too old to report marks", () =>
+    expect(judge({ marks: { b: ["a"] } }).states[0]).toBe("up"));
+
+  it("is unknown once the node's agent is silent", () =>
+    expect(judge({ marks: { a: [], b: ["a"] }, silent: ["a"] }).states[0]).toBe("unknown"));
+
+  it("stays a lost path if the node has reported one", () =>
+    expect(judge({ marks: { a: [], b: ["a"] }, paths: { a: "lost" } }).states[0]).toBe("path-lost"));
+});
 
 describe("three interfaces of one network", () => {
   it("are up together", () => expect(judge({}).states).toEqual(["up", "up", "up", "up"]));

@@ -37,7 +37,10 @@ export function interfaceState(
   if (seen === "missing") return judged("failed", phrase("reason.link-missing", { node: entry.node }));
   const well = (): JudgedInterface => {
     const path = pathState(entry.node, network, definition, evidence);
-    return path?.state === "lost" ? judged("path-lost", path.reason) : judged("up");
+    if (path?.state === "lost") return judged("path-lost", path.reason);
+    return isLostSinceReport(own, network, evidence)
+      ? judged("failed", phrase("reason.network-lost", { node: entry.node }))
+      : judged("up");
   };
   const inUse = seen?.filter(({ name }) => !outOfUse.has(nodes[name]?.state ?? "unknown"));
   if (!inUse) return well();
@@ -100,6 +103,16 @@ function ownFault(
   if (!there.carrier) return phrase("reason.no-carrier", { adapter });
   const has = there.addresses.some((each) => isSameAddress(each.address, address));
   return has ? null : phrase("reason.address-missing", { adapter, address });
+}
+
+/** A node that loses its network to the console cannot report that. It marks the loss in the CIB, where its peers see it. */
+function isLostSinceReport(own: NodeEvidence, network: NetworkDefinition, { chosen }: Evidence): boolean {
+  const isLostIn = (view: NodeEvidence["view"]) =>
+    view?.pacemaker?.lostNetworks?.some(
+      ({ node, subnet }) => node === own.definition.name && subnet === network.subnet,
+    );
+  // The mark outlasts the loss by seconds. If the node's own view has it too, its own report is current.
+  return isLostIn(chosen) === true && isLostIn(own.view) === false;
 }
 
 function isBroken(node: string, network: NetworkDefinition, evidence: Evidence): boolean {
