@@ -152,13 +152,17 @@ async function debootstrap(
       "--variant=minbase",
       '--aptopt=Acquire::Languages "none"',
       `--include=${packages.join(",")}`,
+      // One sync at the end replaces one for each file. The hosts' own dpkg keeps its default.
+      "--dpkgopt=force-unsafe-io",
       ...hooks,
+      '--customize-hook=rm "$1"/etc/dpkg/dpkg.cfg.d/99mmdebstrap',
       suite,
       target,
       ...sources,
     ],
     { timeoutMs: 900_000 },
   );
+  await command(["sync", "--file-system", target], { timeoutMs: 300_000 });
 }
 
 export const lockCache = (say: (line: string) => void): Promise<Release> =>

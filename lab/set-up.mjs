@@ -3,11 +3,12 @@
  * without dependencies: checks Node, installs the npm packages when they are missing or older than the lock
  * file, then hands over to the TypeScript program named as the first argument.
  */
-import { spawn, spawnSync } from "node:child_process";
+import { spawn } from "node:child_process";
 import { existsSync, mkdtempSync, readFileSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { installPackages } from "./install-packages.mjs";
 
 const project = join(dirname(fileURLToPath(import.meta.url)), "..");
 const [major = 0, minor = 0] = process.versions.node.split(".").map(Number);
@@ -27,14 +28,7 @@ if (stale) {
   console.log("npm: installing the project's packages");
   // Arguments may ask for another Debian release, or for tests without hosts.
   if (["lab/demo/demo.ts", "e2e/test-run.ts"].includes(program) && args.length === 0) prepareLab();
-  // Not `npm ci`: it refuses a lock file that lacks optional packages of platforms the registry at hand did not have.
-  const result = spawnSync("npm", ["install", "--no-save", "--prefer-offline", "--no-audit", "--no-fund"], {
-    cwd: project,
-    // The program started below builds by itself, so the package's own build would be a second one.
-    env: { ...process.env, UNDERSTUDY_SET_UP: "1" },
-    stdio: ["ignore", "inherit", "inherit"],
-  });
-  if (result.status !== 0) {
+  if (!installPackages(project)) {
     console.error(
       "npm install failed (its words are above). Check that the npm registry can be reached and run it again.",
     );

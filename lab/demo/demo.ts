@@ -3,14 +3,10 @@ import { resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { debianCache } from "@/lab/debian-root";
 import { takeDemoLock } from "@/lab/demo/demo-lock";
-import { diskDemoHints, makeDiskDemo } from "@/lab/demo/disk-demo";
-import { makeShopDemo } from "@/lab/demo/shop-demo";
-import { makeWebDemo, webDemoHints } from "@/lab/demo/web-demo";
 import { missingForLab } from "@/lab/fitness";
 import { readPackageLists } from "@/lab/install-offered";
 import type { Lab } from "@/lab/lab";
 import { type LabOptions, openLab } from "@/lab/open-lab";
-import { plainPair } from "@/lab/plain-server/plain-pair";
 import { build } from "@/lab/stand/build";
 import { ConsoleProcess } from "@/lab/stand/console-process";
 import { type DebianSuite, defaultHostSuite, isStandIn, suiteNamed } from "@/lab/suite";
@@ -67,12 +63,15 @@ async function demo(): Promise<void> {
   const hosts: LabOptions = disks ? { servers: 2, kernel: "uml" } : { servers: 3 };
   const { lab, server } = await startLabAndConsole({
     name: "demo",
-    ...(protect ? plainPair : { ...hosts, cachePart: "cluster" }),
+    ...(protect
+      ? (await import("@/lab/plain-server/plain-pair")).plainPair
+      : { ...hosts, cachePart: "cluster" }),
     suite,
     onProgress: say,
   });
   const stand = { lab, client: await server.signIn() };
   if (protect) {
+    const { makeShopDemo } = await import("@/lab/demo/shop-demo");
     say("servers: installing a shop on alpha, and joining with the line from the screen");
     return tellReady(server, await makeShopDemo(stand));
   }
@@ -80,8 +79,13 @@ async function demo(): Promise<void> {
     "servers: joining with the line from the screen; alpha and bravo become a cluster as the wizard makes it",
   );
   const onStep = (sentence: string) => say(`cluster: ${sentence}`);
-  if (disks) tellReady(server, diskDemoHints(await makeDiskDemo(stand, onStep)));
-  else tellReady(server, webDemoHints(await makeWebDemo(stand, onStep), lab));
+  if (disks) {
+    const { diskDemoHints, makeDiskDemo } = await import("@/lab/demo/disk-demo");
+    tellReady(server, diskDemoHints(await makeDiskDemo(stand, onStep)));
+  } else {
+    const { makeWebDemo, webDemoHints } = await import("@/lab/demo/web-demo");
+    tellReady(server, webDemoHints(await makeWebDemo(stand, onStep), lab));
+  }
   // The first steps install nothing, so the packages come last.
   await offerPackages(lab, suite).catch((thrown) => {
     if (!ending) say(`lab: the packages that servers can install were not fetched: ${String(thrown)}`);
@@ -111,8 +115,9 @@ async function startLabAndConsole(options: LabOptions): Promise<{ lab: Lab; serv
   const server = Promise.all([gateway, build(say)]).then(([address]) =>
     startConsole(address, { UNDERSTUDY_CHECK_NETWORKS: `${address}/24` }),
   );
+  const client = lab.then(() => import("@/lab/stand/console-client")); // Loads while the console starts.
   // If one fails, the other must be among the remains before they are taken down.
-  await Promise.allSettled([lab, server]);
+  await Promise.allSettled([lab, server, client]);
   return { lab: await lab, server: await server };
 }
 

@@ -2,6 +2,7 @@ import type { Lab } from "@/lab/lab";
 import { joinServers } from "@/lab/stand/join-servers";
 import { makeCluster, type Stand } from "@/lab/stand/stand";
 import { groupAddress, webGroup } from "@/lab/stand/web-cluster";
+import { phrase } from "@/protocol/phrase";
 
 /** `npm run demo`: alpha and bravo run the group Web, and charlie is a free server. Returns the group's address. */
 export async function makeWebDemo(
@@ -11,11 +12,20 @@ export async function makeWebDemo(
   const { lab, client } = stand;
   const address = groupAddress(lab);
   await joinServers(client, [lab.host("alpha"), lab.host("bravo")]);
-  const [{ id }] = await Promise.all([
-    makeCluster(stand, { name: "webpair", hosts: ["alpha", "bravo"], groups: [webGroup(address)], onStep }),
-    // A processor is free while the cluster forms.
-    joinServers(client, [lab.host("charlie")]),
-  ]);
+  let onElection = () => {};
+  const election = new Promise<void>((resolve) => (onElection = resolve));
+  const cluster = makeCluster(stand, {
+    name: "webpair",
+    hosts: ["alpha", "bravo"],
+    groups: [webGroup(address, true)],
+    onStep(sentence) {
+      onStep(sentence);
+      if (sentence === phrase("step.wait-online").fallback) onElection();
+    },
+  });
+  // The processors are free while the nodes wait for their first election.
+  const charlie = Promise.race([election, cluster]).then(() => joinServers(client, [lab.host("charlie")]));
+  const [{ id }] = await Promise.all([cluster, charlie]);
   await client.waitForState(
     "group Web online",
     60,

@@ -1,9 +1,10 @@
 import { spawn } from "node:child_process";
 
-/** Builds agent, console and screens (`npm run build`, which does nothing when they are newer than their sources). */
+/** Builds agent, console and screens if their sources changed: `npm run build` without what only the type check needs. */
 export async function build(say: (line: string) => void): Promise<void> {
   say("build: agent, console, screens");
-  await run("npm", ["run", "--silent", "build"], say);
+  await run(process.execPath, ["server/build/generate.mjs", "--without-types"], say);
+  await run(process.execPath, ["--import", "tsx", "server/build/build.ts"], say);
 }
 
 /** Runs a program of the project, its output passed on line by line. Throws with its last lines when it fails. */

@@ -4,7 +4,7 @@ import { createWriteStream, existsSync } from "node:fs";
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { createServer } from "node:net";
 import { join } from "node:path";
-import { ConsoleClient } from "@/lab/stand/console-client";
+import type { ConsoleClient } from "@/lab/stand/console-client";
 import { until } from "@/lab/stand/until";
 
 export interface ConsoleOptions {
@@ -123,6 +123,8 @@ export class ConsoleProcess {
 
   /** A client signed in as the first administrator. */
   async signIn(): Promise<ConsoleClient> {
+    // The API's schemas take a second to load, which the console's start need not wait for.
+    const { ConsoleClient } = await import("@/lab/stand/console-client");
     const client = new ConsoleClient(this.url);
     await client.signIn("admin", this.password);
     return client;

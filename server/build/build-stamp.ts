@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
-import { readdir, readFile, stat } from "node:fs/promises";
+import { readdirSync, statSync } from "node:fs";
+import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 
 /** What a build depends on. */
@@ -23,25 +24,26 @@ const sources = {
 export type BuildPart = keyof typeof sources;
 
 /** A hash of names, sizes and times of a part's sources: another one means it has to be built again. */
-export async function sourceStamp(part: BuildPart): Promise<string> {
+export function sourceStamp(part: BuildPart): string {
   const hash = createHash("sha256");
-  for (const source of sources[part]) await add(hash, source);
+  for (const source of sources[part]) add(hash, source);
   return hash.digest("hex");
 }
 
 export async function isBuilt(part: BuildPart): Promise<boolean> {
   const kept = await readFile(stampFile(part), "utf8").catch(() => "");
-  return kept === (await sourceStamp(part));
+  return kept === sourceStamp(part);
 }
 
 export const stampFile = (part: BuildPart) => join("dist", `${part}.stamp`);
 
-async function add(hash: ReturnType<typeof createHash>, path: string): Promise<void> {
-  const seen = await stat(path).catch(() => null);
+/** Synchronous, because thousands of awaited calls would delay every start. */
+function add(hash: ReturnType<typeof createHash>, path: string): void {
+  const seen = statSync(path, { throwIfNoEntry: false });
   if (!seen || /(^|\/)generated$|\.test\.tsx?$/.test(path)) return;
   if (seen.isFile()) {
     hash.update(`${path} ${seen.size} ${seen.mtimeMs}\n`);
     return;
   }
-  for (const name of (await readdir(path)).sort()) await add(hash, join(path, name));
+  for (const name of readdirSync(path).sort()) add(hash, join(path, name));
 }

@@ -19,16 +19,17 @@ const parts: Record<BuildPart, () => Promise<unknown>> = {
 const hasRpm = () => existsSync("dist/agent/understudy-agent.rpm");
 
 await mkdir("dist", { recursive: true });
-await installPostgres(console.log);
+const postgres = installPostgres(console.log);
 for (const part of Object.keys(parts) as BuildPart[]) {
   if (part === "agent" && !existsSync("agent/build.ts")) continue;
   if ((await isBuilt(part)) && (part !== "agent" || hasRpm())) continue;
   const began = Date.now();
-  const stamp = await sourceStamp(part);
+  const stamp = sourceStamp(part);
   await parts[part]();
   await writeFile(stampFile(part), stamp);
   console.log(`${part}: built in ${((Date.now() - began) / 1000).toFixed(1)} s`);
 }
+await postgres;
 if (!hasRpm())
   console.warn(
     "agent: built without its RPM, so only Debian and Ubuntu servers can join. Install rpmbuild (Debian's package rpm) and build again.",

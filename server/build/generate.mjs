@@ -18,12 +18,13 @@ make(
   ["node_modules/prisma/build/index.js", "generate", "--no-hints"],
 );
 const apiTypes = "cli/generated/console-api.d.ts";
-const protocol = filesIn("protocol", "features");
-make(
-  apiTypes,
-  [...protocol, "server/http/openapi.ts"],
-  ["--import", "tsx", "server/build/write-client-types.ts", apiTypes],
-);
+// Only the type check reads them, and they take longest.
+if (!process.argv.includes("--without-types"))
+  make(
+    apiTypes,
+    [...filesIn("protocol", "features"), "server/http/openapi.ts"],
+    ["--import", "tsx", "server/build/write-client-types.ts", apiTypes],
+  );
 const manual = "components/help/generated/manual.json";
 const chapters = filesIn("docs/manual", "docs/reference");
 make(
