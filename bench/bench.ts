@@ -58,6 +58,22 @@ program
     (await import("@/bench/idle/bench-idle")).benchIdle(options),
   );
 program
+  .command("idle-node")
+  .description("what all our programs cost on an idle node with a database, a folder and a farm")
+  .option("--rounds <number>", "one after the other", count, 10)
+  .option("--seconds <number>", "of each round", count, 30)
+  .action(async (options: { rounds: number; seconds: number }) =>
+    (await import("@/bench/idle/bench-idle-node")).benchIdleNode(options),
+  );
+program
+  .command("demo")
+  .description("npm run demo in a new clone with empty caches, and its later starts")
+  .option("--rounds <number>", "new clones", count, 10)
+  .option("--later <number>", "later starts in each clone", count, 1)
+  .action(async (options: { rounds: number; later: number }) =>
+    (await import("@/bench/demo/bench-demo")).benchDemo(options),
+  );
+program
   .command("disks")
   .description("writes to a replicated disk against the same disk alone, and a full resync")
   .option("--rounds <number>", "of each mode", count, 10)

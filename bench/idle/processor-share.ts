@@ -26,8 +26,25 @@ export async function usedByGroups(host: LabHost): Promise<Used> {
   );
 }
 
+export const ENDED_UNITS = "ended units";
+
+/** Processor time of each system unit, of systemd itself and of all logins. */
+export async function usedByUnits(host: LabHost): Promise<Used> {
+  const { stdout } = await host.exec(["grep", "--recursive", "--include=cpu.stat", "^usage_usec", directory]);
+  const matching = (group: string) =>
+    [...stdout.matchAll(new RegExp(`^${directory}/${group}/cpu.stat:usage_usec (\\d+)`, "gm"))].map(
+      ([, name = "", used]): [string, number] => [name, Number(used)],
+    );
+  const units = matching("system.slice/([^/]+)");
+  const all = matching("(system.slice)")[0]?.[1];
+  if (all === undefined) throw new Error(`${host.name} has no processor times in ${directory}`);
+  const ended = units.reduce((rest, [, used]) => rest - used, all);
+  return new Map([...units, ...matching("(init.scope|user.slice)"), [ENDED_UNITS, ended]]);
+}
+
 /** proc(5): processor times are counted in ticks of 10 ms. */
 const TICK_US = 10_000;
+const timesIn = (statAfterName: string) => statAfterName.split(" ").slice(11, 15).map(Number);
 
 /** Processor time of the agent's long-running processes, and of the programs that it started and that have ended. */
 export async function usedByAgentProcesses(host: LabHost): Promise<Used> {
@@ -36,9 +53,23 @@ export async function usedByAgentProcesses(host: LabHost): Promise<Used> {
   const { stdout } = await host.exec(["cat", ...pids.map((pid) => `/proc/${pid}/stat`)]);
   const used = new Map<string, number>();
   for (const [, name = "", rest = ""] of stdout.matchAll(/^\d+ \((.*)\) (.*)$/gm)) {
-    const [user, system, endedUser, endedSystem] = rest.split(" ").slice(11, 15).map(Number);
+    const [user, system, endedUser, endedSystem] = timesIn(rest);
     used.set(name, ((user ?? 0) + (system ?? 0)) * TICK_US);
     if (name === "node") used.set("ended programs", ((endedUser ?? 0) + (endedSystem ?? 0)) * TICK_US);
+  }
+  return used;
+}
+
+/** Processor time of our programs that a resource agent has left running in Pacemaker's unit, with their ended children. */
+export async function usedByDetachedPrograms(host: LabHost): Promise<Used> {
+  const listed = await host.run(["ps", "--ppid=1", "-ww", "--format=pid,unit:64,args"]);
+  const used = new Map<string, number>();
+  for (const [, pid, program = ""] of listed.matchAll(
+    /^ *(\d+) pacemaker\.service .*\/usr\/lib\/\S*(understudy\/\S+)/gm,
+  )) {
+    const stat = await host.run(["cat", `/proc/${pid}/stat`]);
+    for (const ticks of timesIn(stat.slice(stat.lastIndexOf(")") + 2)))
+      used.set(program, (used.get(program) ?? 0) + ticks * TICK_US);
   }
   return used;
 }
