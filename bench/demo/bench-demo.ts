@@ -93,6 +93,7 @@ async function timeStart(folder: string): Promise<Start> {
   try {
     const phases: Start["phases"] = {};
     let last = began;
+    let seconds: number | null = null;
     for await (const line of createInterface({ input: demo.stdout })) {
       const [phase] =
         Object.entries(PHASES).find(([name, text]) => !(name in phases) && line.includes(text)) ?? [];
@@ -100,11 +101,12 @@ async function timeStart(folder: string): Promise<Start> {
         phases[phase] = inSeconds(performance.now() - last);
         last = performance.now();
       }
+      // The demo fetches more packages when it is ready. That must not run into the next start.
+      if (seconds !== null && line.includes("servers can")) return { seconds, phases };
       const address = /answers at http:\/\/([\d.]+)\//.exec(line)?.[1];
       if (!address) continue;
-      const seconds = inSeconds(performance.now() - began);
+      seconds = inSeconds(performance.now() - began);
       if (!(await fetchPage(address))?.startsWith("served by")) throw new Error(`${address} does not answer`);
-      return { seconds, phases };
     }
     throw new Error("the demo ended before it was ready");
   } finally {
