@@ -16,6 +16,7 @@ import {
   startEcho,
   THREE,
 } from "@/features/load-balancing/testing/farm-lab";
+import { revisionOf } from "@/features/load-balancing/testing/farm-scene";
 import { until } from "@/lab/stand/until";
 import { groupAddress } from "@/lab/stand/web-cluster";
 import { SwitchControl } from "@/lab/switch-control";
@@ -148,6 +149,47 @@ export function sharesFailures(scene: () => DiskScene): void {
     await scene().screen.shows("alpha, charlie ≠ bravo", "farm-pages-differ");
     await setPage("all is well, 正常\n");
     await recovered();
+  });
+
+  it("a server gives up its shares while its ping target does not answer", async () => {
+    const { stand, clusterId } = scene();
+    const bravo = lab().host("bravo");
+    const setTargets = async (targets: string[]) =>
+      stand.client.operate({
+        type: "configuration.change",
+        clusterId,
+        expectedRevision: await revisionOf(scene()),
+        edits: [
+          { type: "set-network-path", network: "public", targets, patienceSeconds: 2 },
+          { type: "set-network-watch", group: "Shop", networks: targets.length > 0 ? ["public"] : [] },
+        ],
+      });
+    await setTargets([lab().gateway]);
+    const input =
+      "table ip deaf { chain in { type filter hook input priority 0; icmp type echo-reply drop; }; }";
+    await bravo.run(["nft", "--file", "-"], { input });
+    try {
+      await answeredBy(web(), without("bravo"));
+    } finally {
+      await setTargets([]);
+      await bravo.run(["nft", "delete", "table", "ip", "deaf"]);
+    }
+    await recovered();
+  });
+
+  it("the monitor restarts a server whose address was removed or whose process was stopped", async () => {
+    const { stand, clusterId } = scene();
+    const bravo = lab().host("bravo");
+    const faults = {
+      "has removed the address": ["ip", "address", "flush", "to", `${web().host}/32`],
+      "A service of the farm has ended": ["systemctl", "stop", "understudy-farm-*"],
+    };
+    for (const [reason, fault] of Object.entries(faults)) {
+      await bravo.run(fault, slow);
+      await until(reason, 60, async () => (await bravo.run(["crm_mon", "--output-as=xml"])).includes(reason));
+      await recovered();
+      await stand.client.operate({ type: "cluster.clean", clusterId });
+    }
   });
 
   it("with console and agents off, it survives a killed service, a hung process and a flushed firewall", async () => {

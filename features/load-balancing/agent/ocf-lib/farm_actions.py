@@ -10,7 +10,8 @@ from farm_daemon import STOP_SECONDS, serve
 from farm_haproxy import configuration
 from farm_inspection import inspect, validate
 from farm_nftables import ruleset
-from farm_settings import Settings, folder_of, load_settings, name_of, replace_file, run
+from farm_running import name_of, units
+from farm_settings import Settings, folder_of, load_settings, replace_file, run
 from farm_shares import remove_shares
 from understudy.commands import Failure
 from understudy.ocf import (BAD_ARGUMENTS, ERROR, NOT_INSTALLED, NOT_RUNNING, SUCCESS, UNIMPLEMENTED, fail, parameter,
@@ -25,10 +26,6 @@ def given_settings(ip: str) -> Settings:
     # Pacemaker names no node when it only validates.
     node = parameter("CRM_meta_on_node") or servers[0]["node"]
     return Settings(node, ip, parameter("mechanism"), parameter("subnet"), servers, rules, check, resource_name())
-
-
-def units(ip: str) -> list[str]:
-    return [name_of(ip), *([f"{name_of(ip)}-haproxy"] if parameter("mechanism") == "haproxy" else [])]
 
 
 def running_units(ip: str) -> int:

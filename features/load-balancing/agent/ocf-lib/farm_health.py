@@ -8,7 +8,7 @@ import ssl
 import time
 from typing import NamedTuple
 
-from farm_network import LISTENING, tcp_sockets
+from farm_network import is_listening
 from farm_settings import Json, Settings
 
 TIMEOUT_SECONDS = 2
@@ -77,7 +77,7 @@ class Health:
                     break
 
     def _is_open(self) -> bool:
-        return any(each.port == self.settings.check["port"] for each in tcp_sockets(LISTENING))
+        return is_listening(self.settings.check["port"])
 
     def _ask(self) -> Answer:
         settings = self.settings

@@ -4,7 +4,6 @@ import select
 import socket
 import struct
 import time
-from pathlib import Path
 from typing import NamedTuple
 
 ESTABLISHED, LISTENING = (1,), (10,)
@@ -38,7 +37,8 @@ def common_mac(ip: str) -> bytes:
 
 def has_carrier(adapter: str) -> bool:
     try:
-        return Path(f"/sys/class/net/{adapter}/carrier").read_text() == "1\n"
+        with open(f"/sys/class/net/{adapter}/carrier", "rb", buffering=0) as carrier:
+            return carrier.read(1) == b"1"
     except OSError:
         return False
 
@@ -83,15 +83,21 @@ def unheard_peers(ip: str, adapter: str, node: str, peers: list[str]) -> list[st
 
 
 def tcp_sockets(states: tuple[int, ...]) -> list[TcpSocket]:
-    """As `ss` reads them (sock_diag(7)). Cheap enough for ten calls a second."""
+    """As `ss` reads them (sock_diag(7))."""
+    return _dump(socket.AF_INET, states) + _dump(socket.AF_INET6, states)
+
+
+def is_listening(port: int) -> bool:
+    """Cheap enough for ten calls a second."""
+    return any(each.port == port for family in (socket.AF_INET, socket.AF_INET6) for each in _dump(family, LISTENING, port))
+
+
+def _dump(family: int, states: tuple[int, ...], only_port: int = 0) -> list[TcpSocket]:
     mask = sum(1 << state for state in states)
-    return _dump(socket.AF_INET, mask) + _dump(socket.AF_INET6, mask)
-
-
-def _dump(family: int, mask: int) -> list[TcpSocket]:
+    request = struct.pack("=IHH8xBB2xI", 72, SOCK_DIAG_BY_FAMILY, REQUEST_DUMP, family, socket.IPPROTO_TCP, mask)
     found: list[TcpSocket] = []
     with socket.socket(socket.AF_NETLINK, socket.SOCK_DGRAM, NETLINK_SOCK_DIAG) as kernel:
-        kernel.send(struct.pack("=IHH8xBB2xI48x", 72, SOCK_DIAG_BY_FAMILY, REQUEST_DUMP, family, socket.IPPROTO_TCP, mask))
+        kernel.send(request + struct.pack("!H46x", only_port))
         while True:
             data, at = kernel.recv(65536), 0
             while at < len(data):

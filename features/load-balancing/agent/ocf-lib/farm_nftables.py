@@ -4,7 +4,8 @@ import re
 
 from farm_agreement import SHARES_PER_RULE
 from farm_network import common_mac
-from farm_settings import Json, Settings, name_of, range_text
+from farm_running import name_of
+from farm_settings import Json, Settings, range_text
 from understudy.commands import Failure
 
 KEYS = {"none": "ip saddr . th sport", "single": "ip saddr", "network": "ip saddr & 255.255.255.0"}

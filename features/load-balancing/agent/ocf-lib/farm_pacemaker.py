@@ -1,6 +1,7 @@
-"""What Pacemaker knows of the other nodes."""
+"""What Pacemaker knows of the nodes."""
 from __future__ import annotations
 
+from pathlib import Path
 from xml.etree import ElementTree
 
 from farm_settings import run
@@ -11,6 +12,18 @@ def read_status() -> ElementTree.Element | None:
     """None: Pacemaker does not answer, or has no quorum."""
     status = ElementTree.fromstring(run("crm_mon", "--output-as=xml", may_fail=True) or "<none/>")
     return status if has_quorum(status) else None
+
+
+def may_have_ping_targets() -> bool:
+    try:
+        return b"understudy-path-" in Path("/var/lib/pacemaker/cib/cib.xml").read_bytes()
+    except OSError:
+        return True
+
+
+def is_network_lost(node: str, subnet: str) -> bool:
+    attribute = "understudy-network-" + subnet.replace("/", "_")
+    return 'value="lost"' in run("attrd_updater", "--query", "--name", attribute, "--node", node, may_fail=True)
 
 
 def nodes_maybe_on(status: ElementTree.Element) -> list[ElementTree.Element]:

@@ -7,7 +7,8 @@ import time
 from farm_agreement import Agreement
 from farm_network import UNFINISHED, Flow, prompt_clients, tcp_sockets
 from farm_pacemaker import nodes_maybe_serving
-from farm_settings import Settings, name_of, run
+from farm_running import name_of
+from farm_settings import Settings, run
 
 ASK_SECONDS = 1
 

@@ -4,6 +4,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
+from farm_running import folder_name_of
 from understudy import commands
 from understudy.commands import Failure
 
@@ -31,13 +32,8 @@ class Settings:
         raise Failure(f"{self.node} is not a server of this farm")
 
 
-def name_of(ip: str) -> str:
-    """Of the farm's systemd unit, nftables tables and Corosync group."""
-    return "understudy-farm-" + ip.replace(".", "-").replace(":", "-")
-
-
 def folder_of(ip: str) -> Path:
-    return Path("/run/understudy-farms") / name_of(ip)
+    return Path(folder_name_of(ip))
 
 
 def load_settings(ip: str) -> Settings:

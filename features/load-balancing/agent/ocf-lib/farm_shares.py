@@ -9,9 +9,10 @@ from farm_agreement import HEALTHY, LAST_RESORT, SHARES_PER_RULE, UNAVAILABLE, A
 from farm_corosync import Corosync, Quorum
 from farm_network import ESTABLISHED, UNFINISHED, announce, common_mac, has_carrier, tcp_sockets
 from farm_nftables import Filter, hashing, removal, ruleset
-from farm_pacemaker import is_peer_off
+from farm_pacemaker import is_network_lost, is_peer_off, may_have_ping_targets
 from farm_resets import Resets
-from farm_settings import Json, Settings, name_of, ports_of, run, weight_of
+from farm_running import is_own_address, name_of
+from farm_settings import Json, Settings, ports_of, run, weight_of
 
 # A little longer than Corosync stands still after a crash, so that the other servers keep answering.
 LEASE_FACTOR = 1.3
@@ -89,9 +90,10 @@ class Shares:
             if self._awaits_fencing() and is_peer_off(self._settings.node):
                 self._peer_off_at = now
             if now - path_read_at > PATH_SECONDS:
-                attribute = "understudy-network-" + self._settings.subnet.replace("/", "_")
-                answer = run("attrd_updater", "--query", "--name", attribute, "--node", self._settings.node, may_fail=True)
-                self._is_path_lost, path_read_at = 'value="lost"' in answer, now
+                settings, path_read_at = self._settings, now
+                # Asking starts a program. Besides the cable, only pings or a missing address make a network lost.
+                if self._is_path_lost or may_have_ping_targets() or not is_own_address(settings.own["address"]):
+                    self._is_path_lost = is_network_lost(settings.node, settings.subnet)
             time.sleep(0.2)
 
     def is_starting(self) -> bool:
