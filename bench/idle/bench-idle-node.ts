@@ -37,7 +37,7 @@ export async function benchIdleNode({ rounds, seconds }: IdleNodeOptions): Promi
   const stand = await openStand({ name: `bench-${process.pid}`, servers: 2, onProgress: console.log });
   try {
     const { hosts } = stand.lab;
-    const id = await makeThreeApplications(stand, "idle", async () => {});
+    const id = await makeThreeApplications(stand, "idle", async () => {}, { isLikeWizard: true });
     const requireOnline = (withinSeconds: number) =>
       stand.client.waitForState("all groups online", withinSeconds, ({ clusters }) => {
         const cluster = clusters[id];

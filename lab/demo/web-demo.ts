@@ -3,6 +3,7 @@ import { joinServers } from "@/lab/stand/join-servers";
 import { makeCluster, type Stand } from "@/lab/stand/stand";
 import { groupAddress, webGroup } from "@/lab/stand/web-cluster";
 import { phrase } from "@/protocol/phrase";
+import { profileTiming } from "@/protocol/timing-profile";
 
 /** `npm run demo`: alpha and bravo run the group Web, and charlie is a free server. Returns the group's address. */
 export async function makeWebDemo(
@@ -17,6 +18,7 @@ export async function makeWebDemo(
   const cluster = makeCluster(stand, {
     name: "webpair",
     hosts: ["alpha", "bravo"],
+    timing: profileTiming("lan-safe", 2),
     groups: [webGroup(address, true)],
     onStep(sentence) {
       onStep(sentence);

@@ -21,6 +21,7 @@ export async function makeThreeApplications(
   stand: Stand,
   name: string,
   seed: () => Promise<void>,
+  { isLikeWizard = false } = {},
 ): Promise<string> {
   const { client, lab } = stand;
   const addresses = threeAddresses(stand);
@@ -35,7 +36,7 @@ export async function makeThreeApplications(
   // nginx runs on both nodes for the farm, so the folder's group has only an address.
   const web = webGroup(addresses.Web);
   const groups = [{ ...web, preferredOwners: NODES, resources: web.resources.slice(0, 1) }];
-  const { id: clusterId } = await makeCluster(stand, { name, hosts: NODES, groups });
+  const { id: clusterId } = await makeCluster(stand, { name, hosts: NODES, groups, isLikeWizard });
 
   await seed();
   const database = { name: "Shop", engine: "postgresql", address: addresses.Shop } as const;
