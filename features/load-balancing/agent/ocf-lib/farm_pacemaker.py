@@ -14,15 +14,22 @@ def read_status() -> ElementTree.Element | None:
     return status if has_quorum(status) else None
 
 
-def may_have_ping_targets() -> bool:
+def _may_be_configured(text: str) -> bool:
     try:
-        return b"understudy-path-" in Path("/var/lib/pacemaker/cib/cib.xml").read_bytes()
+        return text.encode() in Path("/var/lib/pacemaker/cib/cib.xml").read_bytes()
     except OSError:
         return True
 
 
+def may_have_ping_targets() -> bool:
+    return _may_be_configured("understudy-path-")
+
+
 def is_network_lost(node: str, subnet: str) -> bool:
     attribute = "understudy-network-" + subnet.replace("/", "_")
+    # The agent updates the attribute only while a rule names it.
+    if not _may_be_configured(f'attribute="{attribute}"'):
+        return False
     return 'value="lost"' in run("attrd_updater", "--query", "--name", attribute, "--node", node, may_fail=True)
 
 
