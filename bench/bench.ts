@@ -95,6 +95,15 @@ program
     (await import("@/bench/farm/bench-farm")).benchFarm(options),
   );
 program
+  .command("folders")
+  .description("a synchronised folder against lsyncd: until a changed file is on the standby, and idle cost")
+  .option("--rounds <number>", "changes with each contestant", count, 40)
+  .option("--directories <number>", "of 100 files each", count, 1000)
+  .option("--seconds <number>", "of the idle measurement", count, 120)
+  .action(async (options: { rounds: number; directories: number; seconds: number }) =>
+    (await import("@/bench/folders/bench-folders")).benchFolders(options),
+  );
+program
   .command("install")
   .description("size, start time and memory of the installed console; the first start of a checkout")
   .action(async () => (await import("@/bench/bench-install")).benchInstall());

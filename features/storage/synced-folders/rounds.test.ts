@@ -31,6 +31,20 @@ async function synchronised(script: string, parameters = {}, onStandby = "true")
   );
   return sandbox;
 }
+/** Waits until the rounds start no Unison. From then on, /runs on alpha has a line for each run. */
+async function idle(...setUp: Parameters<typeof synchronised>) {
+  const sandbox = await synchronised(...setUp);
+  const { alpha } = sandbox;
+  const logging =
+    '#!/bin/sh\ncase "$*" in *" -path "*) echo partial;; *) echo full;; esac >>/runs\nexec /usr/bin/unison "$@"';
+  await alpha.sh('echo "$1" >/logging; chmod +x /logging; mv /logging /usr/sbin/unison', logging);
+  await until("a round without Unison", 60, async () => {
+    await alpha.sh(": >/runs");
+    await alpha.synchronised();
+    return (await alpha.sh("cat /runs")) === "";
+  });
+  return sandbox;
+}
 /** No round sees a half of the change. */
 async function atOnce(active: SandboxNode, script: string, on = active) {
   await active.sh(
@@ -213,6 +227,115 @@ describe.skipIf(process.getuid?.() !== 0)("the rounds of a folder", { timeout: 1
       await bravo.synchronised();
       expect(await bravo.sh("cat new many/2 $KEPT/*/many/1")).toBe("unsent\n2\n1");
       expect(await bravo.sh("wc -c <$CONFLICTS/*/huge")).toBe("2097152");
+    });
+  });
+
+  describe("and notifications", () => {
+    const STATE = String.raw`find . -printf '%p %y %u %m %l\n' | sort; ${contentsOf(".")}`;
+    async function expectEqual({ alpha, bravo }: Record<"alpha" | "bravo", SandboxNode>) {
+      await alpha.synchronised();
+      expect(await bravo.sh(STATE)).toBe(await alpha.sh(STATE));
+    }
+
+    it("compare only the changed paths, whatever their names, and keep the old versions", async () => {
+      const nodes = await idle(`${MANY}; mkdir -p d/e odd`);
+      for (const script of [
+        "echo new >many/1; chown www-data many/2",
+        "mv d renamed",
+        String.raw`for f in renamed/e/f -rf ' a=b\ ' 照片 .unison.x odd/$'caf\xe9' odd/$'a\nb' 'odd/*'; do echo 1 >"./$f"; done`,
+        "rm -r many/3 renamed; ln -s many renamed",
+      ]) {
+        await atOnce(nodes.alpha, script);
+        await expectEqual(nodes);
+      }
+      expect(await nodes.alpha.sh("sort -u /runs")).toBe("partial");
+      expect(await nodes.bravo.sh("cat $KEPT/*/many/{1,3}")).toBe("1\n3");
+      await nodes.alpha.sh("chmod 750 .");
+      await expectEqual(nodes);
+    });
+
+    it("the lag covers writes through a memory map and through a hard link (L2)", async () => {
+      const { alpha, bravo } = await idle("touch {1..3000}; echo old | tee mapped >linked");
+      await alpha.sh(
+        'ln linked /srv/outside; echo new >/srv/outside; read -r < <(python3 -uc "$1" 2>/dev/null)',
+        "import mmap, os, signal\nmap = mmap.mmap(os.open('mapped', os.O_RDWR), 0)\nmap[:3] = b'new'\nprint()\nsignal.pause()",
+      );
+      await alpha.synchronised();
+      expect(await bravo.sh("cat mapped linked")).toBe("new\nnew");
+    });
+
+    it("an overflow of the kernel's queue leads to a full round", async () => {
+      const nodes = await idle(MANY);
+      await atOnce(
+        nodes.alpha,
+        "for n in $(seq $(cat /proc/sys/fs/inotify/max_queued_events)); do : >>many/1; : >>many/2; done; mkdir d; echo last >d/f",
+      );
+      await expectEqual(nodes);
+      expect(await nodes.alpha.sh("cat /runs")).toContain("full");
+    });
+
+    it("a folder with too many directories gives its watches back, and is scanned", async () => {
+      const nodes = await idle("echo 20 >/limit; mount --bind /limit /proc/sys/fs/inotify/max_user_watches");
+      const watches = () =>
+        nodes.alpha.sh("cat /proc/$(pgrep -f '^python3 .* session$')/fdinfo/* | grep ^inotify | wc -l");
+      expect(await watches()).toBe("1");
+      for (const script of ["mkdir {1..9}", "echo new >9/f"]) {
+        await nodes.alpha.sh(script);
+        await expectEqual(nodes);
+      }
+      expect(await watches()).toBe("0");
+    });
+
+    it("a deletion in small steps asks before the standby has lost half of its files (L4)", async () => {
+      const { alpha, bravo } = await idle(MANY);
+      for (const files of ["{1..7}", "{8..14}"]) {
+        await alpha.sh(`rm many/${files}`);
+        await alpha.synchronised();
+      }
+      await atOnce(alpha, "rm many/{15..17}");
+      expect(await questionOf(alpha)).toMatchObject({ deleted: 3, total: 16 });
+      await answer(alpha, "apply");
+      await alpha.sh("rm many/18");
+      await alpha.synchronised();
+      expect(await bravo.sh(`${COUNT}; cd $KEPT; ${COUNT}`)).toBe("12\n18");
+    });
+
+    it.each(["os.remove(f)", "open(f, 'w').close()"])(
+      "a running loop of %s is judged as a whole (L4)",
+      async (damage) => {
+        const { alpha, bravo } = await idle("for n in {1..300}; do echo $n >$n; done");
+        await alpha.sh(
+          'python3 -c "$1"',
+          `import os, time\nfor f in os.listdir(): ${damage}; time.sleep(0.003)`,
+        );
+        await questionOf(alpha);
+        expect(await bravo.sh("cat * | wc -l")).toBe("300");
+      },
+    );
+
+    it("a change on an idle standby is reverted, also after its watcher has died", async () => {
+      const { alpha, bravo } = await idle(MANY);
+      await bravo.sh("echo stray >many/1");
+      await alpha.synchronised();
+      expect(await bravo.sh("cat many/1 $CONFLICTS/*/many/1")).toBe("1\nstray");
+      await atOnce(alpha, `kill $(pgrep -f "folder_server.py $(cat /etc/folder)$"); rm -r many`, bravo);
+      await alpha.synchronised();
+      expect(await bravo.sh(COUNT)).toBe("30");
+    });
+
+    it("both ways, an idle standby's change is fetched, and its disk can be unmounted, which bars it (L8)", async () => {
+      const { alpha, bravo, current } = await idle(MANY, BOTH_WAYS, newDisk('"$F"'));
+      await bravo.sh("echo theirs >many/1");
+      await alpha.synchronised();
+      await atOnce(alpha, 'cd /; umount "$F"', bravo);
+      await reports(alpha, "file-system");
+      expect([await alpha.sh(`cat many/1; ${COUNT}`), await current()]).toEqual(["theirs\n30", []]);
+    });
+
+    it("a standby whose CIB has lost the folder answers no longer", async () => {
+      const { alpha, bravo } = await idle(MANY);
+      await bravo.sh("umount /var/lib/pacemaker/cib; echo '<cib/>' >/var/lib/pacemaker/cib/cib.xml");
+      await reports(alpha, "failed");
     });
   });
 

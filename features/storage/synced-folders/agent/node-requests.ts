@@ -1,11 +1,12 @@
 import { runCommand } from "@/agent/run-command";
+import type { Session } from "@/features/storage/synced-folders/agent/session";
 import { type Route, sshArguments } from "@/features/storage/synced-folders/agent/unison";
 import type { Folder } from "@/features/storage/synced-folders/compiler/folders";
 
 const PROGRAM = "/usr/lib/ocf/lib/understudy/folder_server.py";
 
 /** What `ocf-lib/folder_requests.py` answers. */
-type PeerRequest = "inspect" | "prove" | "measure" | "keep" | "send";
+type PeerRequest = "inspect" | "prove" | "measure" | "keep" | "send" | "session";
 type OwnRequest = PeerRequest | "accept" | "tidy" | "list" | "discard" | "receive";
 type Command = [program: string, args: string[]];
 
@@ -33,7 +34,12 @@ async function ask(command: Command, input: string): Promise<unknown> {
 
 export const lastLineOf = (text: string): string => text.trim().split("\n").at(-1) ?? "";
 
-export const askSelf = (folder: Folder, name: OwnRequest, request: object = {}) =>
+const askIn = (session: Session | undefined, folder: Folder, name: string, request: object) =>
+  session?.isOpen ? session.ask(requestLine(folder, { ...request, name })) : null;
+
+export const askSelf = (folder: Folder & Pick<Route, "sessions">, name: OwnRequest, request: object = {}) =>
+  askIn(folder.sessions?.self, folder, name, request) ??
   ask(ownCommand(folder, name), requestLine(folder, request));
 export const askPeer = (route: Route, name: PeerRequest, request: object = {}) =>
+  askIn(route.sessions?.peer, route, name, request) ??
   ask(peerCommand(route, name), requestLine(route, request));

@@ -19,6 +19,8 @@ export function placesOf(id: string) {
     local: `${records}-local`,
     fileSystems: `${records}-local/file-systems.json`,
     usage: `${records}-local/usage.json`,
+    /** Touched while the copies are equal and need no round. */
+    equal: `${records}-local/equal`,
     /** Exists until a round with this peer has ended on newly accepted file systems. */
     strictWith: (peer: string) => `${records}-local/strict-${peer}`,
     /** Exists while the node may have the attribute that bars it. */

@@ -2,6 +2,7 @@ import { existsSync } from "node:fs";
 import { mkdir, rm, writeFile } from "node:fs/promises";
 import { hasChangedAfter } from "@/features/storage/synced-folders/agent/bar-standbys";
 import { causeOf } from "@/features/storage/synced-folders/agent/cause-of";
+import type { ChangeWatch } from "@/features/storage/synced-folders/agent/change-watch";
 import { lastRecordedAt } from "@/features/storage/synced-folders/agent/last-recorded";
 import { askPeer, askSelf, OLDER_PEER } from "@/features/storage/synced-folders/agent/node-requests";
 import { inspectMounts, readMounts } from "@/features/storage/synced-folders/agent/own-mounts";
@@ -45,7 +46,9 @@ interface Listener {
   hasOtherCopy(): boolean;
 }
 
-type Pass = Result & { review?: Review | null };
+type Pass = Result & { review?: Review | null; isOvertaken?: boolean };
+
+const hasAborted = ({ exitCode, isApproved }: Pass): boolean => exitCode > 2 && isApproved !== false;
 
 /** The rounds with one peer. */
 export class Rounds {
@@ -57,17 +60,23 @@ export class Rounds {
   #isStrict = false;
   readonly #questions = new Questions();
 
-  constructor(private readonly listener: Listener) {}
+  constructor(
+    private readonly listener: Listener,
+    private readonly watch: ChangeWatch,
+  ) {}
 
-  /** Without `mayMerge`, nothing is fetched: what differs on the peer becomes a conflict copy there. */
-  run(route: Route, mayMerge: boolean): Promise<Outcome> {
-    return this.#run(route, mayMerge).catch((thrown) => ({
+  /**
+   * Without `mayMerge`, nothing is fetched: what differs on the peer becomes a conflict copy there.
+   * Returns null if it has changed nothing, because a larger change is under way.
+   */
+  run({ paths, ...route }: Route, mayMerge: boolean): Promise<Outcome | null> {
+    return this.#run(route, mayMerge, paths).catch((thrown) => ({
       problem: phrase("reason.folder-failed", { reason: causeOf(thrown) }),
       isDelivered: false,
     }));
   }
 
-  async #run(route: Route, mayMerge: boolean): Promise<Outcome> {
+  async #run(route: Route, mayMerge: boolean, changed: Route["paths"]): Promise<Outcome | null> {
     const { directory } = route.settings;
     const { changes, isUnproven } = await readMounts(route);
     const strictMark = placesOf(route.id).strictWith(route.node);
@@ -77,7 +86,10 @@ export class Rounds {
         problem: phrase("reason.folder-own-file-system"),
         isDelivered: (await hasLostFolder(route, changes)) ? null : false,
       };
-    let pass = mayMerge ? await this.#exchange(route) : null;
+    const paths = mayMerge && this.#isMerged && !this.#isStrict ? changed : null;
+    if (paths?.length === 0) return { problem: null, isDelivered: true };
+    let pass = mayMerge ? await this.#exchange(route, paths) : null;
+    if (pass?.isOvertaken) return null;
     const isRefused = (refusal: RegExp) =>
       pass !== null && pass.exitCode > 2 && pass.isApproved === null && refusal.test(pass.stderr);
     const isPeerUnproven = isRefused(PEER_UNPROVEN);
@@ -115,7 +127,7 @@ export class Rounds {
     };
   }
 
-  async #exchange(route: Route): Promise<Pass> {
+  async #exchange(route: Route, paths: Route["paths"]): Promise<Pass> {
     const { directory, direction } = route.settings;
     const isOneWay = direction === "one-way";
     if (!this.#isMerged || this.#isPeerOlder)
@@ -126,13 +138,18 @@ export class Rounds {
       : [];
     const usual = [isOneWay ? "-force" : "-prefer", directory, ...backup];
     const merge = ["-prefer", directory, ...backup, ...(isOneWay ? ["-nodeletion", directory] : [])];
+    if (paths) {
+      const partial = await this.#reviewed({ ...route, paths }, usual, false);
+      // Questions, refills and failures need the plan of the whole folder.
+      if (partial.exitCode === 0 || partial.isOvertaken) return partial;
+      if (hasAborted(partial) && !isOneWay) this.#isMerged = false;
+    }
     let pass = await this.#reviewed(route, this.#isMerged ? usual : merge);
-    const hasAborted = () => pass.exitCode > 2 && pass.isApproved !== false;
     // Without its records Unison deletes nothing, and treats every difference as a conflict.
-    if (hasAborted() && RECORDS_LOST.test(pass.stderr))
+    if (hasAborted(pass) && RECORDS_LOST.test(pass.stderr))
       pass = await this.#reviewed(route, [...merge, "-ignorearchives"]);
     // The peer may have crashed.
-    if (hasAborted() && !isOneWay) this.#isMerged = false;
+    if (hasAborted(pass) && !isOneWay) this.#isMerged = false;
     if (!this.#isMerged && pass.exitCode <= 1) {
       this.#isMerged = true;
       if (pass.exitCode === 1) pass = await this.#reviewed(route, usual);
@@ -142,8 +159,11 @@ export class Rounds {
 
   async #reviewed(route: Route, options: string[], mayRepeat = true): Promise<Pass> {
     let review = null as Review | null;
+    let isOvertaken = false;
     const result = await this.#pass(route, ["-copyonconflict", ...options], async (plan) => {
-      review = await reviewPlan(route, plan, this.#questions, this.#isStrict);
+      isOvertaken = (await this.watch.isOvertaken(route)) && Boolean(route.paths);
+      if (isOvertaken) return false;
+      review = await reviewPlan(route, plan, this.#questions, this.watch.counts, this.#isStrict);
       if (review.do !== "proceed") return false;
       // The peer cannot delete the folder itself. The next round deletes the files in it.
       if (plan.some(({ path, self }) => path === "" && self === "deleted")) {
@@ -156,7 +176,7 @@ export class Rounds {
       await keepFiles(route, losing, this.#isMerged || isApproved ? [] : replaced, isApproved);
       return true;
     });
-    if (review?.do !== "copy" || !mayRepeat) return { ...result, review };
+    if (review?.do !== "copy" || !mayRepeat) return { ...result, review, isOvertaken };
     const copied = await this.#copy(route, review.target, new Set(review.paths));
     return copied.exitCode > 1 ? copied : this.#reviewed(route, options, false);
   }

@@ -3,13 +3,14 @@ import { renameSync, writeFileSync } from "node:fs";
 import { mkdir } from "node:fs/promises";
 import { uptime } from "node:os";
 import { dirname } from "node:path";
-import { setTimeout as pause } from "node:timers/promises";
+import { ChangeWatch } from "@/features/storage/synced-folders/agent/change-watch";
 import { findDatabases } from "@/features/storage/synced-folders/agent/check-folder";
 import { PlacementKeeper } from "@/features/storage/synced-folders/agent/keep-placement";
 import { placesOf } from "@/features/storage/synced-folders/agent/places";
 import { Rounds } from "@/features/storage/synced-folders/agent/round";
+import { RoundTimer } from "@/features/storage/synced-folders/agent/round-timer";
 import { walk } from "@/features/storage/synced-folders/agent/tree";
-import { readPeers } from "@/features/storage/synced-folders/agent/unison";
+import { type Route, readPeers } from "@/features/storage/synced-folders/agent/unison";
 import { type Folder, parseFolder } from "@/features/storage/synced-folders/compiler/folders";
 import { requireOrdinaryFolder } from "@/features/storage/synced-folders/compiler/paths";
 import { databaseExcludes } from "@/features/storage/synced-folders/model/database-excludes";
@@ -22,6 +23,7 @@ const ROUNDS_REMEMBERED = 5;
 const PUBLISH_EVERY_MS = 3000;
 const WAITS_FOR_THIS_NODE = ["reason.folder-held", "reason.folder-own-file-system"];
 const RETRY_SECONDS = 2;
+const POSTPONE_SECONDS = 1;
 /** A round that takes longer makes its peer count as behind until it ends. */
 const LONG_ROUND_MS = 10 * 60_000;
 /** Keeps Unison's command line short. */
@@ -31,7 +33,7 @@ const FIND_DATABASES_EVERY_MS = 5 * 60_000;
 /** Times are seconds since boot, which no change of the clock affects. */
 export interface Progress {
   node: string;
-  /** When the last complete round began. */
+  /** When the last round began that has covered every file, and left the copies equal. */
   syncedAt: number | null;
   /** For each of the last rounds, the longest that a change waited for it. */
   waits: number[];
@@ -75,15 +77,26 @@ export const syncFolderCommand = {
       folder.settings.excludes = [...excludes, ...leftOut.slice(0, LEFT_OUT_MAX)];
       for (const { progress } of peers) progress.database = found[0];
     };
+    const activity = { hasChanges: true };
     // Beside the rounds, so that it does not delay the first one after a failover.
-    const search = () => void leaveOutDatabases().catch((thrown) => console.error(String(thrown)));
+    const search = () => {
+      // No round follows the deletion of a database that is left out.
+      if (!activity.hasChanges && !all.some(({ database }) => database)) return;
+      activity.hasChanges = false;
+      leaveOutDatabases().catch((thrown) => {
+        activity.hasChanges = true;
+        console.error(String(thrown));
+      });
+    };
     search();
     setInterval(search, FIND_DATABASES_EVERY_MS);
     const keeper = await PlacementKeeper.start(
       folder.id,
       peers.map(({ progress }) => progress.node),
     );
-    await Promise.all(peers.map((peer) => keepEqual(folder, peer, all, keeper, publish, stopping.signal)));
+    await Promise.all(
+      peers.map((peer) => keepEqual(folder, peer, all, keeper, publish, activity, stopping.signal)),
+    );
     // The other nodes may all have been evicted.
     if (!stopping.signal.aborted) await once(stopping.signal, "abort");
     return "Synchronisation has stopped.";
@@ -97,45 +110,63 @@ async function keepEqual(
   all: Progress[],
   keeper: PlacementKeeper,
   publish: () => void,
+  activity: { hasChanges: boolean },
   signal: AbortSignal,
 ): Promise<void> {
   const { node } = progress;
   let failures = 0;
   let deliveredAt = uptime();
+  let completeAt = deliveredAt;
   const behind = () =>
-    ({ node, is: "behind", since: Math.round(Date.now() - (uptime() - deliveredAt) * 1000) }) as const;
+    ({ node, is: "behind", since: Math.round(Date.now() - (uptime() - completeAt) * 1000) }) as const;
   let transfer: Transfer;
-  const rounds = new Rounds({
-    onDamage() {
-      progress.syncedAt = null;
-      return keeper.record(behind());
+  const timer = new RoundTimer(signal);
+  const watch = new ChangeWatch(() => timer.announceChange());
+  const rounds = new Rounds(
+    {
+      onDamage() {
+        progress.syncedAt = null;
+        return keeper.record(behind());
+      },
+      hasOtherCopy: () =>
+        all.some(
+          (each) =>
+            each !== progress &&
+            keeper.mayMerge(each.node) &&
+            (!each.problem || WAITS_FOR_THIS_NODE.includes(each.problem.code)),
+        ),
+      onProgress(now) {
+        transfer = now;
+      },
     },
-    hasOtherCopy: () =>
-      all.some(
-        (each) =>
-          each !== progress &&
-          keeper.mayMerge(each.node) &&
-          (!each.problem || WAITS_FOR_THIS_NODE.includes(each.problem.code)),
-      ),
-    onProgress(now) {
-      transfer = now;
-    },
-  });
+    watch,
+  );
   for (;;) {
     const isLast = signal.aborted;
     const begun = uptime();
     const address = addresses[failures % addresses.length] ?? "";
     const tooLong = setTimeout(() => keeper.record(behind()).catch(console.error), LONG_ROUND_MS);
-    const route = { ...folder, node, address, isLasting: true };
+    const route: Route = { ...folder, node, address, isLasting: true, sessions: watch.sessions };
     transfer = { percent: null, secondsLeft: null };
     const showing = setInterval(() => {
       progress.transfer = transfer;
       publish();
     }, PUBLISH_EVERY_MS);
-    const { problem, isDelivered, question } = await rounds.run(route, keeper.mayMerge(node));
+    const scope = isLast ? { paths: null, isComplete: true } : await watch.nextScope(route);
+    route.paths = scope?.paths;
+    const outcome = scope && (await rounds.run(route, keeper.mayMerge(node)));
+    if (outcome) await watch.finish(route, !outcome.problem);
+    else if (scope) watch.putBack();
     clearInterval(showing);
     clearTimeout(tooLong);
+    if (!scope || !outcome) {
+      await timer.pause(POSTPONE_SECONDS);
+      continue;
+    }
+    const { problem, isDelivered, question } = outcome;
+    activity.hasChanges ||= !watch.wasIdle;
     if (isDelivered) deliveredAt = begun;
+    if (isDelivered && scope.isComplete) completeAt = begun;
     const age = uptime() - deliveredAt;
     await keeper.record(
       isDelivered === false && age > folder.settings.pauseSeconds + GRACE_SECONDS
@@ -144,7 +175,7 @@ async function keepEqual(
     );
     if (problem && !progress.problem) console.error(`${progress.node}: ${problem.fallback}`);
     if (problem) failures += question ? 0 : 1;
-    else {
+    else if (scope.isComplete) {
       // An outage that is over says nothing about the next rounds.
       const since = progress.problem ? null : progress.syncedAt;
       const wait = uptime() - (since ?? begun - folder.settings.pauseSeconds);
@@ -157,9 +188,10 @@ async function keepEqual(
     progress.placementFailure = keeper.failure;
     publish();
     if (isLast) return;
-    await pause((problem ? RETRY_SECONDS : folder.settings.pauseSeconds) * 1000, null, { signal }).catch(
-      () => null,
-    );
+    // Not earlier, so that indexing does not delay the first round after a failover.
+    if (isDelivered) watch.open(route);
+    if (watch.wasIdle) await timer.awaitChange(folder.settings.pauseSeconds);
+    else await timer.pause(problem ? RETRY_SECONDS : folder.settings.pauseSeconds);
     // A file that was being written may be complete by now.
     if (signal.aborted && !isDelivered) return;
   }

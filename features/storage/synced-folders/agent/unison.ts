@@ -3,9 +3,10 @@ import { type CommandOutput, runCommand } from "@/agent/run-command";
 import { sshOptions } from "@/agent/ssh/client";
 import { ifMissing } from "@/common/if-missing";
 import { placesOf } from "@/features/storage/synced-folders/agent/places";
+import type { Session } from "@/features/storage/synced-folders/agent/session";
 import type { Folder } from "@/features/storage/synced-folders/compiler/folders";
 import { CONFLICT_NAME, excludeExpression } from "@/features/storage/synced-folders/compiler/paths";
-import { MISLEADING_PATH } from "@/features/storage/synced-folders/model/plan";
+import { MISLEADING_PATH, type Side } from "@/features/storage/synced-folders/model/plan";
 import { type Peer, peerSchema } from "@/features/storage/synced-folders/protocol";
 
 const CONNECT_MS = 120_000;
@@ -18,6 +19,9 @@ export interface Route extends Folder {
   address: string;
   /** Keeps the SSH connection open for the next round. */
   isLasting: boolean;
+  /** Unison compares only these, with all below them. Without: the whole folder. */
+  paths?: string[] | null;
+  sessions?: Record<Side, Session>;
 }
 
 export const readPeers = async (id: string): Promise<Peer[]> =>
@@ -61,6 +65,7 @@ export function unisonArguments(route: Route): string[] {
     `-numericids=${owners === "numbers"}`,
     // A crash leaves locks behind. Pacemaker makes sure that only one node starts rounds.
     "-ignorelocks",
+    ...(route.paths ?? []).flatMap((path) => ["-path", path]),
     "-ignore",
     `Regex ${MISLEADING_PATH}`,
     ...[...excludes, CONFLICT_NAME].flatMap((pattern) => ["-ignore", `Regex ${excludeExpression(pattern)}`]),

@@ -27,11 +27,16 @@ class Folder:
         self.local = make_beside(self.records, "local")
         self.kept = f"{self.local}/kept"
         self.conflicts = f"/var/lib/understudy/conflicts/{folder_id}"
-        patterns = [*filter(None, values.get("excludes", "").split(",")), CONFLICT_NAME, TEMPORARY_NAME]
-        self._excluded = re.compile(f"({'|'.join(map(expression_of, patterns))})(/.*)?", re.DOTALL)
+        self.patterns = [*filter(None, values.get("excludes", "").split(",")), CONFLICT_NAME]
+        self._excluded = compile_patterns([*self.patterns, TEMPORARY_NAME])
+        self._ignored = compile_patterns([*self.patterns, f"{TEMPORARY_NAME}.unison.tmp"])
 
     def excludes(self, path: str) -> bool:
         return path != "" and self._excluded.fullmatch(path) is not None
+
+    def ignores(self, path: str) -> bool:
+        """Narrower than `excludes`: Unison copies a name that only begins like those of its temporary files."""
+        return self._ignored.fullmatch(path) is not None
 
     def load(self, name: str) -> Any:
         try:
@@ -63,6 +68,10 @@ def expression_of(pattern: str) -> str:
     name = pattern.rstrip("/")
     expression = "[^/]*".join(map(re.escape, re.split(r"\*+", re.sub(r"^\.?/+", "", name))))
     return expression if "/" in name else f"(.*/)?{expression}"
+
+
+def compile_patterns(patterns: list[str]) -> re.Pattern[str]:
+    return re.compile(f"({'|'.join(map(expression_of, patterns))})(/.*)?", re.DOTALL)
 
 
 def make_beside(records: str, suffix: str) -> str:

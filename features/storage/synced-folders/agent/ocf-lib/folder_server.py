@@ -90,6 +90,11 @@ def checked_directory(folder: Folder, is_overwritten: bool) -> str:
 
 def main(folder_id: str, own_request: str | None = None) -> None:
     name, *options = os.environ.get("SSH_ORIGINAL_COMMAND", "").split() or [""]
+    if (own_request or name) == "session":
+        import folder_session
+
+        folder_session.Session(folder_id, PEER_REQUESTS).serve()
+        return
     if own_request or name in PEER_REQUESTS:
         import folder_requests  # Only some rounds need it.
 
