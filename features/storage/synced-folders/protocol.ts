@@ -102,6 +102,10 @@ const copySchema = z.strictObject({
   node: z.string(),
   /** The node has every change that is older. null: unknown, or no round has ended since the group started here. */
   behindSeconds: z.number().nullable(),
+  scanSeconds: z
+    .number()
+    .optional()
+    .describe("between two scans for unreported changes; part of behindSeconds"),
   problem: phraseSchema.nullable(),
   question: questionSchema.optional().describe("the rounds with this node wait for an answer"),
   transfer: transferSchema.optional().describe("the progress of a long round"),

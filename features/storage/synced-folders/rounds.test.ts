@@ -36,7 +36,7 @@ async function idle(...setUp: Parameters<typeof synchronised>) {
   const sandbox = await synchronised(...setUp);
   const { alpha } = sandbox;
   const logging =
-    '#!/bin/sh\ncase "$*" in *" -path "*) echo partial;; *) echo full;; esac >>/runs\nexec /usr/bin/unison "$@"';
+    '#!/bin/sh\ncase "$*" in *socket:*) echo spare;; *" -path "*) echo partial;; *) echo full;; esac >>/runs\nexec /usr/bin/unison "$@"';
   await alpha.sh('echo "$1" >/logging; chmod +x /logging; mv /logging /usr/sbin/unison', logging);
   await until("a round without Unison", 60, async () => {
     await alpha.sh(": >/runs");
@@ -248,7 +248,7 @@ describe.skipIf(process.getuid?.() !== 0)("the rounds of a folder", { timeout: 1
         await atOnce(nodes.alpha, script);
         await expectEqual(nodes);
       }
-      expect(await nodes.alpha.sh("sort -u /runs")).toBe("partial");
+      expect(await nodes.alpha.sh("sort -u /runs")).toBe("partial\nspare");
       expect(await nodes.bravo.sh("cat $KEPT/*/many/{1,3}")).toBe("1\n3");
       await nodes.alpha.sh("chmod 750 .");
       await expectEqual(nodes);
@@ -330,6 +330,14 @@ describe.skipIf(process.getuid?.() !== 0)("the rounds of a folder", { timeout: 1
       await atOnce(alpha, 'cd /; umount "$F"', bravo);
       await reports(alpha, "file-system");
       expect([await alpha.sh(`cat many/1; ${COUNT}`), await current()]).toEqual(["theirs\n30", []]);
+    });
+
+    it("a round ends when the waiting server refuses it", async () => {
+      const { alpha, bravo } = await idle(MANY);
+      await bravo.sh("rm /usr/bin/unison");
+      await alpha.sh("echo new >many/1");
+      await reports(alpha, "failed");
+      expect((await alpha.progress())?.problem?.fallback).toContain("unison is not installed");
     });
 
     it("a standby whose CIB has lost the folder answers no longer", async () => {

@@ -7,17 +7,14 @@ import type { Route } from "@/features/storage/synced-folders/agent/unison";
 import { FileCounts } from "@/features/storage/synced-folders/model/file-counts";
 import { ASK_FROM_FILES, type Side } from "@/features/storage/synced-folders/model/plan";
 
-/** Scans get this share of a processor, or more where the lag would otherwise come near `GRACE_SECONDS`. */
-const SCAN_SHARE = 0.002;
-const SCAN_WITHIN_SECONDS = 20;
-/** One way, the lag does not depend on the standby's scans. */
-const STANDBY_SCAN_SECONDS = 60;
+/** Scans get this share of a processor, or more where they would otherwise be too rare. */
+const SCAN_SHARE = 0.003;
+const SCAN_WITHIN_SECONDS = 60;
 /** For what changes no file, such as the name of an owner. */
 const FULL_ROUND_SECONDS = 3600;
 const REOPEN_SECONDS = 60;
 const POSTPONE_MAX_SECONDS = 5;
 const EVERYTHING = "";
-const NO_SCANS = { self: false, peer: false };
 
 const changesSchema = z.object({
   paths: z.array(z.string()),
@@ -40,12 +37,14 @@ export class ChangeWatch {
   sessions: Record<Side, Session> | undefined;
   /** Nothing had changed for the last round. */
   wasIdle = false;
+  /** Seconds from the last scan to the next. */
+  scanPause = 0;
   readonly counts = new FileCounts();
   readonly #changed = new Set<string>();
-  /** What a round writes on the peer is a change there. It is compared again, but starts no round before the peer's next scan. */
+  /** What a round writes on the peer is a change there. It is compared again, but starts no round before the next scan. */
   readonly #echoes = new Set<string>();
   #taken = new Set<string>();
-  readonly #due = { open: 0, scan: 0, standbyScan: 0, fullRound: 0 };
+  readonly #due = { open: 0, scan: 0, fullRound: 0 };
   #excludes = "";
   #ownFiles = 0;
   #isShrinking = false;
@@ -57,10 +56,9 @@ export class ChangeWatch {
 
   /** null: files are being deleted. The round waits, so that it judges the deletion as a whole. */
   async nextScope(route: Route): Promise<Scope | null> {
-    const { excludes, direction } = route.settings;
+    const { excludes } = route.settings;
     const isScanned = now() >= this.#due.scan;
-    const scansPeer = isScanned && (direction === "both-ways" || now() >= this.#due.standbyScan);
-    await this.#collect(route, { self: isScanned, peer: scansPeer });
+    await this.#collect(route, isScanned);
     const isShrinking = this.#isShrinking;
     this.#isShrinking = false;
     if (isShrinking && this.#postpone() < POSTPONE_MAX_SECONDS) {
@@ -73,7 +71,7 @@ export class ChangeWatch {
     this.#excludes = excludes.join();
     this.#taken = new Set(this.#changed);
     this.#changed.clear();
-    if (this.#taken.size === 0 && !scansPeer) return { paths: [], isComplete: isScanned };
+    if (this.#taken.size === 0 && !isScanned) return { paths: [], isComplete: false };
     const paths = roundPaths([...this.#taken, ...this.#echoes], excludes);
     this.#echoes.clear();
     if (!paths) this.#due.fullRound = now() + FULL_ROUND_SECONDS;
@@ -82,7 +80,7 @@ export class ChangeWatch {
 
   /** Call it before a plan is reviewed. True: the round has caught only the beginning of a larger change. */
   async isOvertaken(route: Route): Promise<boolean> {
-    await this.#collect(route, NO_SCANS);
+    await this.#collect(route, false);
     const isBurst = this.#changed.size > 0 && this.#changed.size + this.#taken.size >= ASK_FROM_FILES;
     return this.wasIdle && (isBurst || this.#isShrinking || this.#changed.has(EVERYTHING));
   }
@@ -96,7 +94,7 @@ export class ChangeWatch {
   async finish(route: Route, isEqual: boolean): Promise<void> {
     this.#wasEqual = isEqual;
     this.wasIdle = isEqual && (this.#taken.size === 0 || route.paths?.length === 0);
-    if (isEqual && route.paths?.length) await this.#collect(route, NO_SCANS, this.#taken);
+    if (isEqual && route.paths?.length) await this.#collect(route, false, this.#taken);
   }
 
   open(route: Route): void {
@@ -115,7 +113,7 @@ export class ChangeWatch {
     return now() - this.#postponedAt;
   }
 
-  async #collect(route: Route, scans: Record<Side, boolean>, written?: Set<string>): Promise<void> {
+  async #collect(route: Route, scans: boolean, written?: Set<string>): Promise<void> {
     const begun = now();
     const answers = await this.#askBoth(route, scans);
     if (!answers) return void this.#changed.add(EVERYTHING);
@@ -125,18 +123,19 @@ export class ChangeWatch {
     this.counts.note(begun, { self: self.files, peer: peer.files });
     this.#isShrinking ||= self.files < this.#ownFiles;
     this.#ownFiles = self.files;
-    if (scans.self) this.#due.scan = begun + Math.min(self.scanSeconds / SCAN_SHARE, SCAN_WITHIN_SECONDS);
-    if (scans.peer)
-      this.#due.standbyScan = begun + Math.min(peer.scanSeconds / SCAN_SHARE, STANDBY_SCAN_SECONDS);
-    if (!self.isWatched || !peer.isWatched) Object.assign(this.#due, { scan: 0, standbyScan: 0 });
+    if (scans) {
+      this.scanPause = Math.min(self.scanSeconds / SCAN_SHARE, SCAN_WITHIN_SECONDS);
+      this.#due.scan = begun + this.scanPause;
+    }
+    if (!self.isWatched || !peer.isWatched) this.#due.scan = this.scanPause = 0;
   }
 
-  async #askBoth(route: Route, scans: Record<Side, boolean>) {
+  async #askBoth(route: Route, scans: boolean) {
     const { sessions } = this;
     if (!sessions) return null;
     const ask = async (side: Side) => {
       const wasEqual = this.wasIdle;
-      const request = { name: "changes", scans: scans[side], announces: side === "self", wasEqual };
+      const request = { name: "changes", scans, announces: side === "self", wasEqual };
       return changesSchema.parse(await sessions[side].ask(requestLine(route, request)));
     };
     return Promise.all([ask("self"), ask("peer")]).catch((thrown) => {

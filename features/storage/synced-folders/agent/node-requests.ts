@@ -14,7 +14,7 @@ export const ownCommand = ({ id }: Folder, name: OwnRequest): Command => [
   "python3",
   ["-IBS", PROGRAM, id, name],
 ];
-export const peerCommand = (route: Route, name: PeerRequest): Command => [
+export const peerCommand = (route: Route, name: PeerRequest | "await-round"): Command => [
   "ssh",
   [...sshArguments(route), "peer", name],
 ];

@@ -80,6 +80,7 @@ async function readCopies(id: string): Promise<FolderCopy[]> {
       node,
       problem: lasting || (isAnswered ? phrase("reason.folder-answered") : problem),
       ...(question && !isAnswered && { question }),
+      ...(each.scanPauses && { scanSeconds: Math.floor(Math.max(...each.scanPauses)) }),
       ...(transfer && { transfer }),
       behindSeconds: syncedAt === null || lasting ? null : Math.ceil(Math.max(uptime() - syncedAt, ...waits)),
     };

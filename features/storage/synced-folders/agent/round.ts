@@ -9,6 +9,7 @@ import { inspectMounts, readMounts } from "@/features/storage/synced-folders/age
 import { placesOf } from "@/features/storage/synced-folders/agent/places";
 import { Questions } from "@/features/storage/synced-folders/agent/questions";
 import { keepFiles, type Review, reviewPlan } from "@/features/storage/synced-folders/agent/review-plan";
+import { SpareServer } from "@/features/storage/synced-folders/agent/spare-server";
 import { hasFiles } from "@/features/storage/synced-folders/agent/tree";
 import {
   hasDelivered,
@@ -59,6 +60,7 @@ export class Rounds {
   /** This node has other file systems than in its last round with the peer. */
   #isStrict = false;
   readonly #questions = new Questions();
+  readonly #spare = new SpareServer();
 
   constructor(
     private readonly listener: Listener,
@@ -87,7 +89,10 @@ export class Rounds {
         isDelivered: (await hasLostFolder(route, changes)) ? null : false,
       };
     const paths = mayMerge && this.#isMerged && !this.#isStrict ? changed : null;
-    if (paths?.length === 0) return { problem: null, isDelivered: true };
+    if (paths?.length === 0) {
+      this.#spare.prepare(route);
+      return { problem: null, isDelivered: true };
+    }
     let pass = mayMerge ? await this.#exchange(route, paths) : null;
     if (pass?.isOvertaken) return null;
     const isRefused = (refusal: RegExp) =>
@@ -139,7 +144,7 @@ export class Rounds {
     const usual = [isOneWay ? "-force" : "-prefer", directory, ...backup];
     const merge = ["-prefer", directory, ...backup, ...(isOneWay ? ["-nodeletion", directory] : [])];
     if (paths) {
-      const partial = await this.#reviewed({ ...route, paths }, usual, false);
+      const partial = await this.#spare.use({ ...route, paths }, (way) => this.#reviewed(way, usual, false));
       // Questions, refills and failures need the plan of the whole folder.
       if (partial.exitCode === 0 || partial.isOvertaken) return partial;
       if (hasAborted(partial) && !isOneWay) this.#isMerged = false;

@@ -37,6 +37,8 @@ export interface Progress {
   syncedAt: number | null;
   /** For each of the last rounds, the longest that a change waited for it. */
   waits: number[];
+  /** The planned time between two scans, for each of those rounds and the next. */
+  scanPauses?: number[];
   problem: Phrase | null;
   /** Missing in rounds that an agent before protocol 14 started. */
   isGuarded?: true;
@@ -180,6 +182,7 @@ async function keepEqual(
       const since = progress.problem ? null : progress.syncedAt;
       const wait = uptime() - (since ?? begun - folder.settings.pauseSeconds);
       progress.waits = [...progress.waits, wait].slice(-ROUNDS_REMEMBERED);
+      progress.scanPauses = [...(progress.scanPauses ?? []).slice(-ROUNDS_REMEMBERED), watch.scanPause];
       progress.syncedAt = begun;
     }
     progress.problem = problem;

@@ -21,6 +21,8 @@ export interface Route extends Folder {
   isLasting: boolean;
   /** Unison compares only these, with all below them. Without: the whole folder. */
   paths?: string[] | null;
+  /** Leads to a server that SSH has already started. */
+  socket?: string;
   sessions?: Record<Side, Session>;
 }
 
@@ -55,7 +57,7 @@ export function unisonArguments(route: Route): string[] {
   const { directory, excludes, owners } = route.settings;
   return [
     directory,
-    `ssh://peer/${directory}`,
+    route.socket ? `socket://{${route.socket}}/${directory}` : `ssh://peer/${directory}`,
     "-sshargs",
     sshArguments(route).join(" "),
     "-log=false",

@@ -4,6 +4,7 @@ import type { FolderCopy, FolderSettings } from "@/features/storage/synced-folde
 export const GRACE_SECONDS = 30;
 
 export const isBehind = (
-  { behindSeconds, problem }: FolderCopy,
+  { behindSeconds, scanSeconds = 0, problem }: FolderCopy,
   { pauseSeconds }: FolderSettings,
-): boolean => (behindSeconds === null ? problem !== null : behindSeconds > pauseSeconds + GRACE_SECONDS);
+): boolean =>
+  behindSeconds === null ? problem !== null : behindSeconds > pauseSeconds + scanSeconds + GRACE_SECONDS;

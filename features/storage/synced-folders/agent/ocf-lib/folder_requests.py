@@ -8,14 +8,13 @@ import re
 import subprocess
 import sys
 from collections.abc import Callable
-from itertools import islice
 from typing import Any
 
 import folder_mounts
 from folder_config import CONFLICT_NAME, Folder
 from folder_kept import hold_batches, locked_store, new_batch, require_room
 from folder_labels import apply_policy
-from folder_tree import files_in, mirror_parents, pinned
+from folder_tree import count_files, files_in, mirror_parents, pinned
 from understudy.commands import run
 
 
@@ -40,7 +39,7 @@ def measure(folder: Folder, request: Any) -> object:
     displaced = [name for name in request["created"] if sizes_at([name])]
     deleted, replaced = sizes_at(request["deleted"]), sizes_at(request["replaced"] + displaced)
     enough = None if request["isExact"] else 100 * len(deleted + replaced) + 1
-    total = sum(1 for _ in islice(files_in(folder.directory, "", folder.excludes), enough))
+    total = count_files(folder.directory, folder.excludes, enough)
     loss = {"deleted": len(deleted), "replaced": len(replaced), "bytes": sum(deleted + replaced), "total": total}
     return {"loss": loss, "displaced": displaced}
 

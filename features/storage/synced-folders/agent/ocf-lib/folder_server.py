@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import ctypes
 import os
+import select
 import shutil
 import sys
 
@@ -17,6 +18,8 @@ from folder_config import RECORDS, Folder, make_beside
 from understudy.commands import Failure
 
 PEER_REQUESTS = {"inspect", "prove", "measure", "keep", "settle", "send"}
+# The client may have crashed. Otherwise it starts another server.
+AWAIT_ROUND_SECONDS = 600
 # Any folder that cannot be synchronised will do: the mount is private to this process.
 ROOT = "/sys"
 # Libraries, and what resolves the names of owners.
@@ -99,6 +102,8 @@ def main(folder_id: str, own_request: str | None = None) -> None:
         import folder_requests  # Only some rounds need it.
 
         folder_requests.answer(Folder(folder_id), own_request or name)
+        return
+    if name == "await-round" and not (select.select([0], [], [], AWAIT_ROUND_SECONDS)[0] and os.read(0, 1)):
         return
     records = f"{RECORDS}/{folder_id}"
     # The set-up tests the connection before the resource exists.

@@ -61,6 +61,25 @@ def files_in(top: str, path: str = "",
                         waiting.append((os.path.join(path, name), os.lstat(f"{directory}/{name}")))
 
 
+def count_files(top: str, excludes: Callable[[str], bool], enough: int | None) -> int:
+    """The number of `files_in`. It stops at `enough`, also within a large directory."""
+    count, waiting = 0, [""]
+    while waiting:
+        parent = waiting.pop()
+        if excludes(parent):
+            continue
+        with suppress(FileNotFoundError, NotADirectoryError), opened(top, parent) as directory, os.scandir(directory) as entries:
+            for entry in entries:
+                path = os.path.join(parent, entry.name)
+                if entry.is_dir(follow_symlinks=False):
+                    waiting.append(path)
+                elif (entry.is_symlink() or entry.is_file()) and not excludes(path):
+                    count += 1
+                    if count == enough:
+                        return count
+    return count
+
+
 def parents_of(path: str) -> list[str]:
     parts = parts_of(path)
     return ["/".join(parts[:end]) for end in range(1, len(parts))]
