@@ -14,6 +14,8 @@ import { until } from "@/lab/stand/until";
 const FOLDER = "/srv/ours";
 /** After a file has arrived, our round still saves its records. That must not slow the next contestant. */
 const AFTERMATH_MS = 500;
+/** The next scan checks the last change again. The search for databases reads all files five minutes after the first copy. */
+const IDLE_AFTER_MS = { change: 65_000, firstCopy: 310_000 };
 const STREAM_EVERY_MS = 200;
 
 const contestants = [
@@ -42,6 +44,7 @@ export async function benchFolders(options: Options): Promise<void> {
       }),
     );
     const { active, standby, shownLag } = await synchronise(stand);
+    const copiedAt = performance.now();
     await startLsyncd(active, standby);
     const delays = await measureDelays(active, standby, options);
     console.table(
@@ -54,6 +57,8 @@ export async function benchFolders(options: Options): Promise<void> {
       })),
     );
 
+    console.log("waiting until the folder is idle");
+    await pause(Math.max(IDLE_AFTER_MS.change, copiedAt + IDLE_AFTER_MS.firstCopy - performance.now()));
     console.log(`measuring for ${seconds} s`);
     const [onActive, onStandby] = await Promise.all([
       idlePercent(active, seconds),

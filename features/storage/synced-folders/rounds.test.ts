@@ -300,16 +300,13 @@ describe.skipIf(process.getuid?.() !== 0)("the rounds of a folder", { timeout: 1
       expect(await bravo.sh(`${COUNT}; cd $KEPT; ${COUNT}`)).toBe("12\n18");
     });
 
-    it.each(["os.remove(f)", "open(f, 'w').close()"])(
-      "a running loop of %s is judged as a whole (L4)",
+    it.each(["rm -f", "truncate -s 0"])(
+      "%s that goes on during a round is judged as a whole (L4)",
       async (damage) => {
-        const { alpha, bravo } = await idle("for n in {1..300}; do echo $n >$n; done");
-        await alpha.sh(
-          'python3 -c "$1"',
-          `import os, time\nfor f in os.listdir(): ${damage}; time.sleep(0.003)`,
-        );
+        const { alpha, bravo } = await idle(MANY);
+        await alpha.sh(`sed -i "1a ${damage} '$F'/many/*" /usr/sbin/unison; ${damage} many/1`);
         await questionOf(alpha);
-        expect(await bravo.sh("cat * | wc -l")).toBe("300");
+        expect(await bravo.sh("cat many/* | wc -l")).toBe("30");
       },
     );
 

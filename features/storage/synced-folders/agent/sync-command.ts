@@ -4,16 +4,14 @@ import { mkdir } from "node:fs/promises";
 import { uptime } from "node:os";
 import { dirname } from "node:path";
 import { ChangeWatch } from "@/features/storage/synced-folders/agent/change-watch";
-import { findDatabases } from "@/features/storage/synced-folders/agent/check-folder";
+import { DatabaseSearch } from "@/features/storage/synced-folders/agent/database-search";
 import { PlacementKeeper } from "@/features/storage/synced-folders/agent/keep-placement";
 import { placesOf } from "@/features/storage/synced-folders/agent/places";
 import { Rounds } from "@/features/storage/synced-folders/agent/round";
 import { RoundTimer } from "@/features/storage/synced-folders/agent/round-timer";
-import { walk } from "@/features/storage/synced-folders/agent/tree";
 import { type Route, readPeers } from "@/features/storage/synced-folders/agent/unison";
 import { type Folder, parseFolder } from "@/features/storage/synced-folders/compiler/folders";
 import { requireOrdinaryFolder } from "@/features/storage/synced-folders/compiler/paths";
-import { databaseExcludes } from "@/features/storage/synced-folders/model/database-excludes";
 import { GRACE_SECONDS } from "@/features/storage/synced-folders/model/is-behind";
 import type { Question, Transfer } from "@/features/storage/synced-folders/protocol-safety";
 import type { Phrase } from "@/protocol/problem";
@@ -26,8 +24,6 @@ const RETRY_SECONDS = 2;
 const POSTPONE_SECONDS = 1;
 /** A round that takes longer makes its peer count as behind until it ends. */
 const LONG_ROUND_MS = 10 * 60_000;
-/** Keeps Unison's command line short. */
-const LEFT_OUT_MAX = 400;
 const FIND_DATABASES_EVERY_MS = 5 * 60_000;
 
 /** Times are seconds since boot, which no change of the clock affects. */
@@ -71,25 +67,15 @@ export const syncFolderCommand = {
       renameSync(`${file}.new`, file);
     };
     publish();
-    const { excludes } = folder.settings;
+    const { directory, excludes } = folder.settings;
+    const databases = new DatabaseSearch({ directory, excludes });
     const leaveOutDatabases = async () => {
-      const files = await walk({ ...folder.settings, excludes }, Number.POSITIVE_INFINITY);
-      const found = await findDatabases(files);
-      const leftOut = databaseExcludes(found, new Set(files.map(({ path }) => path)));
-      folder.settings.excludes = [...excludes, ...leftOut.slice(0, LEFT_OUT_MAX)];
-      for (const { progress } of peers) progress.database = found[0];
+      const { first, leftOut } = await databases.run();
+      folder.settings.excludes = [...excludes, ...leftOut];
+      for (const { progress } of peers) progress.database = first;
     };
-    const activity = { hasChanges: true };
     // Beside the rounds, so that it does not delay the first one after a failover.
-    const search = () => {
-      // No round follows the deletion of a database that is left out.
-      if (!activity.hasChanges && !all.some(({ database }) => database)) return;
-      activity.hasChanges = false;
-      leaveOutDatabases().catch((thrown) => {
-        activity.hasChanges = true;
-        console.error(String(thrown));
-      });
-    };
+    const search = () => void leaveOutDatabases().catch((thrown) => console.error(String(thrown)));
     search();
     setInterval(search, FIND_DATABASES_EVERY_MS);
     const keeper = await PlacementKeeper.start(
@@ -97,7 +83,7 @@ export const syncFolderCommand = {
       peers.map(({ progress }) => progress.node),
     );
     await Promise.all(
-      peers.map((peer) => keepEqual(folder, peer, all, keeper, publish, activity, stopping.signal)),
+      peers.map((peer) => keepEqual(folder, peer, all, keeper, publish, databases, stopping.signal)),
     );
     // The other nodes may all have been evicted.
     if (!stopping.signal.aborted) await once(stopping.signal, "abort");
@@ -112,7 +98,7 @@ async function keepEqual(
   all: Progress[],
   keeper: PlacementKeeper,
   publish: () => void,
-  activity: { hasChanges: boolean },
+  databases: DatabaseSearch,
   signal: AbortSignal,
 ): Promise<void> {
   const { node } = progress;
@@ -156,6 +142,7 @@ async function keepEqual(
     }, PUBLISH_EVERY_MS);
     const scope = isLast ? { paths: null, isComplete: true } : await watch.nextScope(route);
     route.paths = scope?.paths;
+    if (scope) databases.note(scope.paths);
     const outcome = scope && (await rounds.run(route, keeper.mayMerge(node)));
     if (outcome) await watch.finish(route, !outcome.problem);
     else if (scope) watch.putBack();
@@ -166,7 +153,6 @@ async function keepEqual(
       continue;
     }
     const { problem, isDelivered, question } = outcome;
-    activity.hasChanges ||= !watch.wasIdle;
     if (isDelivered) deliveredAt = begun;
     if (isDelivered && scope.isComplete) completeAt = begun;
     const age = uptime() - deliveredAt;
