@@ -1,4 +1,3 @@
-import type { ChildProcessWithoutNullStreams } from "node:child_process";
 import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { createServer } from "node:net";
@@ -10,7 +9,7 @@ import type { Route } from "@/features/storage/synced-folders/agent/unison";
 
 /** Starts the peer's `folder_server.py` ahead of a round. It checks and opens the folder only when the round begins. */
 export class SpareServer {
-  #waiting: ChildProcessWithoutNullStreams | undefined;
+  #waiting: ReturnType<typeof startCommand> | undefined;
   /** Unison connects to a Unix socket from 2.52 on. */
   #isSupported = true;
 
