@@ -46,7 +46,7 @@ const formsOfVersion: Record<number, string> = {
   22: "38a610825fad5a0c",
   23: "1beed36cced9826d",
   24: "dc6e38f824364054",
-  25: "f933e5c9cf211d86",
+  25: "acd5780018c96371",
 };
 
 /** Fields and tasks in a fixed order: their order does not matter on the wire. */
