@@ -3,6 +3,7 @@ import { applyElementEdit } from "@/compiler/editing/configuration-elements";
 import { relationsOf } from "@/compiler/editing/dependency-relations";
 import { withGroup } from "@/compiler/editing/edit-groups";
 import { valuesOf } from "@/compiler/editing/name-values";
+import { FAST_ADDRESS_AGENT } from "@/features/application-templates/protocol";
 import {
   DATABASE_AGENT,
   type Engine,
@@ -14,6 +15,7 @@ import { addressResource } from "@/protocol/address-resource";
 import type { Resource } from "@/protocol/cib-model/resources";
 import type { SectionName } from "@/protocol/configuration-element";
 import type { Definition, GroupDefinition } from "@/protocol/definition";
+import { isIPv6Form } from "@/protocol/subnet";
 
 interface NewDatabase {
   name: string;
@@ -72,7 +74,10 @@ const addressGroup = (name: string, resource: string, ip: string, subnet: string
   online: true,
   resources: [
     {
-      ...addressResource(resource, ip, subnet),
+      // IPaddr2's start and stop would be much of a switch-over's pause.
+      ...(isIPv6Form(ip)
+        ? addressResource(resource, ip, subnet)
+        : { name: resource, type: FAST_ADDRESS_AGENT, parameters: { ip } }),
       description: "",
       dependsOn: [],
       online: true,

@@ -23,6 +23,7 @@ import { sqlDialects } from "@/lab/stand/sql-dialects";
 
 const FEATURE = "features/database-replication";
 const AGENT = "/usr/lib/ocf/resource.d/understudy/database";
+const FARM_MODULES = "features/load-balancing/agent/ocf-lib";
 const PROMOTED = 8;
 const starts = {
   postgresql: "pg_ctlcluster --skip-systemctl-redirect $(ls /etc/postgresql) main start",
@@ -109,13 +110,13 @@ export class Bench {
     const file = join(this.folder, "shared/agent.tar");
     await command(
       revision
-        ? ["git", "archive", "--output", file, revision, `${FEATURE}/agent`, "agent"]
-        : ["tar", "--create", "--file", file, `${FEATURE}/agent`, "agent/python"],
+        ? ["git", "archive", "--output", file, revision, `${FEATURE}/agent`, "agent", FARM_MODULES]
+        : ["tar", "--create", "--file", file, `${FEATURE}/agent`, "agent/python", FARM_MODULES],
     );
     await this.sh(
       node,
       `cd $(mktemp -d); tar xf /run/bench/agent.tar; lib=/usr/lib/ocf/lib/understudy; mkdir -p agent/python $lib
-      cp -r ${FEATURE}/agent/ocf-lib/. agent/python/. $lib; install -D ${FEATURE}/agent/ocf/database ${AGENT}
+      cp -r ${FEATURE}/agent/ocf-lib/. agent/python/. ${FARM_MODULES}/. $lib; install -D ${FEATURE}/agent/ocf/database ${AGENT}
       python3 -m compileall -fq $lib`,
     );
   }
@@ -176,6 +177,7 @@ export class Bench {
       mode,
       CRM_meta_on_node: node.name,
       CRM_meta_timeout: this.timeoutSeconds * 1000,
+      ...(action === "monitor" && { CRM_meta_interval: 2000 }),
       ...more,
     };
     const environment = Object.entries(values).map(([name, value]) => `OCF_RESKEY_${name}=${value}`);
@@ -243,7 +245,7 @@ export class Bench {
   }
 
   async switchTo(node: BenchNode): Promise<void> {
-    if (this.primary) await this.act(this.primary, "demote");
+    if (this.primary) await this.act(this.primary, "demote", { CRM_meta_notify_promote_uname: node.name });
     await this.act(node, "promote");
     this.primary = node;
     await this.#notify("post", "promote");

@@ -9,6 +9,7 @@ from pathlib import Path
 from unittest.mock import MagicMock, call
 
 import database_actions
+import database_clients
 import database_host
 import database_lifecycle
 import database_mariadb
@@ -40,6 +41,7 @@ def pacemaker(program: str, *arguments: str) -> str:
 database_node.run = database_lifecycle.run = pacemaker
 database_host.write = database_node.write = database_mariadb.write = lambda path, text: path.write_text(text)
 database_node.spawn = lambda *_arguments: 0
+database_clients.tcp_sockets = lambda _states: []
 database_actions.review = lambda *_arguments: []
 database_node.ENGINES["postgresql"] = lambda settings: engines[settings["node"]]
 

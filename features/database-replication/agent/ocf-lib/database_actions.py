@@ -11,6 +11,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Callable
 
+from database_clients import announce_clients, list_clients, remember_clients, reset_clients
 from database_decisions import has_successor, rivals
 from database_hazards import Hazard, hazard
 from database_host import RUNTIME, START_SECONDS, Json, NeedsLog, Overloaded, Refusal, is_synchronous, succeeds, wait_until
@@ -86,7 +87,7 @@ def monitor(node: Node, is_paused: bool = False) -> int:
 def examine(node: Node, is_paused: bool) -> int:
     is_rejoining = bool(node.pid_of("rejoin"))
     # Read again: a rejoin may have ended just now.
-    node = Node(node.kind)
+    node = end_hand_over(Node(node.kind))
     if node.memory:
         node.memory.note(resource=os.environ["OCF_RESOURCE_INSTANCE"])
     if node.memory and (is_rejoining or node.history.get("isIncomplete") or is_starting(node)):
@@ -128,6 +129,7 @@ def examine(node: Node, is_paused: bool) -> int:
     with suppress(Failure, OSError):
         enforce_access(node, is_primary)
         node.engine.tend(is_primary)
+        (announce_clients if is_primary else remember_clients)(node)
     if ocf.parameter("CRM_meta_interval") == "0":
         node.set_scores()
     return ocf.RUNNING_PROMOTED if is_primary else SUCCESS
@@ -135,7 +137,7 @@ def examine(node: Node, is_paused: bool) -> int:
 
 def announce_stopped(node: Node) -> None:
     # A primary without standbys stays eligible, so that it can restart while the other nodes are away.
-    node.announce(role="stopped", eligible=bool(node.own.get("isSole")), session=None, receiver=None)
+    node.announce(role="stopped", eligible=bool(node.own.get("isSole")), session=None, receiver=None, isStale=False)
 
 
 def start(node: Node) -> None:
@@ -184,9 +186,31 @@ def stop(node: Node) -> None:
 
 def demote(node: Node) -> None:
     node.cancel_background()
+    clients = list_clients(node)
     node.engine.stop()
-    node.announce(role="standby", session=None)
+    chosen = ocf.parameter("CRM_meta_notify_promote_uname").split()
+    if rivals(node.others).keys() & chosen and not node.engine.has_crashed():
+        # Clients wait for the promotion, so the rejoin starts the server. The node stays eligible in case that promotion fails.
+        note_last_write(node)
+        node.memory.save(isHandingOver=True, isStarting=True, retryAt=0)
+        node.announce(role="standby", session=None, clients=clients, isStale=True)
+        report(node, "rejoining", {}, [], False, [])
+    else:
+        node.announce(role="standby", session=None, clients=clients)
+        start(node)
+
+
+def end_hand_over(node: Node) -> Node:
+    """Starts the server of a demoted primary if its successor has not taken over. Returns the node as it is then."""
+    if not node.memory.get("isHandingOver"):
+        return node
+    node.memory.save(isHandingOver=False)
+    if node.primary:
+        return node
     start(node)
+    node = Node(node.kind)
+    node.announce(isStale=False)
+    return node
 
 
 def elect(node: Node) -> None:
@@ -202,6 +226,8 @@ def elect(node: Node) -> None:
 
 def notify(node: Node) -> None:
     event = [ocf.parameter(f"CRM_meta_notify_{part}") for part in ("type", "operation")]
+    if event not in (["pre", "promote"], ["post", "promote"], ["post", "start"]):
+        return
     if event == ["post", "promote"] and node.primary:
         # Standbys turn to a new primary at once.
         succeeds(lambda: monitor(node))
@@ -234,13 +260,13 @@ def without_copy(node: Node, action: str) -> int:
 
 REQUESTS = {**SETUP_REQUESTS, **LIFECYCLE_REQUESTS}
 ACTIONS: dict[str, Callable[[Node], int | None]] = {
-    "start": start, "stop": stop, "monitor": monitor, "promote": promote, "demote": demote, "notify": notify,
-    "stand-in": stand_in}
+    "start": start, "stop": stop, "monitor": monitor, "promote": lambda node: promote(end_hand_over(node)), "demote": demote,
+    "notify": notify, "stand-in": stand_in}
 # These run beside the other actions, without the lock.
 BACKGROUND: dict[str, Callable[[Node], None]] = {
     "rejoin": rejoin, "rejoin-by-copy": lambda node: rejoin(node, wants_copy=True),
     "rejoin-by-restart": lambda node: rejoin(node, wants_restart=True),
-    "survey": survey, "send-copy": send_copy, "watch": lambda node: watch(node.kind)}
+    "survey": survey, "send-copy": send_copy, "reset-clients": reset_clients, "watch": lambda node: watch(node.kind)}
 
 
 def main(action: str) -> int:

@@ -19,10 +19,11 @@ Json = dict[str, Any]
 ACCOUNT = "understudy_replication"
 AGENT_ACCOUNT = "understudy_agent"
 RUNTIME = Path("/run/understudy-databases")
-BEGAN = time.monotonic()
 START_SECONDS = 3600
 # For the orderly stop of a server that does not answer.
 HUNG_SECONDS = 20
+POLL_SECONDS = 0.2
+_began = time.monotonic()
 
 
 class Refusal(Exception):
@@ -45,12 +46,17 @@ class Overloaded(Failure):
     """The server runs, and has no connection left for the resource agent."""
 
 
+def begin_action() -> None:
+    global _began
+    _began = time.monotonic()
+
+
 def seconds_left() -> float:
     """Of the action's timeout in the CIB, less a margin for what follows. In the background, each wait gets all of it."""
     if background := os.environ.get("UNDERSTUDY_WAIT_SECONDS"):
         return float(background)
     timeout = ocf.timeout_seconds(START_SECONDS)
-    return max(1, timeout - min(timeout / 10, 20) - (time.monotonic() - BEGAN))
+    return max(1, timeout - min(timeout / 10, 20) - (time.monotonic() - _began))
 
 
 def is_synchronous() -> bool:
@@ -134,12 +140,13 @@ def succeeds(work: Callable[[], object]) -> bool:
         return False
 
 
-def wait_until(condition: Callable[[], object], seconds: float) -> bool:
-    deadline = time.monotonic() + seconds
+def wait_until(condition: Callable[[], object], seconds: float, is_urgent: bool = False) -> bool:
+    """`is_urgent`: clients are waiting, so it polls more often at first."""
+    began = time.monotonic()
     while not condition():
-        if time.monotonic() > deadline:
+        if (waited := time.monotonic() - began) > seconds:
             return False
-        time.sleep(0.2)
+        time.sleep(min(POLL_SECONDS, 0.005 + waited / 10) if is_urgent else POLL_SECONDS)
     return True
 
 

@@ -93,7 +93,8 @@ class MariaDB:
     def login(self) -> list[str]:
         """root, until the agent has its account."""
         if AGENT_LOGIN.exists():
-            return [f"--defaults-file={AGENT_LOGIN}"]
+            # TLS protects nothing on a local socket, and costs more than the query.
+            return [f"--defaults-file={AGENT_LOGIN}", "--skip-ssl"]
         return [f"--socket={self.option('socket', MARIADB.socket)}"]
 
     def sql(self, text: str, node: str | None = None, timeout: float | None = 20, form: str = "-N",

@@ -20,7 +20,7 @@ from understudy.commands import Failure, run
 
 ENGINES: dict[str, type[PostgreSQL | MariaDB]] = {"postgresql": PostgreSQL, "mariadb": MariaDB}
 KEPT = Path("/var/lib/understudy-databases")
-PID_FILES = {"rejoin": "pid", "survey": "survey.pid", "send-copy": "send.pid"}
+PID_FILES = {"rejoin": "pid", "survey": "survey.pid", "send-copy": "send.pid", "reset-clients": "reset.pid"}
 
 
 def checks_of(engine: PostgreSQL | MariaDB) -> PostgreSQLChecks | MariaDBChecks:
@@ -69,7 +69,7 @@ class Node:
         for pid in filter(None, map(self.pid_of, PID_FILES)):
             with suppress(ProcessLookupError):
                 os.killpg(pid, signal.SIGKILL)
-        wait_until(lambda: not any(map(self.pid_of, PID_FILES)), 5)
+        wait_until(lambda: not any(map(self.pid_of, PID_FILES)), 5, is_urgent=True)
         for record in (self.survey, self.progress, self.measured):
             record.delete()
 

@@ -15,6 +15,7 @@ from database_host import (ACCOUNT, AGENT_ACCOUNT, HUNG_SECONDS, Json, NeedsCopy
 from database_layouts import DEBIAN_INSTANCES, DEBIAN_LOGS, FAMILY, RPM_HOME, postgresql_layout
 from database_postgresql_files import MAIN_FILES, OwnFiles
 from database_postgresql_processes import end_processes, is_full, is_replay_asleep, processes_of
+from database_postgresql_session import Session
 from database_postgresql_units import unit_instances
 from understudy.commands import Failure, run
 
@@ -84,6 +85,7 @@ class PostgreSQL:
         self.log = (DEBIAN_LOGS / f"postgresql-{self.instance.replace('/', '-')}.log" if self.is_debian
                     else RPM_HOME / f"{settings['units'][0]}-start.log")
         self.users = [AGENT_ACCOUNT, "postgres"] if "node" in settings else ["postgres"]
+        self.session = Session(SESSION)
 
     @property
     def etc(self) -> Path:
@@ -153,6 +155,8 @@ class PostgreSQL:
             return ask(self.source(node))
         if len(lock := self.lock_file()) < 5:
             raise Failure("PostgreSQL is not running")
+        # The session may have the last free connection.
+        self.session.close()
         name = re.sub(r"(['\\])", r"\\\1", database)
         place = ["-p", lock[3], "-h", lock[4], f"dbname='{name}'"]
         try:
@@ -172,6 +176,13 @@ class PostgreSQL:
             raise
         self.users.reverse()
         return answer
+
+    def query(self, text: str, node: str | None = None, timeout: float = 20, database: str = "postgres") -> str:
+        """A query of one column that may be repeated. If the session fails, psql tries the other login and names the cause."""
+        if not node and len(lock := self.lock_file()) >= 5:
+            with suppress(OSError):
+                return self.session.ask((f"{lock[4]}/.s.PGSQL.{lock[3]}", self.users[0], database), text, timeout)
+        return self.sql(text, node, timeout, database)
 
     def lock_file(self) -> list[str]:
         try:
@@ -325,12 +336,13 @@ class PostgreSQL:
     def shut_down(self) -> None:
         """Writes a checkpoint and sends all WAL to the standbys. Only the checkpoint may take long."""
         def wait(share: float, most: float, is_done: Callable[[], bool] = lambda: False) -> bool:
-            return wait_until(lambda: not self.pid() or is_done(), min(most, seconds_left() * share))
+            return wait_until(lambda: not self.pid() or is_done(), min(most, seconds_left() * share), is_urgent=True)
 
         foreign = None
         with suppress(Failure):
-            foreign = self.sql(f"select pid from pg_stat_replication where usename <> '{ACCOUNT}'",
-                               timeout=min(10, seconds_left() / 4)).split()
+            foreign = self.query(f"select pid from pg_stat_replication where usename <> '{ACCOUNT}'",
+                                 timeout=min(10, seconds_left() / 4)).split()
+        self.session.close()
         self.tool("pg_ctl", "stop", "-D", self.data, "-m", "fast", "--no-wait", may_fail=True)
         if foreign is not None and not wait(0.2, 5):
             # A consumer that does not confirm would keep the checkpoint from beginning.
@@ -351,7 +363,7 @@ class PostgreSQL:
             raise Failure("PostgreSQL does not stop")
 
     def status(self) -> Json:
-        status = json.loads(self.sql(f"""select row_to_json(s) from (select not r as "isPrimary",
+        status = json.loads(self.query(f"""select row_to_json(s) from (select not r as "isPrimary",
           exists(select from pg_stat_wal_receiver where status = 'streaming' and written_lsn > '0/0') as streams,
           {POSITION} as position, greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()) - '0/0' as received,
           case when r then coalesce((select received_tli from pg_stat_wal_receiver),
@@ -362,7 +374,7 @@ class PostgreSQL:
 
     def lineage(self, node: str | None = None) -> Lineage:
         # Not the checkpoint's timeline, which is late, nor the newest history file, which a diverged standby fetches too.
-        identifier, timeline, position, history = json.loads(self.sql(f"""select json_build_array(
+        identifier, timeline, position, history = json.loads(self.query(f"""select json_build_array(
           system_identifier::text, timeline, {POSITION},
           encode(pg_read_binary_file('pg_wal/' || timeline || '.history', 0, 10000000, true), 'escape'))
           from pg_control_system(), (select left(max(name collate "C"), 8) timeline {SEGMENTS}) newest""", node))
@@ -375,7 +387,7 @@ class PostgreSQL:
         return last_change(self.data.glob("pg_wal/" + "[0-9A-F]" * 24))
 
     def standbys(self, position: int, peers: list[str]) -> dict[str, Stream]:
-        rows = json.loads(self.sql("""select coalesce(json_object_agg(slot_name, json_build_array(
+        rows = json.loads(self.query("""select coalesce(json_object_agg(slot_name, json_build_array(
           flush_lsn - '0/0', replay_lsn - '0/0', sync_state, restart_lsn - '0/0')), '{}')
           from pg_replication_slots left join pg_stat_replication on pid = active_pid and state = 'streaming'"""))
         found: dict[str, Stream] = {}
@@ -395,7 +407,7 @@ class PostgreSQL:
 
     def apply_received(self, _is_forced: bool) -> None:
         """The promotion replays the received WAL. It would end a server whose replay waits for higher limits."""
-        if self.sql("select pg_is_in_recovery() and pg_is_wal_replay_paused()") == "t":
+        if self.query("select pg_is_in_recovery() and pg_is_wal_replay_paused()") == "t":
             self.stop()
             self.start_standby(None)
 
@@ -406,7 +418,7 @@ class PostgreSQL:
                 with suppress(Failure):
                     self.make_slot(node)
         self.tool("pg_ctl", "promote", "-D", self.data, "--no-wait")
-        if not wait_until(self.has_left_recovery, seconds_left()):
+        if not wait_until(self.has_left_recovery, seconds_left(), is_urgent=True):
             raise Failure("PostgreSQL is still recovering: raise the promote timeout of the resource")
         if "--max_" in (self.data / "postmaster.opts").read_text():
             # Only a primary can lower the limits.
@@ -418,18 +430,18 @@ class PostgreSQL:
             raise Failure(f"PostgreSQL ended during its promotion ({self.current_log()})")
         if "in production" in self.tool("pg_controldata", self.data):
             return True
-        succeeds(lambda: self.sql(END_READERS))
+        succeeds(lambda: self.query(END_READERS))
         return False
 
     def make_slot(self, node: str, on: str | None = None) -> None:
         slot = self.slot(node)
         own = f"from pg_replication_slots where slot_name = '{slot}'"
-        self.sql(f"""select pg_drop_replication_slot(slot_name) {own} and wal_status = 'lost';
+        self.query(f"""select pg_drop_replication_slot(slot_name) {own} and wal_status = 'lost';
           select pg_create_physical_replication_slot('{slot}', true) where not exists(select {own})""", on)
 
     def release_log(self) -> None:
-        self.sql("select pg_drop_replication_slot(slot_name) from pg_replication_slots "
-                 "where not active and slot_name ~ '^understudy_'")
+        self.query("select pg_drop_replication_slot(slot_name) from pg_replication_slots "
+                   "where not active and slot_name ~ '^understudy_'")
 
     def greet(self, primary: str) -> None:
         """Prepares the primary for this standby."""
@@ -471,7 +483,7 @@ class PostgreSQL:
         return Failure(f"replication does not start: {last_failure(log)} ({log})")
 
     def tablespaces(self, node: str | None) -> list[str]:
-        locations = self.sql("select pg_tablespace_location(oid) from pg_tablespace", node).splitlines()
+        locations = self.query("select pg_tablespace_location(oid) from pg_tablespace", node).splitlines()
         return [location for location in locations if location.startswith("/")]
 
     def check_copy(self, primary: str, _primary_sends: bool) -> int:

@@ -84,7 +84,7 @@ class PostgreSQLChecks:
         self.main = server.etc / "postgresql.conf"
 
     def facts(self) -> Json:
-        return json.loads(self.server.sql(FACTS))
+        return json.loads(self.server.query(FACTS))
 
     def planned_facts(self) -> Json:
         """As the set-up will leave the files. A line without effect shows where PostgreSQL reads the agent's settings."""
@@ -195,23 +195,23 @@ class PostgreSQLChecks:
         query = ("select json_agg(json_build_array(datname, datcollate, datctype)) from pg_database "
                  "where datallowconn and not datistemplate and datconnlimit <> -2")
         needs = {("folder", str(home_of(place))) for place in server.tablespaces(None)}
-        for value in server.sql(f"select setting from pg_settings where name in {PRELOADS}").splitlines():
+        for value in server.query(f"select setting from pg_settings where name in {PRELOADS}").splitlines():
             needs |= {("library", name) for name in re.findall(r'[^", ]+', value)}
         found: list[Hazard] = []
         unlogged: list[str] = []
-        for row in json.loads(server.sql(query)):
+        for row in json.loads(server.query(query)):
             database, *locales = row
             needs |= {("locale", name) for name in locales}
             try:
-                needed, tables = json.loads(server.sql(CONTENTS, timeout=600, database=database))
+                needed, tables = json.loads(server.query(CONTENTS, timeout=600, database=database))
             except Failure as failure:
                 # It may have been dropped meanwhile. A missing locale is named as such.
-                if row in json.loads(server.sql(query)) and all(self.has(("locale", name)) for name in locales):
+                if row in json.loads(server.query(query)) and all(self.has(("locale", name)) for name in locales):
                     found.append(hazard("no-connection", "weakens", database, failure))
                 continue
             needs |= {(kind, name) for kind, name in needed}
             unlogged += tables
-        if is_primary and (waiting := server.sql(UNARCHIVED, timeout=600)):
+        if is_primary and (waiting := server.query(UNARCHIVED, timeout=600)):
             found.append(hazard("archive", "notice", value=waiting))
         return Survey([*found, *listing("unlogged", "weakens", unlogged if is_primary else [])], sorted(needs))
 

@@ -7,6 +7,7 @@ from contextlib import suppress
 
 import database_decisions as decide
 import database_mariadb_backup as backup
+from database_clients import inherit_clients
 from database_hazards import Hazard
 from database_host import Json, is_synchronous, wait_until
 from database_mariadb import AGENT_LOGIN, MariaDB
@@ -48,7 +49,8 @@ def promote(node: Node) -> None:
     node.memory.save(bound=bound, samples=[], hazards=[], eventsAreDue=True)
     node.engine.wait_for(list(bound))
     node.engine.promote(generations[-1])
-    node.announce(role="primary", isSole=not bound)
+    node.announce(role="primary", isSole=not bound, clients=None)
+    inherit_clients(node)
 
 
 def lead(node: Node, sample: decide.Sample | None, is_paused: bool, hazards: list[Hazard]) -> list[Json]:

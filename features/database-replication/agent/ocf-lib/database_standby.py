@@ -70,7 +70,7 @@ def stand_by(node: Node, name: str, status: Json, is_rejoining: bool, is_paused:
     answer = decide.answer_primary(node.name, primary, node.own.get("session"), os.urandom(8).hex(),
                                    is_joined and not is_blocked, streams)
     node.announce(**answer, role="standby", isSole=False, isForced=False, received=None, isOutranked=False,
-                  isStale=node.name in primary.get("stale", []),
+                  isStale=node.name in primary.get("stale", []), clients=None,
                   receiver=node.progress.get("receiver") if is_rejoining else None,
                   asksFor=None if is_admitted else node.settings["nodes"][node.name])
     if is_joined and primary.get("events"):
