@@ -88,6 +88,14 @@ program
     (await import("@/bench/disks/bench-disk-failover")).benchDiskFailover(options),
   );
 program
+  .command("databases")
+  .description("pause of writes to PostgreSQL after a crash and in a switch-over, against Patroni and PAF")
+  .option("--rounds <number>", "of each kind with each contestant", count, 10)
+  .option("--only <names>", "of ours, Patroni, PAF", words, ["ours", "Patroni", "PAF"])
+  .action(async (options: { rounds: number; only: string[] }) =>
+    (await import("@/bench/databases/bench-databases")).benchDatabases(options),
+  );
+program
   .command("farm")
   .description("web farms against keepalived with HAProxy: requests per second, lost and late requests")
   .option("--rounds <number>", "of each failure", count, 1)
