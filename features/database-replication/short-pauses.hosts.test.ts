@@ -34,6 +34,8 @@ describe.each(engines)("%s", (engine) => {
     await bench.act(roles.primary, "demote", { CRM_meta_notify_promote_uname: roles.standby.name });
     bench.primary = null;
     expect(await servers(roles.primary)).toBe("");
+    if (engine === "postgresql")
+      expect(await bench.sh(roles.primary, "ls $data")).toContain("standby.signal");
     return roles;
   }
 
@@ -52,6 +54,7 @@ describe.each(engines)("%s", (engine) => {
       const { primary, standby } = await handOver();
       await bench.crash(standby);
       if (action === "monitor") await bench.act(primary, action);
+      expect(await servers(primary)).toBe("");
       expect((await bench.round()).primary).toBe(primary.name);
       await bench.write(1);
       expect(await bench.lostRows()).toBe(0);

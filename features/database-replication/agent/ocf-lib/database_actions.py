@@ -87,7 +87,13 @@ def monitor(node: Node, is_paused: bool = False) -> int:
 def examine(node: Node, is_paused: bool) -> int:
     is_rejoining = bool(node.pid_of("rejoin"))
     # Read again: a rejoin may have ended just now.
-    node = end_hand_over(Node(node.kind))
+    node = Node(node.kind)
+    if node.memory.get("isHandingOver"):
+        if not node.primary:
+            # Only a promotion has the time to start a large server.
+            report(node, "rejoining", {}, [], is_paused, [])
+            return SUCCESS
+        node.memory.save(isHandingOver=False)
     if node.memory:
         node.memory.note(resource=os.environ["OCF_RESOURCE_INSTANCE"])
     if node.memory and (is_rejoining or node.history.get("isIncomplete") or is_starting(node)):
@@ -191,6 +197,7 @@ def demote(node: Node) -> None:
     chosen = ocf.parameter("CRM_meta_notify_promote_uname").split()
     if rivals(node.others).keys() & chosen and not node.engine.has_crashed():
         # Clients wait for the promotion, so the rejoin starts the server. The node stays eligible in case that promotion fails.
+        node.engine.mark_standby()
         note_last_write(node)
         node.memory.save(isHandingOver=True, isStarting=True, retryAt=0)
         node.announce(role="standby", session=None, clients=clients, isStale=True)
@@ -201,12 +208,10 @@ def demote(node: Node) -> None:
 
 
 def end_hand_over(node: Node) -> Node:
-    """Starts the server of a demoted primary if its successor has not taken over. Returns the node as it is then."""
+    """Starts the server of a demoted primary that is promoted again. Returns the node as it is then."""
     if not node.memory.get("isHandingOver"):
         return node
     node.memory.save(isHandingOver=False)
-    if node.primary:
-        return node
     start(node)
     node = Node(node.kind)
     node.announce(isStale=False)

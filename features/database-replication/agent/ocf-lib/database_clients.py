@@ -50,14 +50,14 @@ def announce_clients(node: Node) -> None:
 def remember_clients(node: Node) -> None:
     """Pacemaker forgets the announcement of a lost node. A demoted primary keeps its list until it follows another."""
     for name, said in node.others.items():
-        if said.get("clients") and node.primary in (name, None):
+        was_followed = not node.primary and said.get("generations") == node.history["generations"]
+        if said.get("clients") and (name == node.primary or was_followed):
             node.memory.note(clients=said["clients"])
 
 
 def inherit_clients(node: Node) -> None:
     """After a promotion, which must not fail because of this."""
     with suppress(OSError):
-        remember_clients(node)
         if node.memory.get("clients"):
             node.spawn("reset-clients")
 

@@ -34,6 +34,10 @@ def identity(path: str) -> tuple[int, int] | None:
 LOADED = list(map(identity, SOURCES))
 
 
+def is_current() -> bool:
+    return list(map(identity, SOURCES)) == LOADED
+
+
 def start_after(action: str, outcome: int) -> None:
     """Only after a recurring monitor: a database must inherit Pacemaker's limits and control group, not those of a login."""
     is_recurring = action == "monitor" and ocf.parameter("CRM_meta_interval", "0") != "0"
@@ -86,9 +90,9 @@ def serve(run_action: Callable[[str], int]) -> None:
         own = identity(str(path))
         listener.listen()
         listener.settimeout(CHECK_SECONDS)
-        while memory.exists() and identity(str(path)) == own:
+        while memory.exists() and identity(str(path)) == own and is_current():
             with suppress(socket.timeout), listener.accept()[0] as caller:
-                if list(map(identity, SOURCES)) != LOADED:
+                if not is_current():
                     return
                 if os.fork() == 0:
                     try:

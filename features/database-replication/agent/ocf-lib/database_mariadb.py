@@ -403,6 +403,9 @@ class MariaDB:
         self.make_account(is_logged=False)
         self.drop_members(kept=set(self.settings["nodes"].values()))
 
+    def mark_standby(self) -> None:
+        """Its option file already makes every start read-only."""
+
     def has_crashed(self) -> bool:
         """Of a stopped server. Only the last log tells: recovery leaves the flag in the earlier ones."""
         last = max(self.data.glob("understudy-bin.*[0-9]"), key=lambda file: position_of(file.name, 0), default=None)

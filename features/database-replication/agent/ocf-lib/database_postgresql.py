@@ -287,7 +287,7 @@ class PostgreSQL:
             self.tool("postgres", "--single", "-D", self.etc, "--archive_mode=off", "--wal_keep_size=1TB", "template1",
                       text="", timeout=None)
         finally:
-            write(self.data / "standby.signal", "", "postgres")
+            self.mark_standby()
 
     def launch_unreachable(self) -> None:
         rules = self.own / "understudy.hba"
@@ -309,6 +309,10 @@ class PostgreSQL:
         return json.loads(self.sql("select json_object_agg(name, setting::int) from pg_settings "
                                    f"where name in {tuple(LIMITS)}", node))
 
+    def mark_standby(self) -> None:
+        """Whoever starts the server next gets it read-only."""
+        write(self.data / "standby.signal", "", "postgres")
+
     def start_standby(self, primary: str | None) -> None:
         me = self.settings["node"]
         recorded = self.recorded_limits()
@@ -316,7 +320,7 @@ class PostgreSQL:
                        primary_conninfo=f"{self.source(primary)} application_name={self.slot(me)}" if primary else "")
         # If the reload at the next promotion fails, commits must not wait for the standbys of an earlier one.
         self.wait_for([])
-        write(self.data / "standby.signal", "", "postgres")
+        self.mark_standby()
         needed = recorded
         if primary:
             with suppress(Failure):

@@ -7,7 +7,7 @@ from contextlib import suppress
 
 import database_decisions as decide
 import database_mariadb_backup as backup
-from database_clients import inherit_clients
+from database_clients import inherit_clients, remember_clients
 from database_hazards import Hazard
 from database_host import Json, is_synchronous, wait_until
 from database_mariadb import AGENT_LOGIN, MariaDB
@@ -39,6 +39,8 @@ def promote(node: Node) -> None:
         raise Failure(f"{found[0]['name']} has data that this node lacks")
     is_forced = bool(node.own.get("isForced"))
     node.engine.apply_received(is_forced)
+    with suppress(OSError):
+        remember_clients(node)
     generations = decide.next_generations(node.history["generations"], node.announced, is_forced, int(time.time()))
     node.history.save(generations=generations, wasPrimary=True, error=None, successors=node.peers, isInUse=True,
                       lineage=None)
