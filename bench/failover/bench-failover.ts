@@ -56,7 +56,7 @@ export async function benchFailover(options: FailoverBenchOptions): Promise<void
           if (performance.now() > until) continue;
           if (scene === options.scenes[0]) await takeTurn(contestant, number);
           const key = keyOf(scene, contestant);
-          const round = await withItsFencing(power, contestant, () => play(contestant, scenes[scene]));
+          const round = await undisturbed(power, contestant, () => play(contestant, scenes[scene]));
           rounds.set(key, [...(rounds.get(key) ?? []), round]);
           say(`${number}/${options.rounds} ${scenes[scene].name}, ${contestant.name}: ${told(round)}`);
         }
@@ -72,18 +72,16 @@ async function takeTurn(contestant: Contestant, round: number): Promise<void> {
   if (first && (await contestant.ready()).name !== first.name) await contestant.move(first);
 }
 
-/** All contestants share the power switch. It stays slow until this one's node is back. */
-async function withItsFencing(
+/** All contestants share the power switch. The next one waits until this one's node is back, whose start needs the processors. */
+async function undisturbed(
   power: SwitchControl,
   contestant: Contestant,
   act: () => Promise<Round>,
 ): Promise<Round> {
-  if (!contestant.fencingMs) return act();
   // A reboot is two requests: off and on.
-  await power.behave({ delayMs: contestant.fencingMs / 2 });
+  await power.behave({ delayMs: (contestant.fencingMs ?? 0) / 2 });
   const round = await act();
   await contestant.ready();
-  await power.behave({});
   return round;
 }
 
