@@ -286,18 +286,24 @@ describe.skipIf(process.getuid?.() !== 0)("the rounds of a folder", { timeout: 1
       expect(await watches()).toBe("0");
     });
 
-    it("a deletion in small steps asks before the standby has lost half of its files (L4)", async () => {
+    it("a queue that drains in small steps raises no question", async () => {
       const { alpha, bravo } = await idle(MANY);
-      for (const files of ["{1..7}", "{8..14}"]) {
+      for (const files of ["{1..8}", "{9..16}"]) {
         await alpha.sh(`rm many/${files}`);
         await alpha.synchronised();
       }
-      await atOnce(alpha, "rm many/{15..17}");
-      expect(await questionOf(alpha)).toMatchObject({ deleted: 3, total: 16 });
-      await answer(alpha, "apply");
-      await alpha.sh("rm many/18");
-      await alpha.synchronised();
-      expect(await bravo.sh(`${COUNT}; cd $KEPT; ${COUNT}`)).toBe("12\n18");
+      expect(await bravo.sh(`${COUNT}; cd $KEPT; ${COUNT}`)).toBe("14\n16");
+    });
+
+    it("an update of the standby's agent ends its session and its spare server", async () => {
+      const nodes = await idle(MANY);
+      const servers = await nodes.bravo.sh('pgrep -d, -f "folder_server.py $(cat /etc/folder)$"');
+      await nodes.bravo.sh(`touch ${LIBRARY}/folder_session.py`);
+      await expect
+        .poll(() => nodes.bravo.sh(`ps -o args= -p ${servers} || true`), soon)
+        .not.toContain("folder_server");
+      await nodes.alpha.sh("echo new >many/1");
+      await expectEqual(nodes);
     });
 
     it.each(["rm -f", "truncate -s 0"])(

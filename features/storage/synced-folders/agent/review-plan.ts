@@ -2,7 +2,6 @@ import { z } from "zod";
 import { askPeer, askSelf, OLDER_PEER } from "@/features/storage/synced-folders/agent/node-requests";
 import { type Questions, readAnswer } from "@/features/storage/synced-folders/agent/questions";
 import type { Route } from "@/features/storage/synced-folders/agent/unison";
-import type { FileCounts } from "@/features/storage/synced-folders/model/file-counts";
 import {
   type Change,
   effectOn,
@@ -35,7 +34,6 @@ export async function reviewPlan(
   route: Route,
   plan: Change[],
   questions: Questions,
-  counts: FileCounts,
   isStrict: boolean,
 ): Promise<Review> {
   const losing: Change[] = [];
@@ -44,23 +42,17 @@ export async function reviewPlan(
     const changes = plan.filter((each) => effectOn(side, each));
     if (changes.length === 0) continue;
     const isExact = isStrict && side === "peer";
-    const hasShrunk = counts.hasShrunk(otherSide(side), route.settings.askPercent);
-    const { loss, paths } = await measure(route, side, changes, isExact || hasShrunk);
+    const { loss, paths } = await measure(route, side, changes, isExact);
     const lost = new Set(paths);
     for (const each of changes) if (lost.has(each.path) && !each.isForced) losing.push(each);
     const hasNewFiles = changes.some((each) => effectOn(side, each) === "created");
     // The empty path: the folder itself is gone.
-    const mustAsk =
-      lost.has("") ||
-      (isExact && paths.length > 0) ||
-      (hasShrunk && loss.deleted > 0) ||
-      questions.stillStands(side, loss);
+    const mustAsk = lost.has("") || (isExact && paths.length > 0) || questions.stillStands(side, loss);
     if (!mustAsk && !isLarge(loss, route.settings.askPercent, hasNewFiles)) continue;
     const question = questions.about(side, loss);
     const answer = await readAnswer(route.id, question.id);
     if (!answer) return { do: "ask", question };
     isApproved = true;
-    counts.clear();
     // A folder that was made again has also lost its owner and rights.
     if (answer === "undo") return { do: "copy", target: otherSide(side), paths: ["", ...paths] };
   }

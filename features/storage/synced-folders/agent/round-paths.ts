@@ -14,7 +14,7 @@ function nameable(path: string): string {
   return names.join("/");
 }
 
-const parentsOf = (path: string): string[] =>
+export const parentsOf = (path: string): string[] =>
   [...path.matchAll(/\//g)].map(({ index }) => path.slice(0, index));
 
 /** The values of Unison's `-path` that cover `changed`, which has one character per byte. null: the whole folder. */

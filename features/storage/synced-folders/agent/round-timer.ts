@@ -1,4 +1,4 @@
-/** Throttles announcements that lead to no round, such as those of a database that is left out. */
+/** Throttles announcements that lead to no round. */
 const FALSE_ALARM_MS = 100;
 
 /** The waits between rounds. All end when the synchronisation stops. */

@@ -72,6 +72,8 @@ export class Rounds {
    * Returns null if it has changed nothing, because a larger change is under way.
    */
   run({ paths, ...route }: Route, mayMerge: boolean): Promise<Outcome | null> {
+    // The peer may have another version of the agent by now.
+    if (!this.watch.sessions) this.#spare.drop();
     return this.#run(route, mayMerge, paths).catch((thrown) => ({
       problem: phrase("reason.folder-failed", { reason: causeOf(thrown) }),
       isDelivered: false,
@@ -166,9 +168,9 @@ export class Rounds {
     let review = null as Review | null;
     let isOvertaken = false;
     const result = await this.#pass(route, ["-copyonconflict", ...options], async (plan) => {
-      isOvertaken = (await this.watch.isOvertaken(route)) && Boolean(route.paths);
+      isOvertaken = await this.watch.isOvertaken(route, plan);
       if (isOvertaken) return false;
-      review = await reviewPlan(route, plan, this.#questions, this.watch.counts, this.#isStrict);
+      review = await reviewPlan(route, plan, this.#questions, this.#isStrict);
       if (review.do !== "proceed") return false;
       // The peer cannot delete the folder itself. The next round deletes the files in it.
       if (plan.some(({ path, self }) => path === "" && self === "deleted")) {

@@ -25,6 +25,12 @@ export class SpareServer {
     ssh.stderr.resume();
   }
 
+  drop(): void {
+    this.#waiting?.stdin.destroy();
+    this.#waiting?.stdout.destroy();
+    this.#waiting = undefined;
+  }
+
   /** `runUnison` gets a route to the waiting server, if there is one. */
   async use<T>(route: Route, runUnison: (route: Route) => Promise<T>): Promise<T> {
     const ssh = this.#waiting;

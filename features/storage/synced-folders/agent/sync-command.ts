@@ -109,7 +109,7 @@ async function keepEqual(
     ({ node, is: "behind", since: Math.round(Date.now() - (uptime() - completeAt) * 1000) }) as const;
   let transfer: Transfer;
   const timer = new RoundTimer(signal);
-  const watch = new ChangeWatch(() => timer.announceChange());
+  const watch = new ChangeWatch(() => timer.announceChange(), signal);
   const rounds = new Rounds(
     {
       onDamage() {

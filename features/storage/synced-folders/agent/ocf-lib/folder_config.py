@@ -5,6 +5,7 @@ import json
 import os
 import re
 import shutil
+from collections.abc import Iterable
 from typing import Any
 from xml.etree import ElementTree
 
@@ -18,7 +19,7 @@ TEMPORARY_NAME = ".unison.*"
 
 
 class Folder:
-    def __init__(self, folder_id: str) -> None:
+    def __init__(self, folder_id: str, left_out: Iterable[str] = ()) -> None:
         values = parameters_of(folder_id)
         self.directory = values["directory"]
         self.has_named_owners = values.get("owners") != "numbers"
@@ -29,7 +30,7 @@ class Folder:
         self.conflicts = f"/var/lib/understudy/conflicts/{folder_id}"
         self.patterns = [*filter(None, values.get("excludes", "").split(",")), CONFLICT_NAME]
         self._excluded = compile_patterns([*self.patterns, TEMPORARY_NAME])
-        self._ignored = compile_patterns([*self.patterns, f"{TEMPORARY_NAME}.unison.tmp"])
+        self._ignored = compile_patterns([*{*self.patterns, *left_out}, f"{TEMPORARY_NAME}.unison.tmp"])
 
     def excludes(self, path: str) -> bool:
         return path != "" and self._excluded.fullmatch(path) is not None

@@ -28,9 +28,9 @@ class Directory:
 class Index:
     """Keeps nothing open between two calls, so the folder can be unmounted."""
 
-    def __init__(self, folder: Folder) -> None:
+    def __init__(self, folder: Folder, sessions: int = 1) -> None:
         self.folder = folder
-        self.inotify = Inotify()
+        self.inotify = Inotify(sessions)
         self.has_lost_events = False
         self.files = 0
         self.directories: dict[str, Directory] = {}

@@ -29,9 +29,9 @@ def watches_allowed() -> float:
 class Inotify:
     """Closes itself when it cannot watch a directory, which frees all its watches."""
 
-    def __init__(self) -> None:
+    def __init__(self, sessions: int) -> None:
         self.handle: int = libc.inotify_init1(os.O_NONBLOCK | os.O_CLOEXEC)
-        self.allowed = watches_allowed()
+        self.allowed = watches_allowed() / sessions
         self.watches: set[int] = set()
 
     @property

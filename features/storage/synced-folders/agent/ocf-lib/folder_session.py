@@ -15,7 +15,7 @@ from pathlib import Path
 from typing import Any
 
 import folder_mounts
-from folder_config import CIB, Folder
+from folder_config import CIB, RECORDS, Folder
 from folder_index import Index, stamp_of
 from folder_requests import HANDLERS
 from understudy.commands import Failure
@@ -39,6 +39,16 @@ def read_folder(folder_id: str, _cib_stamp: int | None) -> Folder:
 
 
 @lru_cache(maxsize=1)
+def count_sessions(_cib_stamp: int | None) -> int:
+    """The most that this node can run: one for each peer of each folder."""
+    count = 0
+    for name in os.listdir(RECORDS):
+        with suppress(OSError, ValueError):
+            count += len(json.loads(Path(RECORDS, name, "peers.json").read_bytes()))
+    return max(count, 1)
+
+
+@lru_cache(maxsize=1)
 def mounts_around(folder: Folder, _mountinfo: bytes) -> list[list[str]]:
     return [line for line in folder_mounts.read_table("/proc/self/mountinfo")
             if f"{folder.directory}/".startswith(os.path.join(line[4], "")) or folder_mounts.is_below(folder, line[4])]
@@ -54,8 +64,10 @@ class Session:
 
     def changes(self, folder: Folder, request: Any) -> object:
         """The paths that changed since the last call. The empty path stands for the whole folder."""
+        sessions = count_sessions(stamp_at(CIB))
         with open("/proc/self/mountinfo", "rb") as file:
-            basis = (folder.directory, folder.patterns, stamp_at(folder.directory), mounts_around(folder, file.read()))
+            basis = (folder.directory, folder.patterns, request["excludes"], sessions, stamp_at(folder.directory),
+                     mounts_around(folder, file.read()))
         records = (stamp_at(f"{folder.local}/{folder_mounts.RECORD}.json"),
                    {name for name in os.listdir(folder.records) if name.startswith("ar")})
         paths = set[str]() if records == self.records else {""}
@@ -64,13 +76,13 @@ class Session:
         if not self.index or self.index.has_lost_events or basis != self.basis:
             if self.index:
                 self.index.inotify.close()
-            self.index, paths = Index(folder), {""}
+            self.index, paths = Index(Folder(self.folder_id, request["excludes"]), sessions), {""}
         self.basis, self.records, self.must_announce = basis, records, request["announces"]
         paths |= self.index.take_notified()
         begun = time.process_time()
         if request["scans"]:
             paths |= self.index.scan()
-        if request["wasEqual"]:
+        if request["wasEqual"] and request["scans"] and not paths:
             Path(f"{folder.local}/equal").touch()
         return {"paths": [os.fsencode(path).decode("latin-1") for path in paths] if len(paths) <= PATHS_MAX else [""],
                 "files": self.index.files, "isWatched": self.index.inotify.is_open, "scanSeconds": time.process_time() - begun}
@@ -103,7 +115,10 @@ class Session:
     def serve(self) -> None:
         os.umask(0o077)
         rest = b""
+        stamps = {path: stamp_at(path) for path in (__file__, f"{RECORDS}/{self.folder_id}/peers.json")}
         while self.await_input() and (received := os.read(sys.stdin.fileno(), 1 << 16)):
+            if any(stamp_at(path) != stamp for path, stamp in stamps.items()):
+                raise Failure("the agent or the folder's nodes have changed")
             *lines, rest = (rest + received).split(b"\n")
             for request in map(json.loads, filter(None, lines)):
                 print(json.dumps(self.answer(request["name"], request)), flush=True)
