@@ -99,7 +99,7 @@ export class ChangeWatch {
     if (!route.paths) return false;
     this.#written = new Set(plan.filter(({ target }) => target === "peer").map(({ path }) => path));
     await this.#collect(route, false);
-    if (plan.some((change) => this.#mayBeRenamed(change))) return true;
+    if (plan.some((change) => this.#isPartOfMore(change))) return true;
     const isBurst = this.#changed.size > 0 && this.#changed.size + this.#taken.size >= ASK_FROM_FILES;
     return this.wasIdle && (isBurst || this.#isShrinking || this.#changed.has(EVERYTHING));
   }
@@ -131,9 +131,10 @@ export class ChangeWatch {
     this.sessions = undefined;
   }
 
-  /** The path vanished after the round had begun, so its new name may be outside the round. */
-  #mayBeRenamed(change: Change): boolean {
+  /** A deletion while more files vanish, or of a path that may have been renamed since the round began. */
+  #isPartOfMore(change: Change): boolean {
     if (!change.target || effectOn(change.target, change) !== "deleted") return false;
+    if (this.#isShrinking) return true;
     return [EVERYTHING, ...parentsOf(change.path), change.path].some((path) => this.#changed.has(path));
   }
 
