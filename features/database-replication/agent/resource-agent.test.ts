@@ -5,10 +5,7 @@ import { expect, it } from "vitest";
 const FEATURE = "features/database-replication";
 const python = (program: string, ...args: string[]) =>
   promisify(execFile)("python3", ["-B", `${FEATURE}/testing/${program}`, ...args], {
-    env: {
-      ...process.env,
-      PYTHONPATH: `${FEATURE}/agent/ocf-lib:features/load-balancing/agent/ocf-lib:agent/python`,
-    },
+    env: { ...process.env, PYTHONPATH: `${FEATURE}/agent/ocf-lib:agent/python` },
   });
 
 it.each([
