@@ -1,5 +1,5 @@
 import { execFileSync, spawnSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest";
@@ -99,7 +99,6 @@ describe.each(cases)("what $release left on $name", ({ name, files, cib, announc
       const type = / type="([^"]+)"/.exec(primitive)?.[1] ?? "";
       const metadata = execFileSync(...commandOf(type, "meta-data"), {
         encoding: "utf8",
-        env: { ...process.env, PYTHONPATH: "agent/python", PYTHONDONTWRITEBYTECODE: "1" },
       });
       const parameters = /<instance_attributes.*?<\/instance_attributes>/s.exec(primitive)?.[0] ?? "";
       for (const [, parameter] of parameters.matchAll(/ name="([^"]+)"/g))
@@ -178,10 +177,14 @@ describe.each(cases)("what $release left on $name", ({ name, files, cib, announc
   });
 });
 
-/** Runs one of today's resource agents from its source. */
+/** Runs one of today's resource agents from its source, with its modules in one folder as in the package. */
 function commandOf(type: string, action: string): [string, string[]] {
   const file = ownAgents.get(type);
   if (!file) throw new Error(`The package lacks the resource agent ${type}.`);
-  const interpreter = /^#!\S*\/(\w+)/.exec(readFileSync(file, "utf8"))?.[1] ?? "";
-  return [interpreter, [file, action]];
+  const folder = mkdtempSync(join(node.root, "agent-"));
+  for (const modules of ["agent/python", join(file, "../../ocf-lib")])
+    cpSync(modules, folder, { recursive: true });
+  const source = readFileSync(file, "utf8").replaceAll("/usr/lib/ocf/lib/understudy", folder);
+  writeFileSync(join(folder, type), source);
+  return [/^#!\S*\/(\w+)/.exec(source)?.[1] ?? "", [join(folder, type), action]];
 }

@@ -23,7 +23,6 @@ import { sqlDialects } from "@/lab/stand/sql-dialects";
 
 const FEATURE = "features/database-replication";
 const AGENT = "/usr/lib/ocf/resource.d/understudy/database";
-const FARM_MODULES = "features/load-balancing/agent/ocf-lib";
 const PROMOTED = 8;
 const starts = {
   postgresql: "pg_ctlcluster --skip-systemctl-redirect $(ls /etc/postgresql) main start",
@@ -110,13 +109,13 @@ export class Bench {
     const file = join(this.folder, "shared/agent.tar");
     await command(
       revision
-        ? ["git", "archive", "--output", file, revision, `${FEATURE}/agent`, "agent", FARM_MODULES]
-        : ["tar", "--create", "--file", file, `${FEATURE}/agent`, "agent/python", FARM_MODULES],
+        ? ["git", "archive", "--output", file, revision, `${FEATURE}/agent`, "agent"]
+        : ["tar", "--create", "--file", file, `${FEATURE}/agent`, "agent/python"],
     );
     await this.sh(
       node,
       `cd $(mktemp -d); tar xf /run/bench/agent.tar; lib=/usr/lib/ocf/lib/understudy; mkdir -p agent/python $lib
-      cp -r ${FEATURE}/agent/ocf-lib/. agent/python/. ${FARM_MODULES}/. $lib; install -D ${FEATURE}/agent/ocf/database ${AGENT}
+      cp -r ${FEATURE}/agent/ocf-lib/. agent/python/. $lib; install -D ${FEATURE}/agent/ocf/database ${AGENT}
       python3 -m compileall -fq $lib`,
     );
   }

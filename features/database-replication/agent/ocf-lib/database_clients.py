@@ -10,7 +10,7 @@ from contextlib import suppress
 
 from database_host import wait_until
 from database_node import Node
-from farm_network import ESTABLISHED, Flow, prompt_clients, tcp_sockets
+from understudy.tcp import ESTABLISHED, Flow, prompt_clients, tcp_sockets
 
 # Pacemaker logs each announcement.
 SAMPLE_SECONDS = 3

@@ -6,8 +6,9 @@ import hashlib
 import socket
 import time
 
-from farm_network import ESTABLISHED, has_carrier, tcp_sockets
+from farm_network import has_carrier
 from farm_settings import Json, Settings, folder_of, ports_of, range_text, weight_of
+from understudy.tcp import ESTABLISHED, tcp_sockets
 
 BALANCE = {
     "none": ["balance roundrobin"],

@@ -8,8 +8,8 @@ import ssl
 import time
 from typing import NamedTuple
 
-from farm_network import is_listening
 from farm_settings import Json, Settings
+from understudy.tcp import is_listening
 
 TIMEOUT_SECONDS = 2
 PAGE_BYTES = 2**20

@@ -5,10 +5,10 @@ import json
 import time
 
 from farm_agreement import Agreement
-from farm_network import UNFINISHED, Flow, prompt_clients, tcp_sockets
 from farm_pacemaker import nodes_maybe_serving
 from farm_running import name_of
 from farm_settings import Settings, run
+from understudy.tcp import UNFINISHED, Flow, prompt_clients, tcp_sockets
 
 ASK_SECONDS = 1
 

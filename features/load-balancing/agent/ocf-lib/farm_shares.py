@@ -7,12 +7,13 @@ import time
 
 from farm_agreement import HEALTHY, LAST_RESORT, SHARES_PER_RULE, UNAVAILABLE, Agreement, Offer
 from farm_corosync import Corosync, Quorum
-from farm_network import ESTABLISHED, UNFINISHED, announce, common_mac, has_carrier, tcp_sockets
+from farm_network import announce, common_mac, has_carrier
 from farm_nftables import Filter, hashing, removal, ruleset
 from farm_pacemaker import is_network_lost, is_peer_off, may_have_ping_targets
 from farm_resets import Resets
 from farm_running import is_own_address, name_of
 from farm_settings import Json, Settings, ports_of, run, weight_of
+from understudy.tcp import ESTABLISHED, UNFINISHED, tcp_sockets
 
 # A little longer than Corosync stands still after a crash, so that the other servers keep answering.
 LEASE_FACTOR = 1.3
