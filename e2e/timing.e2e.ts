@@ -133,16 +133,18 @@ test("the detection timing changes on a running cluster, in steps, without a los
     await expect(await carries("public")).toHaveCount(0, { timeout: 15_000 });
   });
 
-  await test.step("back as it was, in file and on the nodes", async () => {
+  await test.step("back to LAN-safe with the consensus of two nodes, in file and on the nodes", async () => {
     await open();
     await dialog.getByRole("radio", { name: /^LAN-safe/ }).check();
     await apply();
-    expect(await onBoth(["cat", "/etc/corosync/corosync.conf"])).toEqual(conf);
+    expect(await onBoth(["cat", "/etc/corosync/corosync.conf"])).toEqual(
+      conf.map((text) => text.replace("token: 1000\n", "$&    consensus: 200\n")),
+    );
     for (const links of await sent()) {
       expect(links).toHaveLength(2);
       expect(Math.min(...links)).toBeGreaterThan(0);
     }
-    expect(await totem("consensus")).toEqual(["1200", "1200"]);
+    expect(await totem("consensus")).toEqual(["200", "200"]);
     expect(await webServers()).toEqual(running);
     await open();
     await expect(dialog.locator("[data-runs=lan-safe]")).toBeVisible({ timeout: 15_000 });
