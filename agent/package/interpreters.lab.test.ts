@@ -59,7 +59,7 @@ describe("servers like EL 8, with Python 3.6 and without a recent Node", { timeo
   it("run readers, resource and fence agents with it, and keep their default", async () => {
     expect(await alpha.run(["python3", "--version"])).toMatch(/^Python 3\.6\./);
     await expect(
-      alpha.run(["python3", "-B", "/usr/lib/ocf/resource.d/understudy/farm", "meta-data"]),
+      alpha.run(["python3", "-B", "/usr/lib/ocf/lib/understudy/database_main.py", "database", "meta-data"]),
     ).rejects.toThrow("SyntaxError");
     const agents = ["database", "farm", "cloud-address"].map((name) => `ocf:understudy:${name}`);
     for (const agent of [...agents, "stonith:fence_understudy_cloud"])
