@@ -7,6 +7,7 @@ import {
   withFirst,
 } from "@/bench/databases/contestant";
 import { makeHandMadeCluster, stock } from "@/bench/failover/hand-made-cluster";
+import { nvpairs } from "@/bench/nvpairs";
 import { extraPackages, installPackages } from "@/lab/bench-packages";
 import type { Lab, LabHost } from "@/lab/lab";
 import { until } from "@/lab/stand/until";
@@ -81,9 +82,7 @@ async function configure(host: LabHost, etc: string, address: string): Promise<v
 
 function configuration(folders: Record<string, string>, address: string): string {
   const values = (tag: string, id: string, pairs: Record<string, string>) =>
-    `<${tag} id="${id}">${Object.entries(pairs)
-      .map(([name, value]) => `<nvpair id="${id}-${name}" name="${name}" value="${value}"/>`)
-      .join("")}</${tag}>`;
+    `<${tag} id="${id}">${nvpairs(id, pairs)}</${tag}>`;
   const actions = Object.entries({ start: 60, stop: 60, promote: 30, demote: 120, notify: 60 }).map(
     ([name, seconds]) => `<op id="Shop-${name}" name="${name}" interval="0s" timeout="${seconds}s"/>`,
   );

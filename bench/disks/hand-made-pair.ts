@@ -7,6 +7,7 @@ import {
   versionOn,
 } from "@/bench/disks/postgresql-pair";
 import { makeHandMadeCluster, stock } from "@/bench/failover/hand-made-cluster";
+import { nvpairs } from "@/bench/nvpairs";
 import type { Lab, LabHost } from "@/lab/lab";
 
 /** The defaults of Corosync, Pacemaker and DRBD. So it has neither a fencing delay nor DRBD's fence handler, which both take time. */
@@ -46,11 +47,6 @@ async function makeDisk(first: LabHost, hosts: readonly LabHost[]): Promise<void
   for (const host of hosts) await host.run(["drbdadm", "down", "Data"]);
 }
 
-const pairs = (id: string, values: Record<string, string>): string =>
-  Object.entries(values)
-    .map(([name, value]) => `<nvpair id="${id}-${name}" name="${name}" value="${value}"/>`)
-    .join("");
-
 function primitive(
   id: string,
   agent: string,
@@ -59,7 +55,7 @@ function primitive(
 ): string {
   const [provider, type] = agent.split(":");
   return `<primitive id="${id}" class="ocf" provider="${provider}" type="${type}">
-    <instance_attributes id="${id}-a">${pairs(id, values)}</instance_attributes>
+    <instance_attributes id="${id}-a">${nvpairs(id, values)}</instance_attributes>
     <operations>${monitors.map((each, i) => `<op id="${id}-m${i}" name="monitor" ${each}/>`).join("")}</operations>
   </primitive>`;
 }
@@ -75,7 +71,7 @@ function configuration(ip: string, version: string): string {
   return `<configuration>
   <resources>
     <clone id="Data-Copies">
-      <meta_attributes id="Data-Copies-m">${pairs("Data-Copies", { promotable: "true", notify: "true" })}</meta_attributes>
+      <meta_attributes id="Data-Copies-m">${nvpairs("Data-Copies", { promotable: "true", notify: "true" })}</meta_attributes>
       ${primitive("Data-Copy", "linbit:drbd", { drbd_resource: "Data" }, roles)}
     </clone>
     <group id="Data">
@@ -88,6 +84,6 @@ function configuration(ip: string, version: string): string {
     <rsc_colocation id="with-disk" rsc="Data" with-rsc="Data-Copies" with-rsc-role="Promoted" score="INFINITY"/>
     <rsc_order id="after-disk" first="Data-Copies" first-action="promote" then="Data" then-action="start"/>
   </constraints>
-  <op_defaults><meta_attributes id="timeouts">${pairs("timeouts", { timeout: "120s" })}</meta_attributes></op_defaults>
+  <op_defaults><meta_attributes id="timeouts">${nvpairs("timeouts", { timeout: "120s" })}</meta_attributes></op_defaults>
 </configuration>`;
 }

@@ -1,6 +1,7 @@
 import { randomBytes } from "node:crypto";
 import type { Contestant } from "@/bench/failover/contestant";
 import { servedFrom } from "@/bench/failover/served-from";
+import { nvpairs } from "@/bench/nvpairs";
 import type { Lab, LabHost } from "@/lab/lab";
 import { until } from "@/lab/stand/until";
 import { writeStartPages } from "@/lab/stand/web-cluster";
@@ -119,10 +120,6 @@ function configuration(
   address: string,
   handMade: HandMade,
 ): Record<string, string> {
-  const pairs = (id: string, values: Record<string, string>) =>
-    Object.entries(values)
-      .map(([name, value]) => `<nvpair id="${id}-${name}" name="${name}" value="${value}"/>`)
-      .join("");
   const names = hosts.map(({ name }) => name);
   const { powerSwitch } = lab;
   const device = {
@@ -133,7 +130,7 @@ function configuration(
     ...handMade.fencing,
   };
   return {
-    crm_config: `<crm_config><cluster_property_set id="cib-bootstrap-options">${pairs(
+    crm_config: `<crm_config><cluster_property_set id="cib-bootstrap-options">${nvpairs(
       "cib-bootstrap-options",
       {
         "cluster-name": "byhand",
@@ -142,11 +139,11 @@ function configuration(
       },
     )}</cluster_property_set></crm_config>`,
     resources: `<resources>
-  <primitive id="switch" class="stonith" type="fence_lab"><instance_attributes id="switch-a">${pairs("switch-a", device)}</instance_attributes>
-    <meta_attributes id="switch-meta">${pairs("switch-meta", handMade.deviceMeta)}</meta_attributes>
+  <primitive id="switch" class="stonith" type="fence_lab"><instance_attributes id="switch-a">${nvpairs("switch-a", device)}</instance_attributes>
+    <meta_attributes id="switch-meta">${nvpairs("switch-meta", handMade.deviceMeta)}</meta_attributes>
     <operations><op id="switch-m" name="monitor" interval="60s"/></operations></primitive>
   <group id="${GROUP}">
-    <primitive id="Web-Address" class="ocf" provider="heartbeat" type="IPaddr2"><instance_attributes id="Web-Address-a">${pairs("Web-Address-a", { ip: address, cidr_netmask: "24" })}</instance_attributes>
+    <primitive id="Web-Address" class="ocf" provider="heartbeat" type="IPaddr2"><instance_attributes id="Web-Address-a">${nvpairs("Web-Address-a", { ip: address, cidr_netmask: "24" })}</instance_attributes>
       <operations><op id="Web-Address-m" name="monitor" interval="10s"/></operations></primitive>
     <primitive id="Web-Server" class="ocf" provider="heartbeat" type="nginx">
       <operations><op id="Web-Server-m" name="monitor" interval="10s" timeout="30s"/></operations></primitive>
