@@ -343,6 +343,16 @@ describe.skipIf(process.getuid?.() !== 0)("the rounds of a folder", { timeout: 1
       expect((await alpha.progress())?.problem?.fallback).toContain("unison is not installed");
     });
 
+    it("an evicted node changes nothing over a connection that is still open (L5)", async () => {
+      const { alpha, bravo } = await idle(MANY);
+      await bravo.sh("sed -i s/192.0.2.1/192.0.2.3/ /var/lib/understudy/folders/*/peers.json");
+      await alpha.sh("echo new >many/1");
+      await expect
+        .poll(async () => (await alpha.progress())?.problem?.fallback, soon)
+        .toContain("192.0.2.1 is not an address of this folder's nodes");
+      expect(await bravo.sh("cat many/1")).toBe("1");
+    });
+
     it("a standby whose CIB has lost the folder answers no longer", async () => {
       const { alpha, bravo } = await idle(MANY);
       await bravo.sh("umount /var/lib/pacemaker/cib; echo '<cib/>' >/var/lib/pacemaker/cib/cib.xml");

@@ -25,6 +25,7 @@ const KEY = `ssh-ed25519 ${"AAAAC3NzaC1lZDI1NTE5AAAAI".padEnd(68, "A")}`;
 /** They replace the network and Pacemaker. /etc/link, if it exists, filters what a node sends. */
 const STAND_INS = {
   ssh: `#!/bin/bash
+export SSH_CONNECTION="192.0.2.1 50000 192.0.2.2 22"
 export SSH_ORIGINAL_COMMAND=$(grep -oE '[a-z-]+( -server.*)?$' <<<" $*")
 [ -e /etc/link ] && exec < <(python3 /etc/link)
 peer=$(cat /etc/peer)

@@ -6,10 +6,13 @@ This node's own agent names a request in a second argument.
 from __future__ import annotations
 
 import ctypes
+import json
 import os
 import select
 import shutil
 import sys
+from contextlib import suppress
+from ipaddress import ip_address
 
 sys.path.insert(0, os.path.dirname(__file__))
 
@@ -91,8 +94,26 @@ def checked_directory(folder: Folder, is_overwritten: bool) -> str:
     return folder.directory
 
 
+def require_peer(records: str) -> None:
+    """sshd checks a key only at the login, and a shared connection can outlast its node's eviction (L5)."""
+    text = ""
+    with suppress(FileNotFoundError), open(f"{records}/peers.json") as file:
+        text = file.read()
+    # The set-up authorises the keys before it stores the peers.
+    if not text:
+        return
+    client = ip_address(os.environ["SSH_CONNECTION"].split()[0].partition("%")[0])
+    if not any(ip_address(address) == client for peer in json.loads(text) for address in peer["addresses"]):
+        raise Failure(f"{client} is not an address of this folder's nodes")
+
+
 def main(folder_id: str, own_request: str | None = None) -> None:
     name, *options = os.environ.get("SSH_ORIGINAL_COMMAND", "").split() or [""]
+    if name == "await-round" and not (select.select([0], [], [], AWAIT_ROUND_SECONDS)[0] and os.read(0, 1)):
+        return
+    records = f"{RECORDS}/{folder_id}"
+    if not own_request:
+        require_peer(records)
     if (own_request or name) == "session":
         import folder_session
 
@@ -103,9 +124,6 @@ def main(folder_id: str, own_request: str | None = None) -> None:
 
         folder_requests.answer(Folder(folder_id), own_request or name)
         return
-    if name == "await-round" and not (select.select([0], [], [], AWAIT_ROUND_SECONDS)[0] and os.read(0, 1)):
-        return
-    records = f"{RECORDS}/{folder_id}"
     # The set-up tests the connection before the resource exists.
     confine(records, None if name == "test-connection" else checked_directory(Folder(folder_id), name == "overwrite"))
     # The client names the variant of Unison's protocol in an argument.
