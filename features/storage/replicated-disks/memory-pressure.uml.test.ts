@@ -1,4 +1,5 @@
 // Long test: it writes for an hour.
+
 import { readFile } from "node:fs/promises";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { poll } from "@/common/poll";
@@ -6,16 +7,19 @@ import { MINUTE_MS } from "@/common/time-units";
 import type { LabHost } from "@/lab/lab";
 import { diskNodes, diskTiming, findOwner, waitProtected } from "@/lab/stand/disk-cluster";
 import { makeCluster, openStand, type Stand } from "@/lab/stand/stand";
+import { until } from "@/lab/stand/until";
 
 const MINUTES = Number(process.env.PRESSURE_MINUTES ?? 60);
 const FOLDER = "/var/lib/understudy-disks";
 const PROGRAM = "/root/pressure.py";
 /** The kernel's own limit for a hung task. */
 const HUNG_S = 120;
+const IN_SYNC = /cs:Connected .* ds:UpToDate\/UpToDate/;
 const SLOW = { timeoutMs: 300_000 };
 
 let stand: Stand;
 let owner: LabHost;
+let standby: LabHost;
 
 const onBoth = <T>(work: (host: LabHost) => Promise<T>) => Promise.all(stand.lab.hosts.map(work));
 const start = (host: LabHost, job: "hold" | "write") =>
@@ -41,7 +45,7 @@ const sumOf = (text: string, pattern: RegExp) =>
 
 async function measure(host: LabHost) {
   const text = await host.run(["cat", "/proc/vmstat", "/proc/meminfo", "/proc/drbd"], SLOW);
-  expect(text).toMatch(/cs:Connected .* ds:UpToDate\/UpToDate/);
+  expect(text).toMatch(IN_SYNC);
   return {
     stalls: sumOf(text, /^allocstall\w* (\d+)/gm),
     availableMib: Math.round(sumOf(text, /^MemAvailable: +(\d+)/gm) / 1024),
@@ -75,7 +79,7 @@ beforeAll(async () => {
     { seconds: 400, onStep: console.log },
   );
   await waitProtected(stand, clusterId);
-  ({ owner } = await findOwner(stand, "/srv/data"));
+  ({ owner, standby } = await findOwner(stand, "/srv/data"));
   // Only the disk is tested. A failover or a lost connection would end a hang before it is seen.
   await stand.console.stop();
   await owner.run(["crm_attribute", "--name=maintenance-mode", "--update=true"], SLOW);
@@ -102,11 +106,16 @@ beforeAll(async () => {
 afterAll(() => stand?.close());
 
 it(
-  "a disk in files keeps writing while both nodes lack memory, and its copies stay equal",
+  "a disk in files resyncs and keeps writing while both nodes lack memory, and its copies stay equal",
   async () => {
     const first = await onBoth(measure);
     await onBoth((host) => start(host, "hold"));
     await start(owner, "write");
+    // A resync uses most of DRBD's buffers.
+    await standby.run(["drbdadm", "invalidate", "Data"], SLOW);
+    await until("the end of the resync", 600, async () =>
+      IN_SYNC.test(await standby.run(["cat", "/proc/drbd"], SLOW)),
+    );
     const began = performance.now();
     const samples = [first];
     await poll(
@@ -144,5 +153,5 @@ it(
       expect(await host.run(["dmesg"])).not.toMatch(/blocked for more than|I\/O error, dev (loop|drbd)/);
     }
   },
-  (MINUTES + 15) * MINUTE_MS,
+  (MINUTES + 25) * MINUTE_MS,
 );

@@ -73,7 +73,7 @@ it("fast resync is read back, and switching it off restores the file and DRBD's 
 
 it.each([
   { copyLimitMib: 3, gib: 64, pageBytes: 4096, buffers: 2048 },
-  { copyLimitMib: 4096, gib: 64, pageBytes: 4096, buffers: 131_072 },
+  { copyLimitMib: 4096, gib: 64, pageBytes: 4096, buffers: 32_000 },
   { copyLimitMib: 500, gib: 0.5, pageBytes: 4096, buffers: 8192 },
   { copyLimitMib: 500, gib: 8, pageBytes: 65_536, buffers: 8192 },
 ])(

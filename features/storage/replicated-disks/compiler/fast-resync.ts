@@ -7,8 +7,8 @@ export interface Memory {
 export type DrbdOption = [section: "net" | "disk", name: string, value: string];
 
 const DEFAULT_BUFFERS = 2048;
-/** The most that drbd-utils accepts for DRBD 8.4. */
-const MAX_BUFFERS = 131_072;
+/** A node requests up to half of its buffers at once, and the peer stalls if it has fewer. A peer with 1 GiB has enough for this. */
+const MAX_BUFFERS = 32_000;
 /** Ten times a second, DRBD requests 4 KiB for at most half of its buffers. This leaves a quarter in reserve. */
 const BUFFERS_PER_MIB = 64;
 /** Writes can fill all buffers on a standby with a slow disk. */

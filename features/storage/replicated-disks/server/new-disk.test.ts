@@ -162,6 +162,14 @@ it("both nodes get the persistent names, and one secret unless an agent is too o
   ).toEqual([false, false]);
 });
 
+it.each([
+  [24, ["drbd.configure alpha"]],
+  [25, []],
+])("beside an agent of protocol %i, fast resync is switched off by %j", async (protocol, tasks) => {
+  const { done } = await create({ fails: "drbd.format", protocol });
+  expect(done.filter((task) => task.startsWith("drbd.configure"))).toEqual(tasks);
+});
+
 it("volumes with the same UUID are one disk only if they are on one LUN", () => {
   const plain = (id: string) => ({
     name: "sdb",

@@ -1,11 +1,13 @@
 import { randomUUID } from "node:crypto";
 import type { RequireUnusedDisks } from "@/features/storage/disks/server/require-unused-disks";
+import { defaultSettings } from "@/features/storage/replicated-disks/compiler/edit-drbd-file";
 import {
   groupOf,
   type NewDisk,
   withReplicatedDisk,
 } from "@/features/storage/replicated-disks/compiler/with-replicated-disk";
 import { newDiskPackages, SAFE_SET_UP_SINCE } from "@/features/storage/replicated-disks/protocol-new-disk";
+import { FAST_RESYNC_SINCE } from "@/features/storage/replicated-disks/protocol-upkeep";
 import {
   type CheckedCopy,
   checkDisks,
@@ -155,6 +157,11 @@ async function createDisk(
         ),
       );
     }
+    // An older agent has no fast resync, and both copies need the same settings.
+    const newer = copies.filter(({ node }) => !run.isOlderThan(node, FAST_RESYNC_SINCE));
+    if (newer.length < copies.length)
+      for (const { node } of newer.filter(({ version }) => version !== 9))
+        await run.task(node, "drbd.configure", { drbd: group, settings: defaultSettings }, 130);
     const first = copies.find(({ node }) => node.name === source) ?? copies[0];
     if (first)
       await run.step(
