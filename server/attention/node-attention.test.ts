@@ -98,6 +98,22 @@ describe("the attention list", () => {
     expect(items.map(({ kind }) => kind)).toContain("fence-device-failed");
   });
 
+  it("gives a fence device a moment to start on another node, unless it had failed", () => {
+    const isStopped = ({ pacemaker }: Reported) => {
+      pacemaker.resources[1] = sampleResource("Power", null);
+    };
+    const moving = stateWhen(isStopped, { previous: stateWhen(nothing) });
+    expect(moving.attention).toEqual([]);
+    const stoppedEarlier = structuredClone(moving);
+    Object.assign(stoppedEarlier.fencing.devices.Power ?? {}, { since: NOW - 5000 });
+    const failed = stateWhen((reported) => {
+      isStopped(reported);
+      reported.pacemaker.failures = [failure("Power", "alpha", "connection refused")];
+    });
+    for (const previous of [stoppedEarlier, failed])
+      expect(attentionWhen(isStopped, { previous })).toMatchObject([{ kind: "fence-device-failed" }]);
+  });
+
   it("contains fencing that is off, a failed device, and one that was not tested since its last change", () => {
     const off = attentionWhen(({ pacemaker }) => Object.assign(pacemaker, { fencingEnabled: false }));
     expect(off.map(({ id }) => id)).toEqual(["fencing-off:Shop"]);

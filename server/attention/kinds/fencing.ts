@@ -4,6 +4,9 @@ import { phrase } from "@/protocol/phrase";
 import type { FindTrouble } from "@/server/attention/situation";
 import { canFence, unfenceable } from "@/server/clusters/unfenceable";
 
+/** A fence device that moves to another node is stopped for a moment. */
+const MOVES_WITHIN_MS = 5000;
+
 export const fencingOff: FindTrouble = ({ cluster }) =>
   cluster.fencing.enabled === false
     ? [
@@ -56,7 +59,7 @@ export const nodeUnfenceable: FindTrouble = ({ cluster, definition }) => {
   }));
 };
 
-export const fenceDeviceFailed: FindTrouble = ({ cluster, definition }) => {
+export const fenceDeviceFailed: FindTrouble = ({ cluster, definition, previous, now }) => {
   const { enabled, devices } = cluster.fencing;
   if (enabled !== true || cluster.quorum?.quorate === false) return [];
   const unprotected = unfenceable(definition, enabled, devices, cluster.fencing.watchdog);
@@ -64,8 +67,15 @@ export const fenceDeviceFailed: FindTrouble = ({ cluster, definition }) => {
   const mayRun = Object.values(cluster.nodes).some(
     ({ state }) => !["paused", "draining", "down"].includes(state),
   );
+  const isListed = (name: string) =>
+    previous?.attention.some(({ kind, about }) => kind === "fence-device-failed" && about.name === name);
   return Object.values(devices)
     .filter(({ state }) => state === "failed" || state === "blocked" || (state === "offline" && mayRun))
+    .filter(({ name, reason, since }) => {
+      const mayBeMoving =
+        reason?.code === "reason.not-started" && since !== null && now - since < MOVES_WITHIN_MS;
+      return !mayBeMoving || isListed(name);
+    })
     .map(({ name, reason, since, plugs }) => ({
       kind: "fence-device-failed",
       level: "at-risk",
