@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { dataCopySchema, listenSettingSchema } from "@/features/cures/protocol";
+import { FAST_ADDRESS_AGENT } from "@/protocol/address-resource";
 import { failoverLimitSchema } from "@/protocol/failover-limit";
 import type { FeatureProtocol } from "@/protocol/feature-protocol";
 import {
@@ -247,8 +248,6 @@ export const applicationOperations = [
     commands: "commands.none-packages",
   }),
 ] as const;
-
-export const FAST_ADDRESS_AGENT = "ocf:understudy:address";
 
 const resourceTypes = {
   [FAST_ADDRESS_AGENT]: { address: () => "lan", questions: [{ parameter: "ip", label: "address" }] },

@@ -31,7 +31,7 @@ describe("an application", () => {
       ["Shop-Database", ["Shop-Address"]],
       ["Shop-Check", ["Shop-Database"]],
     ]);
-    expect(resources[1]?.parameters).toEqual({ ip: "192.0.2.50", cidr_netmask: "24" });
+    expect(resources[1]?.parameters).toEqual({ ip: "192.0.2.50" });
     expect(resources[3]?.parameters).toEqual({ address: "192.0.2.50", port: "5432", patience: "25" });
   });
 

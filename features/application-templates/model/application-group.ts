@@ -7,12 +7,10 @@ import {
   runsEverywhere,
 } from "@/features/application-templates/model/application-draft";
 import { hostNameOf } from "@/features/application-templates/model/host-name";
-import { FAST_ADDRESS_AGENT } from "@/features/application-templates/protocol";
 import { templateOf } from "@/features/application-templates/templates/all";
 import type { Check, Part } from "@/features/application-templates/templates/template";
-import { addressResource } from "@/protocol/address-resource";
+import { fastAddressResource } from "@/protocol/address-resource";
 import { DEFAULT_FAILOVER_LIMIT, type FailoverLimit } from "@/protocol/failover-limit";
-import { isIPv6Form } from "@/protocol/subnet";
 
 export interface Member {
   name: string;
@@ -58,19 +56,15 @@ export function partsOf(draft: ApplicationDraft, site: ApplicationSite): Member[
   });
 }
 
-/** Where nothing else has to start, the address is most of a takeover, so it gets the faster agent. */
-function addressOf(draft: ApplicationDraft, site: ApplicationSite): Member {
-  const [name, ip] = [`${draft.name}-Address`, draft.address];
-  if (runsEverywhere(draft) && !isIPv6Form(ip)) return { name, type: FAST_ADDRESS_AGENT, parameters: { ip } };
-  return addressResource(name, ip, site.subnet);
-}
-
 /** Its resources in the order they start; each needs the one before it. */
 export function membersOf(draft: ApplicationDraft, site: ApplicationSite): Member[] {
   const { name } = draft;
   const template = templateOf(draft.template, draft.system);
-  // A replicated disk may be unable to follow a group that leaves for a lost network.
-  const address = { ...addressOf(draft, site), fastDetection: !chosenDisk(draft, site)?.isReplicated };
+  const address = {
+    ...fastAddressResource(`${name}-Address`, draft.address, site.subnet),
+    // A replicated disk may be unable to follow a group that leaves for a lost network.
+    fastDetection: !chosenDisk(draft, site)?.isReplicated,
+  };
   const disk: Member = {
     name: `${name}-Disk`,
     type: "ocf:heartbeat:Filesystem",

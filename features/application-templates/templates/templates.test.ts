@@ -16,8 +16,8 @@ import { sampleDefinition } from "@/server/clusters/sample-reports";
 
 /** Resources of each application, in start order. */
 const made: Record<TemplateId, string[]> = {
-  nginx: ["Shop-Server nginx", "Shop-Address address", "Shop-Check"],
-  apache: ["Shop-Server apache", "Shop-Address address", "Shop-Check"],
+  nginx: ["Shop-Server nginx", "Shop-Address", "Shop-Check"],
+  apache: ["Shop-Server apache", "Shop-Address", "Shop-Check"],
   tomcat: ["Shop-Address", "Shop-Server tomcat10", "Shop-Check"],
   apacheAndTomcat: [
     "Shop-Tomcat-Address",
@@ -27,7 +27,7 @@ const made: Record<TemplateId, string[]> = {
     "Shop-Apache-Server apache",
     "Shop-Apache-Check",
   ],
-  webFarm: ["Shop-Server apache", "Shop-Address address", "Shop-Check"],
+  webFarm: ["Shop-Server apache", "Shop-Address", "Shop-Check"],
   postgresql: ["Shop-Address", "Shop-Database pgsql", "Shop-Check"],
   mariadb: ["Shop-Address", "Shop-Database mysql", "Shop-Check"],
   mysql: ["Shop-Address", "Shop-Database mysql", "Shop-Check"],
@@ -67,7 +67,7 @@ describe.each(templateIds)("the template %s", (id) => {
     const resources = [...configuration.matchAll(/<primitive id="(Shop-[^"]+)"[^>]* type="([^"]+)"/g)];
     expect(
       resources.map(([, name, type]) =>
-        ["IPaddr2", "answer"].includes(type ?? "") ? name : `${name} ${type}`,
+        ["address", "answer"].includes(type ?? "") ? name : `${name} ${type}`,
       ),
     ).toEqual(made[id]);
   });

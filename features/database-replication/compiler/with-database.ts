@@ -3,7 +3,6 @@ import { applyElementEdit } from "@/compiler/editing/configuration-elements";
 import { relationsOf } from "@/compiler/editing/dependency-relations";
 import { withGroup } from "@/compiler/editing/edit-groups";
 import { valuesOf } from "@/compiler/editing/name-values";
-import { FAST_ADDRESS_AGENT } from "@/features/application-templates/protocol";
 import {
   DATABASE_AGENT,
   type Engine,
@@ -11,11 +10,10 @@ import {
   type Mode,
   type ReplicatedDatabase,
 } from "@/features/database-replication/protocol";
-import { addressResource } from "@/protocol/address-resource";
+import { fastAddressResource } from "@/protocol/address-resource";
 import type { Resource } from "@/protocol/cib-model/resources";
 import type { SectionName } from "@/protocol/configuration-element";
 import type { Definition, GroupDefinition } from "@/protocol/definition";
-import { isIPv6Form } from "@/protocol/subnet";
 
 interface NewDatabase {
   name: string;
@@ -74,10 +72,7 @@ const addressGroup = (name: string, resource: string, ip: string, subnet: string
   online: true,
   resources: [
     {
-      // IPaddr2's start and stop would be much of a switch-over's pause.
-      ...(isIPv6Form(ip)
-        ? addressResource(resource, ip, subnet)
-        : { name: resource, type: FAST_ADDRESS_AGENT, parameters: { ip } }),
+      ...fastAddressResource(resource, ip, subnet),
       description: "",
       dependsOn: [],
       online: true,
