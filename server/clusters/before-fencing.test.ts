@@ -67,3 +67,21 @@ it("a fence device that ran on the lost node is online where it was started to f
   for (const resource of viewOf(reports, ALPHA).pacemaker.resources) resource.nodes = ["alpha", "beta"];
   expect(merge(reports).fencing.devices.Power).toMatchObject({ state: "online", owner: "alpha" });
 });
+
+it("while two nodes try to fence each other, neither is shown as up", () => {
+  const reports = well();
+  for (const [server, nodeId, target] of [
+    [ALPHA, 1, "beta"],
+    [BETA, 2, "alpha"],
+  ] as const) {
+    const { membership, pacemaker } = viewOf(reports, server);
+    membership.members = [nodeId];
+    pacemaker.fencing = [
+      { action: "reboot", target, client: null, delegate: null, status: "pending", at: null },
+    ];
+  }
+  expect(merge(reports).nodes).toMatchObject({
+    alpha: { state: "unknown", reason: { code: "reason.being-fenced", params: { by: "beta" } } },
+    beta: { state: "fencing" },
+  });
+});

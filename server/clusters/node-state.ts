@@ -56,6 +56,8 @@ export function nodeState(
       ? { state: "unknown", reason: phrase("reason.cut-off", { by }) }
       : joining(evidence, phrase("reason.not-member-yet", { by }));
   }
+  const rival = fencingRival(node, evidence);
+  if (rival) return { state: "unknown", reason: phrase("reason.being-fenced", { by: rival }) };
   if (seen.pending) return { state: "joining", reason: phrase("reason.service-starting") };
   if (seen.maintenance || chosen.pacemaker.maintenance) return { state: "maintenance", reason: null };
   if (seen.shutdown) return { state: "draining", reason: phrase("reason.shutting-down") };
@@ -71,6 +73,18 @@ export function nodeState(
   if (!chosen.pacemaker.quorate) return { state: "up", reason: phrase("reason.no-quorum") };
   return { state: "up", reason: seen.health ? phrase(`reason.health-${seen.health}`) : null };
 }
+
+/** In a partition, each of two nodes tries to fence the other. The chosen view may be the loser's. */
+const fencingRival = (
+  { definition: { name } }: NodeEvidence,
+  { nodes, sides }: Evidence,
+): string | undefined =>
+  nodes.find(
+    ({ definition, view }) =>
+      sides?.other.includes(definition.name) &&
+      view?.pacemaker?.quorate &&
+      view.pacemaker.fencing.some(({ target, status }) => target === name && status === "pending"),
+  )?.definition.name;
 
 /** A node whose agent is silent may have quorum, and be about to fence the one that starts. */
 function joining({ nodes, chosen, changing }: Evidence, reason: Phrase): JudgedNode {
