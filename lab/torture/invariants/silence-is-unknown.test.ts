@@ -25,9 +25,9 @@ describe("I5, silence is unknown", () => {
     expect(at(8100, "up", [view(5000, null, word("alpha"))])).toHaveLength(1);
   });
 
-  it("ends with a restart of the host", () => {
+  it.each([3000, 900])("ends with a restart of the host, which was switched off at %i ms", (offAt) => {
     const holdings = [
-      { what: "power" as const, host: "bravo", from: 0, to: 3000 },
+      { what: "power" as const, host: "bravo", from: 0, to: offAt },
       { what: "power" as const, host: "bravo", from: 4500, to: 9000 },
     ];
     const round = (when: number) => ({

@@ -38,18 +38,14 @@ function joined(found: Silence[]): Silence[] {
 }
 
 /** When a silenced agent was gone altogether, and another took its place: its host was restarted, or it was killed. */
-function revivedAt(
-  record: Pick<RoundRecord, "faults" | "holdings" | "to">,
-  host: string,
-  from: number,
-): number {
-  const off = record.holdings
-    .filter((held) => held.host === host && held.what === "power" && held.to >= from && held.to < record.to)
-    .map(({ to }) => to);
+function revivedAt(record: Pick<RoundRecord, "faults" | "holdings">, host: string, from: number): number {
+  const started = record.holdings
+    .filter((held) => held.host === host && held.what === "power" && held.from > from)
+    .map((held) => held.from);
   const killed = record.faults
     .filter(({ fault, host: on }) => on === host && (fault === "kill-agent" || fault === "out-of-memory"))
     .map((made) => made.from);
-  return Math.min(...off, ...killed);
+  return Math.min(...started, ...killed);
 }
 
 /**
