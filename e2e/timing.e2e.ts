@@ -137,8 +137,13 @@ test("the detection timing changes on a running cluster, in steps, without a los
     await open();
     await dialog.getByRole("radio", { name: /^LAN-safe/ }).check();
     await apply();
+    const pings = "        knet_ping_interval: 200\n        knet_ping_timeout: 1200\n";
     expect(await onBoth(["cat", "/etc/corosync/corosync.conf"])).toEqual(
-      conf.map((text) => text.replace("token: 1000\n", "$&    consensus: 200\n")),
+      conf.map((text) =>
+        text
+          .replace("token: 1000\n", "$&    consensus: 200\n")
+          .replace(/knet_link_priority.*\n/g, `$&${pings}`),
+      ),
     );
     for (const links of await sent()) {
       expect(links).toHaveLength(2);

@@ -1,4 +1,11 @@
-import { checkTiming, type RunningTiming, runningTiming, type Timing, timingSchema } from "@/protocol/timing";
+import {
+  checkTiming,
+  PING_MIN_MS,
+  type RunningTiming,
+  runningTiming,
+  type Timing,
+  timingSchema,
+} from "@/protocol/timing";
 
 /** Sets of values with a name. Which one runs is concluded from the values and kept nowhere. */
 export const profileNames = ["lan-fast", "lan-safe", "cloud"] as const;
@@ -8,6 +15,14 @@ const values = (said: Partial<Timing> & { tokenMs: number }): Timing => timingSc
 
 /** LAN-safe with Corosync's own consensus, which suits any number of nodes. A plan without timing gets it. */
 export const LAN_SAFE_FOR_ANY_NODES = values({ tokenMs: 1000, linkMode: "active" });
+
+/** For two nodes that use all networks. knet must then keep its links through a pause as long as the token (`toleratedPauseMs`). */
+export const withShortConsensus = (timing: Timing): Timing => ({
+  ...timing,
+  consensusMs: 200,
+  pingIntervalMs: PING_MIN_MS,
+  pingTimeoutMs: Math.max(timing.tokenMs + PING_MIN_MS, runningTiming(timing, 2).pingTimeoutMs),
+});
 
 /**
  * - LAN-fast: below a second. Two nodes agree at once, so their consensus is short; all networks carry the heartbeat,
@@ -29,7 +44,7 @@ export function profileTiming(profile: ProfileName, nodes: number): Timing {
         linkMode: "active",
       });
     case "lan-safe":
-      return { ...LAN_SAFE_FOR_ANY_NODES, consensusMs: nodes > 2 ? null : 200 };
+      return nodes > 2 ? LAN_SAFE_FOR_ANY_NODES : withShortConsensus(LAN_SAFE_FOR_ANY_NODES);
     case "cloud":
       return values({ tokenMs: 30_000 });
   }

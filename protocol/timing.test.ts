@@ -10,6 +10,7 @@ import {
   type Timing,
   TOKEN_MIN_MS,
   timingSchema,
+  toleratedPauseMs,
 } from "@/protocol/timing";
 import { profileNames, profileOf, profileTiming, timingForNodes } from "@/protocol/timing-profile";
 
@@ -81,6 +82,7 @@ describe("a profile", () => {
           expect(isSound(timing, nodes), `${name} of ${nodes}`).toBe(true);
           expect(profileOf(running, nodes, links)).toBe(name);
           expect(cableMayCostNode(running, links)).toBe(false);
+          expect(toleratedPauseMs(running)).toBe(running.tokenMs);
           expect(flappingWindowSeconds(running, links), `${name} of ${nodes}`).toBe(0);
         }
   });

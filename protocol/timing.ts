@@ -73,6 +73,18 @@ type Detection = Pick<RunningTiming, "tokenMs" | "consensusMs">;
 export const detectionMs = ({ tokenMs, consensusMs }: Detection): number => tokenMs + consensusMs + REFORM_MS;
 
 /**
+ * A longer pause can get a working node fenced. Once knet has given up its links, it needs two answers to use them again, and they
+ * must arrive before the consensus ends.
+ */
+export function toleratedPauseMs(timing: Omit<RunningTiming, "linkMode">): number {
+  const { tokenMs, consensusMs, pingIntervalMs, pingTimeoutMs } = timing;
+  const pingEveryMs = Math.ceil(pingIntervalMs / PING_MIN_MS) * PING_MIN_MS;
+  const keepsLinksMs = pingTimeoutMs - pingEveryMs;
+  const regainsLinksMs = tokenMs + consensusMs - 3 * pingEveryMs;
+  return Math.min(tokenMs, Math.max(0, keepsLinksMs, regainsLinksMs));
+}
+
+/**
  * The longest until knet has noticed a dead link: the last answer is an interval old at most, then the timeout, and it
  * looks every 200 ms.
  */

@@ -109,7 +109,7 @@ describe("a corosync.conf made elsewhere", () => {
     expect(conf).toContain("max_messages: 20");
     const safe = compile(withTiming(fast, profileTiming("lan-safe", 2)), "masked").corosyncConf;
     expect(safe).toContain("consensus: 200");
-    expect(safe).not.toMatch(/coefficient|knet_ping/);
+    expect(safe).not.toMatch(/coefficient/);
     expect(timingOf({ ...fast, foreignCorosyncConf: safe })).toEqual(profileTiming("lan-safe", 2));
   });
 

@@ -11,6 +11,7 @@ import {
   type RunningTiming,
   runningTiming,
   type Timing,
+  toleratedPauseMs,
 } from "@/protocol/timing";
 import type { ProfileName } from "@/protocol/timing-profile";
 
@@ -103,7 +104,7 @@ function Costs({ running, links }: { running: RunningTiming; links: number }) {
   const t = useTranslations("timing.cost");
   const window = flappingWindowSeconds(running, links);
   const costs = [
-    t("pause", { seconds: running.tokenMs / 1000 }),
+    t("pause", { seconds: toleratedPauseMs(running) / 1000 }),
     ...(links > 1 ? [t(running.linkMode, { links })] : []),
     ...(cableMayCostNode(running, links)
       ? [t("cable", { loss: linkLossMs(running) / 1000, token: running.tokenMs / 1000 })]

@@ -1,8 +1,12 @@
 // Long test: it plays many faults in a row.
+
+import { setTimeout as pause } from "node:timers/promises";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { until } from "@/lab/stand/until";
 import { type Bench, openBench } from "@/lab/torture/bench";
 import type { FaultId } from "@/lab/torture/faults/fault-table";
 import { becomesHealthy } from "@/lab/torture/health";
+import { monotonicMs } from "@/lab/torture/monotonic";
 import type { Target } from "@/lab/torture/plan";
 import { playAndJudge } from "@/lab/torture/run";
 
@@ -51,6 +55,31 @@ describe("a short torture", () => {
       expect(healthyAfterMs).not.toBeNull();
     },
   );
+
+  it("fences no node for short pauses, wherever they fall between two pings", async () => {
+    const { lab } = bench.stage.stand;
+    const [alpha, bravo] = [lab.host("alpha"), lab.host("bravo")];
+    const pings = async () =>
+      Number(
+        (
+          await alpha.run(["corosync-cmapctl", "-m", "stats", "-g", "stats.knet.node2.link0.rx_pong_packets"])
+        ).split("=")[1],
+      );
+    const waitForPings = async (count: number) => {
+      const before = await pings();
+      await until(`${count} pings are answered`, 60, async () => (await pings()) >= before + count);
+    };
+    // knet is more patient with a link that has just returned.
+    await waitForPings(50);
+    const from = monotonicMs();
+    for (let ms = 400; ms <= 750; ms += 25) {
+      await bravo.freeze();
+      await pause(ms);
+      await bravo.thaw();
+      await waitForPings(7);
+    }
+    expect(await bench.power.doneSince(from)).toEqual([]);
+  });
 
   it("sees two owners once fencing is switched off: the checkers are alive", async () => {
     const [host] = bench.stage.stand.lab.hosts;

@@ -67,6 +67,8 @@ export const attention = {
   "attention.timing-unfit":
     "The detection timing is too short for these hosts. A node that works may be declared lost and fenced.",
   "attention.timing-pause": "{node} paused for {ms} ms. This timing needs less than {limit} ms.",
+  "attention.timing-pings":
+    "Consensus and ping timeout are both short, so a pause of {ms} ms can be enough. Choose a profile, or raise one of them.",
   "attention.timing-round-trip":
     "A heartbeat from {from} to {to} took {ms} ms over {network}. This timing needs less than {limit} ms.",
   "attention.disk-full":

@@ -98,6 +98,18 @@ describe("the attention list", () => {
     expect(items.map(({ kind }) => kind)).toContain("fence-device-failed");
   });
 
+  it.each([
+    [1200, 250, 500, []],
+    [200, 200, 1200, []],
+    [200, 250, 500, [{ kind: "timing-unfit", causes: [{ params: { ms: 100 } }] }]],
+  ])(
+    "judges a consensus of %i ms with pings every %i ms that time out after %i ms",
+    (consensusMs, pingIntervalMs, pingTimeoutMs, items) => {
+      const timing = { tokenMs: 1000, consensusMs, pingIntervalMs, pingTimeoutMs };
+      expect(attentionWhen(({ membership }) => Object.assign(membership, timing))).toMatchObject(items);
+    },
+  );
+
   it("gives a fence device a moment to start on another node, unless it had failed", () => {
     const isStopped = ({ pacemaker }: Reported) => {
       pacemaker.resources[1] = sampleResource("Power", null);

@@ -41,6 +41,10 @@ it("a pair of an earlier release is offered four changes, and none after it took
   ).toEqual([]);
 });
 
+it("a pair that uses one network at a time keeps its consensus", () => {
+  expect(kinds({ ...pair, timing: { ...pair.timing, linkMode: "passive" } })).not.toContain("shortConsensus");
+});
+
 it("three nodes keep their consensus", () => {
   expect(kinds(trio)).toEqual(["processes", "watches"]);
 });

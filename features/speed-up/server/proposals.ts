@@ -13,7 +13,7 @@ import type { Definition } from "@/protocol/definition";
 import type { ShownFenceTest } from "@/protocol/fencing";
 import { runningTiming, type Timing } from "@/protocol/timing";
 import { type Measured, unfitFor } from "@/protocol/timing-fitness";
-import { profileOf, profileTiming } from "@/protocol/timing-profile";
+import { profileOf, profileTiming, withShortConsensus } from "@/protocol/timing-profile";
 
 /** Of each kind, so that all fit into one change. The others are proposed afterwards. */
 const MOST_OBJECTS = 40;
@@ -43,7 +43,9 @@ export function proposalsFor(
 
 function shortConsensus({ nodes, timing }: Definition, seen: Seen): Timing | null {
   if (nodes.length !== 2 || timing.consensusMs !== null || timing.tokenMs > LONGEST_TOKEN_MS) return null;
-  const shorter = { ...timing, consensusMs: profileTiming("lan-safe", 2).consensusMs };
+  // With one network at a time, the longer ping timeout would switch to the next one too late.
+  if (timing.linkMode !== "active") return null;
+  const shorter = withShortConsensus(timing);
   const gains = runningTiming(shorter, 2).consensusMs < runningTiming(timing, 2).consensusMs;
   return gains && unfitFor(shorter, seen).length === 0 ? shorter : null;
 }

@@ -57,6 +57,8 @@ export const attention: Record<keyof typeof english, string> = {
     "{device} 应答缓慢。{node} 的隔离延迟至少应为 {needed} 秒，目前为 {delay} 秒。两个节点互相失联时，可能双双被隔离，所有服务都会停止。",
   "attention.timing-unfit": "当前的检测时间对这些主机来说太短。工作正常的节点也可能被判定为失联并隔离。",
   "attention.timing-pause": "{node} 停顿了 {ms} 毫秒，此检测时间要求低于 {limit} 毫秒。",
+  "attention.timing-pings":
+    "共识时间和 ping 超时都很短，停顿 {ms} 毫秒就可能导致隔离。请选择一个方案，或调高其中一项。",
   "attention.timing-round-trip":
     "从 {from} 到 {to} 的心跳经 {network} 用了 {ms} 毫秒，此检测时间要求低于 {limit} 毫秒。",
   "attention.disk-full": "{node} 的磁盘即将写满：{path} 仅剩 {megabytes} MB。那里的服务可能发生故障。",
