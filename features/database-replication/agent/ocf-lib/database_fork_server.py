@@ -55,7 +55,6 @@ def end_with(caller: socket.socket) -> None:
 
 def answer(caller: socket.socket, run_action: Callable[[str], int]) -> None:
     os.setsid()
-    signal.signal(signal.SIGCHLD, signal.SIG_DFL)
     begin_action()
     caller.sendall(b"+")
     with caller.makefile("rb") as stream:
@@ -75,12 +74,18 @@ def answer(caller: socket.socket, run_action: Callable[[str], int]) -> None:
     caller.sendall(bytes([outcome]) + errors.getvalue().encode(errors="replace"))
 
 
+def reap_children() -> None:
+    """With SIGCHLD ignored, their processor time would be counted for no process."""
+    with suppress(ChildProcessError):
+        while os.waitpid(-1, os.WNOHANG)[0]:
+            pass
+
+
 def serve(run_action: Callable[[str], int]) -> None:
     """Until the resource stops, the code is updated, or a later server takes the socket."""
     kind = ocf.parameter("engine")
     path, memory = RUNTIME / f"{kind}.socket", RUNTIME / f"{kind}.memory.json"
     os.environ.clear()
-    signal.signal(signal.SIGCHLD, signal.SIG_IGN)
     # A collection in a child would copy all pages.
     gc.freeze()
     with socket.socket(socket.AF_UNIX) as listener:
@@ -91,6 +96,7 @@ def serve(run_action: Callable[[str], int]) -> None:
         listener.listen()
         listener.settimeout(CHECK_SECONDS)
         while memory.exists() and identity(str(path)) == own and is_current():
+            reap_children()
             with suppress(socket.timeout), listener.accept()[0] as caller:
                 if not is_current():
                     return
