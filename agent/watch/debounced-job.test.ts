@@ -6,7 +6,7 @@ beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
 /** A job whose runs take 100 ms, and when each run began, ms. */
-function slowJob(delayMs?: number) {
+function slowJob(delayMs?: number | ((lastRunMs: number) => number)) {
   const started = performance.now();
   const began: number[] = [];
   const run = async () => {
@@ -36,6 +36,15 @@ test("triggers during a run cause one more run, after the first has ended and th
   await vi.advanceTimersByTimeAsync(1000);
   expect(began).toHaveLength(2);
   expect((began[1] ?? 0) - (began[0] ?? 0)).toBeGreaterThanOrEqual(150);
+});
+
+test("the delay can depend on the duration of the last run", async () => {
+  const { began, job } = slowJob((lastRunMs) => 3 * lastRunMs);
+  job.trigger();
+  await vi.advanceTimersByTimeAsync(60);
+  job.trigger();
+  await vi.advanceTimersByTimeAsync(1000);
+  expect((began[1] ?? 0) - (began[0] ?? 0)).toBe(400);
 });
 
 test("a trigger after the pause that follows a run is not delayed further", async () => {

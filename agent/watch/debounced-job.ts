@@ -9,12 +9,13 @@ export class DebouncedJob {
   #running = false;
   #again = false;
   #stopped = false;
+  #lastRunMs = 0;
   #endedAt = Number.NEGATIVE_INFINITY;
 
   constructor(
     private readonly run: () => Promise<void>,
     private readonly failed: (error: unknown) => void,
-    private readonly delayMs = 50,
+    private readonly delayMs: number | ((lastRunMs: number) => number) = 50,
     private readonly firstDelayMs = 10,
   ) {}
 
@@ -24,8 +25,9 @@ export class DebouncedJob {
       this.#again = true;
       return;
     }
-    const restMs = this.#endedAt + this.delayMs - performance.now();
-    const delayMs = Math.max(Math.min(this.firstDelayMs, this.delayMs), restMs);
+    const pauseMs = typeof this.delayMs === "number" ? this.delayMs : this.delayMs(this.#lastRunMs);
+    const restMs = this.#endedAt + pauseMs - performance.now();
+    const delayMs = Math.max(Math.min(this.firstDelayMs, pauseMs), restMs);
     this.#timer ??= setTimeout(() => void this.#runNow(), delayMs);
   }
 
@@ -37,9 +39,11 @@ export class DebouncedJob {
   async #runNow(): Promise<void> {
     this.#timer = null;
     this.#running = true;
+    const beganAt = performance.now();
     await this.run().catch(this.failed);
     this.#running = false;
     this.#endedAt = performance.now();
+    this.#lastRunMs = this.#endedAt - beganAt;
     if (!this.#again) return;
     this.#again = false;
     this.trigger();

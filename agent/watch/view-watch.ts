@@ -13,6 +13,11 @@ import type { ViewSources } from "@/agent/watch/view-sources";
 const OVERDUE = { ms: 1000, times: 4 };
 /** The first change is read at once; what follows from it comes with the next reading. */
 const DELAY_MS = { first: 1, next: 50 };
+const LONGEST_CYCLE_MS = 600;
+
+/** On a slow host, reading without a break would take a quarter of the processor from a failover. */
+const pauseAfter = (readingMs: number): number =>
+  Math.max(DELAY_MS.next, Math.min(4 * (readingMs - DELAY_MS.next), LONGEST_CYCLE_MS - readingMs));
 
 interface Parts {
   sources: ViewSources;
@@ -33,7 +38,7 @@ export class ViewWatch {
     this.#job = new DebouncedJob(
       () => this.#read(),
       logReadFailure("the cluster"),
-      DELAY_MS.next,
+      pauseAfter,
       DELAY_MS.first,
     );
   }
