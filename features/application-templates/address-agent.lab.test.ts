@@ -56,6 +56,14 @@ it("an address outside the node's subnets does not start, and the reason says so
   });
 });
 
+it("IPaddr2 starts the address if the adapter's hardware address is as long as InfiniBand's", async () => {
+  await alpha.writeFile("/root/hardware", `${Array(20).fill("ab").join(":")}\n`);
+  const script = `mount --bind /root/hardware /sys/class/net/eth0/address &&
+    OCF_ROOT=/usr/lib/ocf OCF_RESOURCE_INSTANCE=Address OCF_RESKEY_ip=${address} ${AGENT} start 2>&1`;
+  expect(await alpha.run(["unshare", "--mount", "sh", "-c", script])).toContain("Adding inet address");
+  expect((await act(alpha, "monitor")).code).toBe(SUCCESS);
+});
+
 it("an adapter that is down fails the check, and the stop removes the address from it", async () => {
   await act(bravo, "start");
   await bravo.run(["ip", "link", "set", "eth0", "down"]);
