@@ -30,12 +30,19 @@ export function withLinkPriorities(
     said.add(link);
     return withPriority(entry, link, ours.get(link) ?? 1);
   });
+  // A new link needs the ping times of the others: with knet's own, a short consensus tolerates almost no pause.
+  const [first] = linkSettings(totem).values();
+  const pings =
+    first?.entries.filter((entry) => !isSection(entry) && /^knet_ping_(interval|timeout)$/.test(entry.key)) ??
+    [];
   const missing = links.filter((link) => !said.has(link));
   return {
     ...totem,
     entries: [
       ...changed,
-      ...missing.map((link) => withPriority({ name: "interface", entries: [] }, link, ours.get(link) ?? 1)),
+      ...missing.map((link) =>
+        withPriority({ name: "interface", entries: had.has(link) ? [] : pings }, link, ours.get(link) ?? 1),
+      ),
     ],
   };
 }

@@ -75,6 +75,12 @@ describe("a corosync.conf made elsewhere", () => {
     expect(conf.match(/knet_link_priority: \d+/g)).toHaveLength(3);
   });
 
+  it("gives a new link the ping times of the others", () => {
+    const safe = withTiming(adopted, profileTiming("lan-safe", 2));
+    const networks = [...safe.networks, network("third", null, 3, "203.0.113")];
+    expect(compiledWith({ ...safe, networks }).match(/knet_ping_timeout: 1200/g)).toHaveLength(3);
+  });
+
   it("gets the order of links only when that changes", () => {
     const swapped = adopted.networks.map((each, index) => ({ ...each, priority: 2 - index }));
     expect(compiledWith({ ...adopted, networks: swapped })).toMatch(
