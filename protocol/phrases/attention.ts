@@ -69,6 +69,8 @@ export const attention = {
   "attention.timing-pause": "{node} paused for {ms} ms. This timing needs less than {limit} ms.",
   "attention.timing-pings":
     "Consensus and ping timeout are both short, so a pause of {ms} ms can be enough. Choose a profile, or raise one of them.",
+  "attention.timing-switches-late":
+    "The heartbeat uses one network at a time, and changes to the next too late. Choose a profile. If one is chosen already, restart the cluster service on one node after another.",
   "attention.timing-round-trip":
     "A heartbeat from {from} to {to} took {ms} ms over {network}. This timing needs less than {limit} ms.",
   "attention.disk-full":

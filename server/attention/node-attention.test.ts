@@ -1,5 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { applyEdit } from "@/compiler/editing/apply-edit";
+import { runningTiming } from "@/protocol/timing";
+import { profileTiming } from "@/protocol/timing-profile";
 import {
   attentionWhen,
   betaLost,
@@ -12,6 +14,7 @@ import {
 } from "@/server/attention/testing/changed-reports";
 import { BETA, sampleDefinition, sampleResource } from "@/server/clusters/sample-reports";
 import { provenTest } from "@/server/clusters/sample-state";
+import { checkTiming } from "@/server/operations/checks/cluster-findings";
 
 describe("the attention list", () => {
   it("asks a person after 20 s of fencing, and says which groups wait for the answer", () => {
@@ -105,10 +108,23 @@ describe("the attention list", () => {
   ])(
     "judges a consensus of %i ms with pings every %i ms that time out after %i ms",
     (consensusMs, pingIntervalMs, pingTimeoutMs, items) => {
-      const timing = { tokenMs: 1000, consensusMs, pingIntervalMs, pingTimeoutMs };
+      const timing = { tokenMs: 1000, consensusMs, pingIntervalMs, pingTimeoutMs, linkMode: "active" };
       expect(attentionWhen(({ membership }) => Object.assign(membership, timing))).toMatchObject(items);
     },
   );
+
+  it("warns of nodes that still use one network at a time with LAN-safe, but not without knet", () => {
+    const isPassive = ({ membership, view }: Reported) => {
+      Object.assign(membership, runningTiming(profileTiming("lan-safe", 2), 2));
+      Object.assign(view.fitness ?? membership, { linkMode: "passive" });
+    };
+    const state = stateWhen(isPassive);
+    const cause = { code: "attention.timing-switches-late" };
+    expect(state.attention).toMatchObject([{ causes: [cause] }]);
+    expect(checkTiming(state)).toMatchObject({ state: "warning", finding: cause });
+    const definition = { ...sampleDefinition, foreignCorosyncConf: "totem {\n transport: udpu\n}\n" };
+    expect(attentionWhen(isPassive, { definition }).map(({ kind }) => kind)).not.toContain("timing-unfit");
+  });
 
   it("gives a fence device a moment to start on another node, unless it had failed", () => {
     const isStopped = ({ pacemaker }: Reported) => {

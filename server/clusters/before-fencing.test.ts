@@ -77,7 +77,7 @@ it("while two nodes try to fence each other, neither is shown as up", () => {
     const { membership, pacemaker } = viewOf(reports, server);
     membership.members = [nodeId];
     pacemaker.fencing = [
-      { action: "reboot", target, client: null, delegate: null, status: "pending", at: null },
+      { action: "reboot", target, client: null, delegate: null, status: "pending", at: null, reason: null },
     ];
   }
   expect(merge(reports).nodes).toMatchObject({

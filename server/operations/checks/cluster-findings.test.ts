@@ -42,6 +42,7 @@ const well = {
   nodes: { alpha: node("alpha"), bravo: node("bravo") },
   networks: {},
   witness: null,
+  attention: [],
   timing: { tokenMs: 300, consensusMs: 150, linkMode: "active", differs: [] },
   quorum: { quorate: true, votes: 2, expected: 2, needed: 1 },
   resources: { web: { name: "web", state: "online", failCounts: [] } },

@@ -112,6 +112,8 @@ export function checkTiming(state: State): Finding {
     const { network, from, to, ms, limitMs } = slow;
     return bad("timing", "check.timing.slow", { network, from, to, ms, limit: limitMs }, "warning");
   }
+  const [mismatch] = state.attention.find(({ kind }) => kind === "timing-unfit")?.causes ?? [];
+  if (mismatch) return { state: "warning", finding: mismatch };
   const unmeasured = unfit.flatMap((each) => (each.what === "not-measured" ? each.node : []));
   if (unmeasured.length > 0)
     return bad("timing", "check.timing.not-measured", { nodes: unmeasured.join(", ") }, "warning");

@@ -59,6 +59,8 @@ export const attention: Record<keyof typeof english, string> = {
   "attention.timing-pause": "{node} 停顿了 {ms} 毫秒，此检测时间要求低于 {limit} 毫秒。",
   "attention.timing-pings":
     "共识时间和 ping 超时都很短，停顿 {ms} 毫秒就可能导致隔离。请选择一个方案，或调高其中一项。",
+  "attention.timing-switches-late":
+    "心跳一次只使用一个网络，且切换到下一个网络太慢。请选择一个方案；如已选择，请逐个节点重启群集服务。",
   "attention.timing-round-trip":
     "从 {from} 到 {to} 的心跳经 {network} 用了 {ms} 毫秒，此检测时间要求低于 {limit} 毫秒。",
   "attention.disk-full": "{node} 的磁盘即将写满：{path} 仅剩 {megabytes} MB。那里的服务可能发生故障。",
