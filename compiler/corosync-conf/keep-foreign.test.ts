@@ -116,6 +116,9 @@ describe("a corosync.conf made elsewhere", () => {
     const safe = compile(withTiming(fast, profileTiming("lan-safe", 2)), "masked").corosyncConf;
     expect(safe).toContain("consensus: 200");
     expect(safe).not.toMatch(/coefficient/);
+    expect(compile(withTiming(fast, profileTiming("cloud", 2)), "masked").corosyncConf).not.toContain(
+      "knet_ping",
+    );
     expect(timingOf({ ...fast, foreignCorosyncConf: safe })).toEqual(profileTiming("lan-safe", 2));
   });
 

@@ -24,8 +24,6 @@ import { readServiceLives } from "@/lab/torture/samplers/token-disk";
 
 /** How long a cluster may take to be well again once the last fault is undone. */
 const HEALTHY_SECONDS = 60;
-/** After a refusal, Pacemaker asks the target to fence itself. If that is lost meanwhile, it waits 1.2 times its timeout of 60 s. */
-const UNANSWERED_FENCING_SECONDS = 72;
 /** What the engine needs besides noticing: elections, the head start, fencing, starting. */
 const ENGINE_MS = 8000;
 /** What comes late is waited for this long: events kept on a node's disk, the end of operations. */
@@ -46,9 +44,7 @@ export async function playRound(
   const faults = await make(bench, round.faults, { owner, tokenMs: timing?.tokenMs ?? 1000 }, tell);
   const undone = monotonicMs();
   const noticedMs = (timing?.tokenMs ?? 0) + (timing?.consensusMs ?? 0);
-  const isRefused = faults.some(({ fault }) => fault === "fencing-fails");
-  const seconds = HEALTHY_SECONDS + (isRefused ? UNANSWERED_FENCING_SECONDS : 0);
-  const healthy = await becomesHealthy(bench, seconds, tell, noticedMs);
+  const healthy = await becomesHealthy(bench, HEALTHY_SECONDS, tell, noticedMs);
   const to = monotonicMs();
 
   const { holdings, stalls } = await bench.hosts.since(from);
