@@ -37,12 +37,16 @@ export async function benchDatabases({ rounds, only }: { rounds: number; only: s
     onProgress: console.log,
   });
   try {
-    const contestants = await Promise.all(
-      chosen.map(async ([name, make], index) => {
-        const hosts = stand.lab.hosts.slice(2 * index, 2 * index + 2) as Pair;
-        return { name, contestant: await make(stand, hosts), versions: await versionsOn(hosts[0], PACKAGES) };
-      }),
-    );
+    const contestants = [];
+    // One after the other: beside another's installation, the wizard's test would find the fence device slow.
+    for (const [index, [name, make]] of chosen.entries()) {
+      const hosts = stand.lab.hosts.slice(2 * index, 2 * index + 2) as Pair;
+      contestants.push({
+        name,
+        contestant: await make(stand, hosts),
+        versions: await versionsOn(hosts[0], PACKAGES),
+      });
+    }
     const played: Played[] = [];
     // One scene after the other, so that the hosts take turns as the primary in each.
     for (const scene of ["switch-over", "crash"] as const)
