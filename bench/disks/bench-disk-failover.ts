@@ -30,10 +30,9 @@ export async function benchDiskFailover({ rounds }: { rounds: number }): Promise
     console.log("installing PostgreSQL");
     await Promise.all(lab.hosts.map(installPostgresql));
     console.log("making the clusters");
-    const [ours, byHand] = await Promise.all([
-      makeOurPair(stand, groupAddress(lab)),
-      makeHandMadePair(lab, lab.hosts.slice(2), groupAddress(lab, 1)),
-    ]);
+    // One after the other: the wizard times the fence device.
+    const ours = await makeOurPair(stand, groupAddress(lab));
+    const byHand = await makeHandMadePair(lab, lab.hosts.slice(2), groupAddress(lab, 1));
     const contestants = [ours, byHand].map((pair) => ({ pair, client: new LedgerClient(pair.address) }));
     const machine = await describeMachine();
     const crashes: (Crash & { name: string })[] = [];
