@@ -1,4 +1,5 @@
-import { Command, InvalidArgumentError } from "commander";
+import { Command, InvalidArgumentError, Option } from "commander";
+import type { DatabaseBenchOptions } from "@/bench/databases/bench-databases";
 import type { FailoverBenchOptions } from "@/bench/failover/bench-failover";
 import { type SceneName, scenes } from "@/bench/failover/scenes";
 import type { NoisyBenchOptions } from "@/bench/scale/bench-noisy-agent";
@@ -92,7 +93,8 @@ program
   .description("pause of writes to PostgreSQL after a crash and in a switch-over, against Patroni and PAF")
   .option("--rounds <number>", "of each kind with each contestant", count, 10)
   .option("--only <names>", "of ours, Patroni, PAF", words, ["ours", "Patroni", "PAF"])
-  .action(async (options: { rounds: number; only: string[] }) =>
+  .addOption(new Option("--scene <name>", "only this kind").choices(["switch-over", "crash"]))
+  .action(async (options: DatabaseBenchOptions) =>
     (await import("@/bench/databases/bench-databases")).benchDatabases(options),
   );
 program

@@ -26,8 +26,16 @@ const goals = [
 
 type Played = Round & { name: string; scene: Scene };
 
+export interface DatabaseBenchOptions {
+  rounds: number;
+  only: string[];
+  scene?: Scene;
+}
+
 /** Exits with 1 if Understudy loses an acknowledged write. */
-export async function benchDatabases({ rounds, only }: { rounds: number; only: string[] }): Promise<void> {
+export async function benchDatabases(options: DatabaseBenchOptions): Promise<void> {
+  const { rounds, only } = options;
+  const scenes: Scene[] = options.scene ? [options.scene] : ["switch-over", "crash"];
   const chosen = Object.entries(makers).filter(([name]) => only.includes(name));
   if (chosen.length !== only.length) throw new Error(`the contestants are ${Object.keys(makers).join(", ")}`);
   const stand = await openStand({
@@ -49,7 +57,7 @@ export async function benchDatabases({ rounds, only }: { rounds: number; only: s
     }
     const played: Played[] = [];
     // One scene after the other, so that the hosts take turns as the primary in each.
-    for (const scene of ["switch-over", "crash"] as const)
+    for (const scene of scenes)
       for (let round = 0; round < rounds; round++)
         for (const { name, contestant } of contestants) {
           if (scene === "switch-over" && !contestant.switchOver) continue;
