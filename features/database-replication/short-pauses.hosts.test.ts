@@ -83,6 +83,28 @@ describe.each(engines)("%s", (engine) => {
 
   if (engine !== "postgresql") return;
 
+  it("a promotion does not wait for the standby's next attempt to connect", async () => {
+    const { primary, standby } = bench.roles();
+    const receiver = () =>
+      bench.sql(standby, "select pid from pg_stat_wal_receiver where status = 'streaming'");
+    // PostgreSQL counts the interval from the last broken connection.
+    const broken = await receiver();
+    await bench.sql(standby, `select pg_terminate_backend(${broken})`);
+    await until("a new WAL receiver", 30, async () => ![broken, ""].includes(await receiver()));
+    await bench.protected();
+    await bench.write(5);
+    await bench.sql(standby, "alter system set wal_retrieve_retry_interval = '1h'");
+    await bench.sql(standby, "select pg_reload_conf()");
+    await bench.crash(primary);
+    await bench.act(standby, "promote", { CRM_meta_timeout: "30000" });
+    bench.primary = standby;
+    expect(await bench.lostRows()).toBe(0);
+    await bench.sql(standby, "alter system reset wal_retrieve_retry_interval");
+    await bench.sql(standby, "select pg_reload_conf()");
+    await bench.start(primary);
+    await bench.protected();
+  });
+
   it("the very next monitor finds a changed setting (L2)", async () => {
     const { primary } = bench.roles();
     await forkServer(primary);

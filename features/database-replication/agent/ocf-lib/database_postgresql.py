@@ -40,6 +40,9 @@ POSITION = "case when pg_is_in_recovery() then pg_last_wal_replay_lsn() else pg_
 END_READERS = """select pg_terminate_backend(pid) from pg_stat_activity
   where backend_type = 'client backend' and pid <> pg_backend_pid() and exists(select from pg_stat_activity
     where backend_type = 'startup' and (wait_event_type in ('Lock', 'BufferPin') or wait_event ~ '^RecoveryConflict'))"""
+# A promotion that ends a WAL receiver is followed by the pause between two attempts to connect. A reload ends that pause.
+WAKE_REPLAY = """select pg_reload_conf() from pg_stat_activity
+  where backend_type = 'startup' and wait_event = 'RecoveryRetrieveRetryInterval'"""
 ASLEEP_SAMPLES = 50
 TAIL_BYTES = 16384
 # A line of Debian's file `environment`, in the syntax of postgresql.conf.
@@ -434,7 +437,7 @@ class PostgreSQL:
             raise Failure(f"PostgreSQL ended during its promotion ({self.current_log()})")
         if "in production" in self.tool("pg_controldata", self.data):
             return True
-        succeeds(lambda: self.query(END_READERS))
+        succeeds(lambda: self.query(f"{END_READERS}; {WAKE_REPLAY}"))
         return False
 
     def make_slot(self, node: str, on: str | None = None) -> None:
