@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { dataCopySchema, listenSettingSchema } from "@/features/cures/protocol";
-import { FAST_ADDRESS_AGENT } from "@/protocol/address-resource";
+import { addressResource } from "@/protocol/address-resource";
 import { failoverLimitSchema } from "@/protocol/failover-limit";
 import type { FeatureProtocol } from "@/protocol/feature-protocol";
 import {
@@ -14,6 +14,13 @@ import {
 import { operationEntry } from "@/protocol/operation-entry";
 import { phraseSchema } from "@/protocol/problem";
 import { resourceDefinitionSchema } from "@/protocol/resource-definition";
+import { isIPv6Form } from "@/protocol/subnet";
+
+export const FAST_ADDRESS_AGENT = "ocf:understudy:address";
+
+/** IPaddr2 starts about 50 programs per action, which clients wait for. The faster agent has no IPv6. */
+export const fastAddressResource: typeof addressResource = (name, ip, subnet) =>
+  isIPv6Form(ip) ? addressResource(name, ip, subnet) : { name, type: FAST_ADDRESS_AGENT, parameters: { ip } };
 
 /** The first agent protocol whose package has the resource agents of this feature. */
 export const TEMPLATES_SINCE_PROTOCOL = 9;

@@ -7,9 +7,9 @@ import {
   runsEverywhere,
 } from "@/features/application-templates/model/application-draft";
 import { hostNameOf } from "@/features/application-templates/model/host-name";
+import { fastAddressResource } from "@/features/application-templates/protocol";
 import { templateOf } from "@/features/application-templates/templates/all";
 import type { Check, Part } from "@/features/application-templates/templates/template";
-import { fastAddressResource } from "@/protocol/address-resource";
 import { DEFAULT_FAILOVER_LIMIT, type FailoverLimit } from "@/protocol/failover-limit";
 
 export interface Member {

@@ -3,6 +3,7 @@ import { applyElementEdit } from "@/compiler/editing/configuration-elements";
 import { relationsOf } from "@/compiler/editing/dependency-relations";
 import { withGroup } from "@/compiler/editing/edit-groups";
 import { valuesOf } from "@/compiler/editing/name-values";
+import { fastAddressResource } from "@/features/application-templates/protocol";
 import {
   DATABASE_AGENT,
   type Engine,
@@ -10,7 +11,6 @@ import {
   type Mode,
   type ReplicatedDatabase,
 } from "@/features/database-replication/protocol";
-import { fastAddressResource } from "@/protocol/address-resource";
 import type { Resource } from "@/protocol/cib-model/resources";
 import type { SectionName } from "@/protocol/configuration-element";
 import type { Definition, GroupDefinition } from "@/protocol/definition";

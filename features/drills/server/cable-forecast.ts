@@ -1,7 +1,7 @@
 import { groupsOf } from "@/compiler/editing/cluster-objects";
 import { monitorSecondsOf } from "@/compiler/editing/monitor-seconds";
+import { FAST_ADDRESS_AGENT } from "@/features/application-templates/protocol";
 import type { DrillFailure, DrillPlan } from "@/features/drills/protocol";
-import { FAST_ADDRESS_AGENT } from "@/protocol/address-resource";
 import type { ClusterState } from "@/protocol/console-state";
 import type { Definition } from "@/protocol/definition";
 import { phrase } from "@/protocol/phrase";
