@@ -29,6 +29,35 @@ test("a node that nothing can fence has crashed", async ({ signedIn: page, stand
   }
 });
 
+test("while fencing has no result, the warning names the time that Pacemaker waits", async ({
+  signedIn: page,
+  stand,
+  trio,
+  person,
+}) => {
+  test.setTimeout(300_000);
+  const owner = await served(trio.address);
+  const power = new SwitchControl(stand.lab);
+  await power.behave({ delayMs: 30_000 });
+  try {
+    await stand.lab.host(owner).crash();
+    await person.open(stand.console.url);
+    await expect(person.item(`node-not-fenced:${owner}`)).toContainText("only after about 72 s", {
+      timeout: 60_000,
+    });
+    await page.screenshot({ path: test.info().outputPath("fencing-attempt.png") });
+    const logs = await Promise.all(
+      others(owner).map((name) => stand.lab.host(name).run(["cat", "/var/log/pacemaker/pacemaker.log"])),
+    );
+    expect(logs.join()).toMatch(
+      new RegExp(`Total timeout set to 72s? for peer's fencing targeting ${owner}`),
+    );
+  } finally {
+    await power.behave({});
+  }
+  expect(await isServed(stand, trio, others(owner)[0])).not.toBe(owner);
+});
+
 test("the service hangs as it stops, on the node whose agent moves it", async ({
   signedIn: page,
   stand,

@@ -16,6 +16,16 @@ import { BETA, sampleDefinition, sampleResource } from "@/server/clusters/sample
 import { provenTest } from "@/server/clusters/sample-state";
 import { checkTiming } from "@/server/operations/checks/cluster-findings";
 
+const power = {
+  type: "set-fence-device" as const,
+  device: "Power",
+  name: "Power",
+  fenceType: "fence_ipmilan",
+  parameters: {},
+  secretParameters: [],
+  delay: null,
+};
+
 describe("the attention list", () => {
   it("asks a person after 20 s of fencing, and says which groups wait for the answer", () => {
     const previous = stateWhen(nothing);
@@ -39,17 +49,33 @@ describe("the attention list", () => {
     expect([first?.level, first?.causes[0]?.fallback]).toEqual(["down", "Down until then: Web"]);
   });
 
-  it("asks at once where no device has the node", () => {
-    const without = applyEdit(sampleDefinition, {
-      type: "set-fence-device",
-      device: "Power",
-      name: "Power",
-      fenceType: "fence_ipmilan",
-      parameters: {},
-      secretParameters: [],
-      plugs: { alpha: "1" },
-      delay: null,
+  it.each([
+    ["the default timeout", {}, "pending", [72]],
+    ["the device's own timeout", { pcmk_reboot_timeout: "600", pcmk_off_timeout: "10" }, "pending", [720]],
+    ["nothing once it has failed", {}, "failed", []],
+  ] as const)("says how long an attempt to fence can take: %s", (_, parameters, status, seconds) => {
+    const definition = applyEdit(sampleDefinition, {
+      ...power,
+      parameters,
+      plugs: { alpha: "1", beta: "2" },
     });
+    const attempted = (reported: Reported, server: string) => {
+      betaLost(true)(reported, server);
+      reported.pacemaker.fencing = [
+        { target: "beta", action: "reboot", status, delegate: null, client: null, at: null, reason: null },
+      ];
+    };
+    const previous = stateWhen(attempted, { definition });
+    Object.assign(previous.nodes.beta ?? {}, { since: NOW - 20_000 });
+    const item = attentionWhen(attempted, { definition, previous }).find(
+      ({ kind }) => kind === "node-not-fenced",
+    );
+    const attempts = item?.causes.filter(({ code }) => code === "attention.fencing-attempt");
+    expect(attempts?.map(({ params }) => params.seconds)).toEqual(seconds);
+  });
+
+  it("asks at once where no device has the node", () => {
+    const without = applyEdit(sampleDefinition, { ...power, plugs: { alpha: "1" } });
     expect(attentionWhen(nothing, { definition: without }).map(told)).toEqual([
       [
         "node-unfenceable:beta",

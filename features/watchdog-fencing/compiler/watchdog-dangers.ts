@@ -2,6 +2,7 @@ import { perObject } from "@/common/remember";
 import { hasForeignWitness } from "@/compiler/corosync-conf/foreign-witness";
 import { readSections, sectionsNamed, valueIn } from "@/compiler/corosync-conf/sections";
 import { clusterOptionsOf, fenceDevicesOf, isFencingEnabled } from "@/compiler/editing/cluster-objects";
+import { deviceTimeoutsOf } from "@/compiler/editing/fence-timeouts";
 import { fencingSayings } from "@/compiler/editing/fencing-state";
 import { SBD_FENCE_TYPE } from "@/compiler/editing/make-fence-device";
 import { secondsOf } from "@/compiler/editing/seconds-of";
@@ -9,7 +10,6 @@ import type { Danger } from "@/compiler/safety/danger";
 import { groupsOnReplicatedDisks } from "@/features/watchdog-fencing/compiler/patient-checks";
 import { WATCHDOG_DEVICE } from "@/features/watchdog-fencing/compiler/watchdog-levels";
 import {
-  deviceTimeoutsOf,
   leastDeviceSeconds,
   timeoutsOf,
   watchdogOptions,

@@ -1,11 +1,9 @@
 import { timingOf } from "@/compiler/corosync-conf/timing-values";
-import { clusterOptionsOf, fenceDevicesOf } from "@/compiler/editing/cluster-objects";
-import { secondsOf } from "@/compiler/editing/seconds-of";
+import { fenceDevicesOf } from "@/compiler/editing/cluster-objects";
+import { deviceTimeoutsOf, fenceTimeoutOf } from "@/compiler/editing/fence-timeouts";
 import { watchdogTimeouts } from "@/features/watchdog-fencing/timeouts";
 import type { Definition } from "@/protocol/definition";
 import { runningTiming } from "@/protocol/timing";
-
-const USUAL_FENCE_SECONDS = 60;
 
 export const timeoutsOf = (definition: Definition) =>
   watchdogTimeouts(runningTiming(timingOf(definition), definition.nodes.length));
@@ -13,22 +11,11 @@ export const timeoutsOf = (definition: Definition) =>
 /** Before Pacemaker 2.1.6, a device that hangs leaves only a fifth of its timeout for the watchdog. */
 export const leastDeviceSeconds = (definition: Definition): number => 6 * timeoutsOf(definition).waitSeconds;
 
-/** The fence devices' own timeouts, which replace `stonith-timeout`. */
-export const deviceTimeoutsOf = (
-  definition: Definition,
-): { device: string; parameter: string; seconds: number }[] =>
-  fenceDevicesOf(definition).flatMap(({ name: device, parameters }) =>
-    ["pcmk_reboot_timeout", "pcmk_off_timeout"].flatMap((parameter) => {
-      const seconds = secondsOf(parameters[parameter]);
-      return seconds ? [{ device, parameter, seconds }] : [];
-    }),
-  );
-
 /** The cluster options that watchdog fencing needs. */
 export function watchdogOptions(definition: Definition): Record<string, string> {
   const { waitSeconds, fencedSeconds } = timeoutsOf(definition);
   const fenceSeconds = Math.max(
-    secondsOf(clusterOptionsOf(definition)["stonith-timeout"]) ?? USUAL_FENCE_SECONDS,
+    fenceTimeoutOf(definition),
     Math.ceil(1.2 * fencedSeconds),
     fenceDevicesOf(definition).length > 0 ? leastDeviceSeconds(definition) : 0,
     // The fencer turns to a lost node's watchdog only within 1.2 times this option (`query_timer`).

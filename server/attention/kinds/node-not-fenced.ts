@@ -1,10 +1,11 @@
+import { fenceAttemptSeconds } from "@/compiler/editing/fence-timeouts";
 import { applicationNames } from "@/protocol/application-service";
 import { watchdogWaitMs } from "@/protocol/head-start";
-import { phrase } from "@/protocol/phrase";
+import { type Phrase, phrase } from "@/protocol/phrase";
 import { nodeRemedies } from "@/server/attention/node-remedies";
 import type { FindTrouble, Situation } from "@/server/attention/situation";
 import { FENCING_HANGS_MS } from "@/server/clusters/service-down";
-import { unfenceable } from "@/server/clusters/unfenceable";
+import { canFence, unfenceable } from "@/server/clusters/unfenceable";
 
 /** Lost nodes that could not be fenced. Their groups stay down. */
 export const nodeNotFenced: FindTrouble = (situation) => {
@@ -30,8 +31,12 @@ export const nodeNotFenced: FindTrouble = (situation) => {
         phrase: phrase(remedies.length === 0 ? "attention.fencing-slow" : "attention.node-not-fenced", {
           node,
         }),
-        causes:
-          waiting.length > 0 ? [phrase("attention.waits-for-fencing", { groups: waiting.join(", ") })] : [],
+        causes: [
+          ...(waiting.length > 0
+            ? [phrase("attention.waits-for-fencing", { groups: waiting.join(", ") })]
+            : []),
+          ...runningAttempt(node, situation),
+        ],
         remedies,
         lacks: [node],
         applications: [...new Set(waiting.flatMap((group) => applicationOf.get(group) ?? []))],
@@ -49,3 +54,16 @@ const waitingFor = (node: string, { cluster }: Situation) =>
       }),
     )
     .map(({ name }) => name);
+
+/** Pacemaker can wait out its timeout even after the device has refused: it may have asked the lost node to fence itself. */
+function runningAttempt(node: string, { cluster: { fencing }, definition }: Situation): Phrase[] {
+  const attempt = fencing.history.find(({ target, status }) => target === node && status === "pending");
+  if (!attempt) return [];
+  const devices = Object.values(fencing.devices).filter(({ plugs }) => canFence(plugs, node));
+  const seconds = fenceAttemptSeconds(
+    definition,
+    devices.map(({ name }) => name),
+    attempt.action,
+  );
+  return [phrase("attention.fencing-attempt", { seconds })];
+}
