@@ -89,7 +89,7 @@ describe.each(engines)("%s", (engine) => {
       bench.sql(standby, "select pid from pg_stat_wal_receiver where status = 'streaming'");
     // PostgreSQL counts the interval from the last broken connection.
     const broken = await receiver();
-    await bench.sql(standby, `select pg_terminate_backend(${broken})`);
+    await bench.sh(standby, `kill ${broken}`);
     await until("a new WAL receiver", 30, async () => ![broken, ""].includes(await receiver()));
     await bench.protected();
     await bench.write(5);
