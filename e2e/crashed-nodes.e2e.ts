@@ -42,7 +42,7 @@ test("while fencing has no result, the warning names the time that Pacemaker wai
   try {
     await stand.lab.host(owner).crash();
     await person.open(stand.console.url);
-    await expect(person.item(`node-not-fenced:${owner}`)).toContainText("only after about 72 s", {
+    await expect(person.item(`node-not-fenced:${owner}`)).toContainText("can take about 72 s", {
       timeout: 60_000,
     });
     await page.screenshot({ path: test.info().outputPath("fencing-attempt.png") });

@@ -4,6 +4,7 @@ import { compile } from "@/compiler/compile";
 import { applyEdit, applyEdits } from "@/compiler/editing/apply-edit";
 import { clusterOptionsOf, fenceDevicesOf } from "@/compiler/editing/cluster-objects";
 import { fenceDeviceProperties } from "@/compiler/editing/fence-devices";
+import { fenceAttemptSeconds } from "@/compiler/editing/fence-timeouts";
 import { triedDefinition } from "@/compiler/editing/testing/bad-edits";
 import type { Edit } from "@/protocol/edit";
 import { ProblemError } from "@/protocol/problem";
@@ -182,6 +183,18 @@ describe("a cluster without fencing", () => {
 });
 
 describe("levels of a node", () => {
+  it.each([
+    [[], 192],
+    [[["Power"]], 72],
+    [[["Power"], ["Power", "Switch"]], 264],
+    [[["Power", "Switch"]], 84],
+  ])("decide how long an attempt can take: %j", (levels, seconds) => {
+    const parameters = { pcmk_reboot_timeout: "100", pcmk_off_timeout: "10" };
+    const both = applyEdit(definition, device({ parameters }));
+    const edited = applyEdit(both, { type: "set-fencing-levels", node: "alpha", levels });
+    expect(fenceAttemptSeconds(edited, "alpha", "reboot")).toBe(seconds);
+  });
+
   it("are tried in their order, with devices that can fence it", () => {
     const both = applyEdit(definition, device());
     const set = { type: "set-fencing-levels", node: "alpha", levels: [["Switch"]] } as const;

@@ -1,7 +1,5 @@
-import { fenceDevicesOf, isFencingEnabled } from "@/compiler/editing/cluster-objects";
-import { findResource } from "@/compiler/editing/find-resource";
-import { valuesOf } from "@/compiler/editing/name-values";
-import { isSameNodeName } from "@/compiler/editing/node-names";
+import { isFencingEnabled } from "@/compiler/editing/cluster-objects";
+import { fencingOfNode } from "@/compiler/editing/fencing-of-node";
 import { fencesByWatchdog } from "@/compiler/editing/watchdog-option";
 import type { Danger } from "@/compiler/safety/danger";
 import { isNative } from "@/protocol/cib-model/native-part";
@@ -21,25 +19,12 @@ export const unfenceableKey = (node: string) => `unfenceable ${node}`;
 
 function nodesWithoutFencing(definition: Definition): string[] {
   if (!isFencingEnabled(definition) || isFencedOtherwise(definition)) return [];
-  const devices = new Map(
-    fenceDevicesOf(definition)
-      .filter(({ name }) => !isSwitchedOff(definition, name))
-      .map(({ name, plugs }) => [name, plugs]),
-  );
-  const canFence = (device: string, node: string) => {
-    const plugs = devices.get(device);
-    // A device without plugs queries itself which nodes it can fence.
-    return plugs !== undefined && (Object.keys(plugs).length === 0 || node in plugs);
-  };
   return definition.nodes
     .map(({ name }) => name)
     .filter((node) => {
-      const levels = (definition.configuration.fencingLevels ?? []).flatMap((level) =>
-        isNative(level) || !isSameNodeName(level.target, node) ? [] : [level.devices],
-      );
-      // If a node has fencing levels, Pacemaker uses no other devices for it.
-      if (levels.length > 0) return !levels.some((level) => level.every((device) => canFence(device, node)));
-      return ![...devices.keys()].some((device) => canFence(device, node));
+      const { devices, levels } = fencingOfNode(definition, node);
+      if (levels.length === 0) return devices.length === 0;
+      return !levels.some((level) => level.every((device) => devices.includes(device)));
     });
 }
 
@@ -55,8 +40,3 @@ function isFencedOtherwise(definition: Definition): boolean {
       isNative(part) ? /\bstonith\b/.test(part.xml) : part.element === "template" && part.class === "stonith",
     );
 }
-
-const isSwitchedOff = (definition: Definition, device: string): boolean => {
-  const found = findResource(definition, device);
-  return found !== null && valuesOf(found.metaAttributes ?? [])["target-role"]?.toLowerCase() === "stopped";
-};

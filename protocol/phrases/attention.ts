@@ -47,8 +47,7 @@ export const attention = {
     "{node} is lost and has not been fenced yet. The cluster waits for its fence device.",
   "attention.node-not-fenced":
     "{node} is lost and has not been fenced. If you are sure that it is off, confirm it.",
-  "attention.fencing-attempt":
-    "Fencing has no result yet. If it has failed, the cluster may find out only after about {seconds} s.",
+  "attention.fencing-attempt": "Fencing has no result yet. One attempt can take about {seconds} s.",
   "attention.waits-for-fencing": "Down until then: {groups}",
   "attention.node-unfenceable":
     "No fence device can switch off {node}. If it crashes, its groups stay down until you confirm that it is off.",

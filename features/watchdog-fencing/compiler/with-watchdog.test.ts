@@ -6,6 +6,7 @@ import { applyEdit } from "@/compiler/editing/apply-edit";
 import { clusterOptionsOf } from "@/compiler/editing/cluster-objects";
 import { withoutNode } from "@/compiler/editing/edit-nodes";
 import { fenceDeviceProperties } from "@/compiler/editing/fence-devices";
+import { fenceAttemptSeconds } from "@/compiler/editing/fence-timeouts";
 import { dangersOf, requireSafe } from "@/compiler/safety/check-safety";
 import { goBack } from "@/compiler/safety/go-back";
 import { withReplicatedDisk } from "@/features/storage/replicated-disks/compiler/with-replicated-disk";
@@ -69,6 +70,7 @@ describe("watchdog fencing", () => {
     const behind = withWatchdog(withDevice);
     expect(levelsOf(behind)).toEqual(["1 Power", "2 watchdog"]);
     expect(clusterOptionsOf(behind)["stonith-timeout"]).toBe("138s");
+    expect(fenceAttemptSeconds(behind, "alpha", "reboot")).toBe(193);
     expect(fenceDeviceProperties(behind, "Power").levels.alpha).toEqual([]);
     const twice = change(behind, {
       type: "set-fencing-levels",

@@ -1,11 +1,12 @@
 import { fenceAttemptSeconds } from "@/compiler/editing/fence-timeouts";
 import { applicationNames } from "@/protocol/application-service";
 import { watchdogWaitMs } from "@/protocol/head-start";
-import { type Phrase, phrase } from "@/protocol/phrase";
+import { phrase } from "@/protocol/phrase";
+import type { Phrase } from "@/protocol/problem";
 import { nodeRemedies } from "@/server/attention/node-remedies";
 import type { FindTrouble, Situation } from "@/server/attention/situation";
 import { FENCING_HANGS_MS } from "@/server/clusters/service-down";
-import { canFence, unfenceable } from "@/server/clusters/unfenceable";
+import { unfenceable } from "@/server/clusters/unfenceable";
 
 /** Lost nodes that could not be fenced. Their groups stay down. */
 export const nodeNotFenced: FindTrouble = (situation) => {
@@ -59,11 +60,6 @@ const waitingFor = (node: string, { cluster }: Situation) =>
 function runningAttempt(node: string, { cluster: { fencing }, definition }: Situation): Phrase[] {
   const attempt = fencing.history.find(({ target, status }) => target === node && status === "pending");
   if (!attempt) return [];
-  const devices = Object.values(fencing.devices).filter(({ plugs }) => canFence(plugs, node));
-  const seconds = fenceAttemptSeconds(
-    definition,
-    devices.map(({ name }) => name),
-    attempt.action,
-  );
+  const seconds = fenceAttemptSeconds(definition, node, attempt.action);
   return [phrase("attention.fencing-attempt", { seconds })];
 }

@@ -44,7 +44,7 @@ export const attention: Record<keyof typeof english, string> = {
   "attention.node-down": "{node} 已停机。",
   "attention.fencing-slow": "{node} 已失联，但尚未被隔离。群集正在等待隔离设备。",
   "attention.node-not-fenced": "{node} 已失联，但尚未被隔离。如果您确定它已关闭，请手动确认。",
-  "attention.fencing-attempt": "隔离尚无结果。如果隔离已失败，群集可能要等约 {seconds} 秒才能发现。",
+  "attention.fencing-attempt": "隔离尚无结果。一次尝试最长约需 {seconds} 秒。",
   "attention.waits-for-fencing": "在此之前保持中断：{groups}",
   "attention.node-unfenceable":
     "没有隔离设备可以关闭 {node}。如果它崩溃，在您确认它已关闭之前，它的组将一直中断。",
