@@ -96,7 +96,18 @@ describe.each(engines)("%s", (engine) => {
     await bench.sql(standby, "alter system set wal_retrieve_retry_interval = '1h'");
     await bench.sql(standby, "select pg_reload_conf()");
     await bench.crash(primary);
-    await bench.act(standby, "promote", { CRM_meta_timeout: "30000" });
+    // The replay must learn of both at once: the receiver's end, and the promotion (a pending SIGUSR2).
+    const replay = await bench.sql(
+      standby,
+      "select pid from pg_stat_activity where backend_type = 'startup'",
+    );
+    await bench.sh(standby, `kill -STOP ${replay}; kill ${await receiver()}`);
+    await Promise.all([
+      bench.act(standby, "promote", { CRM_meta_timeout: "30000" }),
+      until("the promotion's signal", 30, async () =>
+        /^ShdPnd:.*[89a-f]..$/m.test(await bench.sh(standby, `cat /proc/${replay}/status`)),
+      ).finally(() => bench.sh(standby, `kill -CONT ${replay}`)),
+    ]);
     bench.primary = standby;
     expect(await bench.lostRows()).toBe(0);
     await bench.sql(standby, "alter system reset wal_retrieve_retry_interval");

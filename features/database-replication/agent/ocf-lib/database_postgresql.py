@@ -40,7 +40,7 @@ POSITION = "case when pg_is_in_recovery() then pg_last_wal_replay_lsn() else pg_
 END_READERS = """select pg_terminate_backend(pid) from pg_stat_activity
   where backend_type = 'client backend' and pid <> pg_backend_pid() and exists(select from pg_stat_activity
     where backend_type = 'startup' and (wait_event_type in ('Lock', 'BufferPin') or wait_event ~ '^RecoveryConflict'))"""
-# A promotion that ends a WAL receiver is followed by the pause between two attempts to connect. A reload ends that pause.
+# If the WAL receiver fails just as the promotion arrives, the replay first waits for its next attempt. A reload wakes it.
 WAKE_REPLAY = """select pg_reload_conf() from pg_stat_activity
   where backend_type = 'startup' and wait_event = 'RecoveryRetrieveRetryInterval'"""
 ASLEEP_SAMPLES = 50
