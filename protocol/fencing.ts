@@ -11,6 +11,10 @@ import {
   typedNameSchema,
 } from "@/protocol/names";
 
+/** A device without plugs asks its power switch which nodes it can fence. */
+export const canFence = (plugs: Record<string, string>, node: string): boolean =>
+  Object.keys(plugs).length === 0 || node in plugs;
+
 /** The fencing of one node is delayed, so that only one of two separated nodes is fenced. */
 export const fenceDelaySchema = z.strictObject({
   node: nodeNameSchema,

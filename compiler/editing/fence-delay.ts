@@ -7,6 +7,7 @@ import type { Report } from "@/compiler/field-problems";
 import type { Primitive } from "@/protocol/cib-model/primitives";
 import type { Definition } from "@/protocol/definition";
 import type { FenceDelay } from "@/protocol/fencing";
+import { canFence } from "@/protocol/fencing";
 import { isExternalFenceType } from "@/protocol/names";
 
 export const DELAY_PARAMETER = "pcmk_delay_base";
@@ -41,8 +42,7 @@ export function checkDelay(
   if (delay && !definition.nodes.some(({ name }) => name === delay.node))
     report("delay.node", "node.unknown");
   // A device without plugs finds its nodes by itself.
-  else if (delay && Object.keys(plugs).length > 0 && !(delay.node in plugs))
-    report("delay.node", "fencing.delay-without-plug");
+  else if (delay && !canFence(plugs, delay.node)) report("delay.node", "fencing.delay-without-plug");
   else if (isForeign) report("delay", "fencing.own-delay");
   else checkMilliseconds(delay, { type, plugs }, device, report);
 }

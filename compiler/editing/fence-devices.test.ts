@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 import { compile } from "@/compiler/compile";
 import { applyEdit, applyEdits } from "@/compiler/editing/apply-edit";
 import { clusterOptionsOf, fenceDevicesOf } from "@/compiler/editing/cluster-objects";
+import { withOnline } from "@/compiler/editing/edit-groups";
 import { fenceDeviceProperties } from "@/compiler/editing/fence-devices";
 import { fenceAttemptSeconds } from "@/compiler/editing/fence-timeouts";
 import { triedDefinition } from "@/compiler/editing/testing/bad-edits";
@@ -179,6 +180,20 @@ describe("a cluster without fencing", () => {
     const left = applyEdit(both, { type: "remove-fence-device", device: "Power", confirmNoFencing: null });
     expect(fenceDevicesOf(left).map(({ name }) => name)).toEqual(["Switch"]);
     expect(left.configuration.fencingLevels).toEqual([]);
+  });
+});
+
+describe("the time of a fencing attempt", () => {
+  it("follows fencing-timeout where both names of the option are set", () => {
+    const options = { "stonith-timeout": "30s", "fencing-timeout": "100s" };
+    const edited = applyEdit(definition, { type: "set-cluster-options", options });
+    expect(fenceAttemptSeconds(edited, "alpha", "reboot")).toBe(120);
+  });
+
+  it("does not count a disabled device", () => {
+    const both = applyEdit(definition, device());
+    expect(fenceAttemptSeconds(both, "beta", "reboot")).toBe(144);
+    expect(fenceAttemptSeconds(withOnline(both, "Switch", false), "beta", "reboot")).toBe(72);
   });
 });
 

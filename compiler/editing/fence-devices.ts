@@ -22,7 +22,7 @@ import { atField, problemsOf, type Report, requireNone } from "@/compiler/field-
 import { isNative } from "@/protocol/cib-model/native-part";
 import type { Primitive } from "@/protocol/cib-model/primitives";
 import type { Definition } from "@/protocol/definition";
-import { type FenceDeviceProperties, type FencingEdit, fencingEdits } from "@/protocol/fencing";
+import { canFence, type FenceDeviceProperties, type FencingEdit, fencingEdits } from "@/protocol/fencing";
 import { isPlug, objectNameSchema } from "@/protocol/names";
 import { isSecretName } from "@/protocol/secret-name";
 
@@ -187,8 +187,7 @@ function checkLevels(
       const device = devices.find((each) => each.name === name);
       if (!device) report(`levels.${i}.${j}`, "fence-device.unknown");
       // One that says of no node that it fences it finds out by itself.
-      else if (Object.keys(device.plugs).length > 0 && !(node in device.plugs))
-        report(`levels.${i}.${j}`, "fencing.cannot-fence-node");
+      else if (!canFence(device.plugs, node)) report(`levels.${i}.${j}`, "fencing.cannot-fence-node");
     }
   }
 }

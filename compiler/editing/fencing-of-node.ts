@@ -4,6 +4,7 @@ import { valuesOf } from "@/compiler/editing/name-values";
 import { isSameNodeName } from "@/compiler/editing/node-names";
 import { isNative } from "@/protocol/cib-model/native-part";
 import type { Definition } from "@/protocol/definition";
+import { canFence } from "@/protocol/fencing";
 
 /** The enabled devices that can fence a node, and its levels in their order. With levels, Pacemaker uses no other devices. */
 export function fencingOfNode(
@@ -11,8 +12,7 @@ export function fencingOfNode(
   node: string,
 ): { devices: string[]; levels: string[][] } {
   const devices = fenceDevicesOf(definition)
-    // A device without plugs queries itself which nodes it can fence.
-    .filter(({ plugs }) => Object.keys(plugs).length === 0 || node in plugs)
+    .filter(({ plugs }) => canFence(plugs, node))
     .map(({ name }) => name)
     .filter((name) => !isSwitchedOff(definition, name));
   const levels = (definition.configuration.fencingLevels ?? [])

@@ -9,6 +9,7 @@ import { useStored } from "@/components/editing/use-stored";
 import { Button } from "@/components/ui/button";
 import { Checkbox } from "@/components/ui/field";
 import type { ClusterState } from "@/protocol/console-state";
+import { canFence } from "@/protocol/fencing";
 
 const LEVELS_MAX = 9;
 
@@ -51,7 +52,7 @@ function Form({
   const t = useTranslations("fencing.levels");
   const [levels, setLevels] = useState(before);
   const able = Object.values(cluster.fencing.devices)
-    .filter(({ plugs }) => Object.keys(plugs).length === 0 || node in plugs)
+    .filter(({ plugs }) => canFence(plugs, node))
     .map(({ name }) => name);
   const changed = JSON.stringify(levels) !== JSON.stringify(before);
   const set = (index: number, devices: string[]) =>

@@ -4,6 +4,7 @@ import { useTranslations } from "use-intl";
 import { useCluster } from "@/components/console/use-console";
 import { EditForm } from "@/components/editing/edit-form";
 import { WithoutFencing } from "@/components/fencing/without-fencing";
+import { canFence } from "@/protocol/fencing";
 
 /** Asks before a fence device goes; of the last one the cluster's name must be typed. */
 export function RemoveFenceDevice({ clusterId, device }: { clusterId: string; device: string }) {
@@ -16,8 +17,7 @@ export function RemoveFenceDevice({ clusterId, device }: { clusterId: string; de
   const { watchdog } = cluster.fencing;
   const last = others.length === 0 && !watchdog;
   const left = Object.keys(cluster.nodes).filter(
-    (node) =>
-      !last && !watchdog && !others.some(({ plugs }) => Object.keys(plugs).length === 0 || node in plugs),
+    (node) => !last && !watchdog && !others.some(({ plugs }) => canFence(plugs, node)),
   );
   return (
     <EditForm

@@ -1,9 +1,10 @@
 import type { AttentionRemedy } from "@/protocol/attention";
 import type { NodeState } from "@/protocol/console-state";
+import { canFence } from "@/protocol/fencing";
 import { knownFencingMs } from "@/protocol/head-start";
 import type { Situation } from "@/server/attention/situation";
 import { FENCING_HANGS_MS } from "@/server/clusters/service-down";
-import { canFence, unfenceable } from "@/server/clusters/unfenceable";
+import { unfenceable } from "@/server/clusters/unfenceable";
 
 /** Commands after which the node can run groups again. */
 export function nodeRemedies(

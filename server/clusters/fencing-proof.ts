@@ -1,6 +1,5 @@
 import type { ClusterState } from "@/protocol/console-state";
-import { type FenceTest, isProven } from "@/protocol/fencing";
-import { canFence } from "@/server/clusters/unfenceable";
+import { canFence, type FenceTest, isProven } from "@/protocol/fencing";
 
 type Fencing = Pick<ClusterState, "nodes" | "fencing">;
 

@@ -1,6 +1,7 @@
 import { fencesByWatchdog } from "@/compiler/editing/watchdog-option";
 import type { ClusterState } from "@/protocol/console-state";
 import type { Definition } from "@/protocol/definition";
+import { canFence } from "@/protocol/fencing";
 
 /**
  * Nodes that no working fence device can switch off. If such a node crashes, its groups stay down until a person confirms that
@@ -19,7 +20,3 @@ export function unfenceable(
     .filter((node) => !fencesByWatchdog(definition) || watchdog?.without.includes(node))
     .filter((node) => !working.some(({ plugs }) => canFence(plugs, node)));
 }
-
-/** A device without a list of nodes asks its power switch. */
-export const canFence = (plugs: Record<string, string>, node: string) =>
-  Object.keys(plugs).length === 0 || node in plugs;

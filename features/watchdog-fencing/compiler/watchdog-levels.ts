@@ -4,6 +4,7 @@ import { WATCHDOG_LEVEL_PREFIX } from "@/compiler/editing/watchdog-option";
 import type { FencingLevel } from "@/protocol/cib-model/fencing-levels";
 import { isNative } from "@/protocol/cib-model/native-part";
 import type { Definition } from "@/protocol/definition";
+import { canFence } from "@/protocol/fencing";
 
 /** Pacemaker's built-in device. */
 export const WATCHDOG_DEVICE = "watchdog";
@@ -17,7 +18,7 @@ export function withWatchdogLevels(definition: Definition): Definition {
       !isNative(level) && isSameNodeName(level.target, node) ? level.index : [],
     );
     const devices = fenceDevicesOf(definition)
-      .filter(({ plugs }) => Object.keys(plugs).length === 0 || node in plugs)
+      .filter(({ plugs }) => canFence(plugs, node))
       .map(({ name }) => name);
     if (devices.length === 0 && indexes.length === 0) return [];
     return [...(indexes.length > 0 ? [] : devices), WATCHDOG_DEVICE].map((device, place) => {

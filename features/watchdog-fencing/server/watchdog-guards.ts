@@ -5,9 +5,9 @@ import { secondsOf } from "@/compiler/editing/seconds-of";
 import { watchdogOptionNames } from "@/compiler/editing/watchdog-option";
 import type { ClusterState, NodeState } from "@/protocol/console-state";
 import type { Definition } from "@/protocol/definition";
+import { canFence } from "@/protocol/fencing";
 import type { OperationRequest, RequestOf } from "@/protocol/operation";
 import { problemError } from "@/protocol/phrase";
-import { canFence } from "@/server/clusters/unfenceable";
 import type { Reports } from "@/server/operations/engine/node-settings";
 
 type State = ClusterState | null;

@@ -1,8 +1,8 @@
-import { isProven } from "@/protocol/fencing";
+import { canFence, isProven } from "@/protocol/fencing";
 import { hastyDevices } from "@/protocol/head-start";
 import { phrase } from "@/protocol/phrase";
 import type { FindTrouble } from "@/server/attention/situation";
-import { canFence, unfenceable } from "@/server/clusters/unfenceable";
+import { unfenceable } from "@/server/clusters/unfenceable";
 
 /** A fence device that moves to another node is stopped for a moment. */
 const MOVES_WITHIN_MS = 5000;
