@@ -352,6 +352,30 @@ describe.runIf(engines.includes("postgresql"))("PostgreSQL alone", () => {
   });
 });
 
+describe.runIf(engines.includes("postgresql"))("a primary that archives its WAL", () => {
+  withBench("postgresql", 2, undefined, async () => {
+    await bench.sh(bench.alpha, `line 'archive_mode = on' "archive_command = 'true'"`);
+    await bench.setUp();
+  });
+
+  it("gives a new copy to a standby that missed two promotions within one WAL file", async () => {
+    const { primary, standby } = bench.roles();
+    await bench.stop(standby);
+    await bench.until(async () => (await bench.report(primary)).waitsFor?.length === 0);
+    for (let promotions = 0; promotions < 2; promotions++) {
+      await bench.write(5);
+      await bench.crash(primary);
+      await bench.start(primary);
+      await bench.until(() => bench.primary);
+    }
+    await bench.start(standby);
+    await bench.protected();
+    expect((await bench.report(standby)).copyReason).toContain("no longer has the WAL");
+    await bench.switchTo(standby);
+    expect(await bench.lostRows()).toBe(0);
+  });
+});
+
 describe.runIf(engines.includes("postgresql"))("three nodes", () => {
   withBench("postgresql", 3, undefined, async () => {
     bench.mode = "asynchronous";

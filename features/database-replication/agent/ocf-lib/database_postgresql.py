@@ -62,6 +62,18 @@ def marks_of(history: str, timeline: int, position: int) -> dict[str, int]:
     return marks
 
 
+def lacks_wal(segments: list[str], size: int, marks: dict[str, int], position: int) -> bool:
+    """Whether a primary with these files and timelines cannot stream from `position`.
+
+    It sends the end of a timeline from the next one's first file (`WalSndSegmentOpen`). With archiving, another promotion
+    within that file renames it to `.partial`.
+    """
+    files = {(int(name[:8], 16), (int(name[8:16], 16) << 32) + int(name[16:], 16) * size) for name in segments}
+    switches = [map(int, mark.split("@")) for mark in marks]
+    needed = {(timeline, began - began % size) for timeline, began in switches if began > position and began % size}
+    return position < min(start for _, start in files) or not needed <= files
+
+
 def home_of(tablespace: str) -> Path:
     """The folder that the administrator chose. A copy goes into a subfolder if that one is not empty."""
     return Path(re.sub(r"/copy-\d{8}-\d{6}$", "", tablespace))
@@ -482,9 +494,9 @@ class PostgreSQL:
         self.start_standby(primary)
 
     def why_stalled(self, primary: str) -> Failure:
-        oldest, size = self.sql(f"""select min(right(name, 16) collate "C"),
-          pg_size_bytes(current_setting('wal_segment_size')) {SEGMENTS}""", primary).split("|")
-        if self.status()["received"] < (int(oldest[:8], 16) << 32) + int(oldest[8:], 16) * int(size):
+        segments, size = json.loads(self.sql(f"""select json_build_array(json_agg(name),
+          pg_size_bytes(current_setting('wal_segment_size'))) {SEGMENTS}""", primary))
+        if lacks_wal(segments, size, self.lineage(primary)["marks"], self.status()["received"]):
             return NeedsCopy("the primary no longer has the WAL that this node needs")
         log = self.current_log()
         return Failure(f"replication does not start: {last_failure(log)} ({log})")
