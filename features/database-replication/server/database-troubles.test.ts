@@ -1,8 +1,11 @@
 import { expect, it } from "vitest";
-import { databaseNotProtected } from "@/features/database-replication/server/database-troubles";
+import {
+  databaseHazard,
+  databaseNotProtected,
+} from "@/features/database-replication/server/database-troubles";
 import { sampleDefinition } from "@/server/clusters/sample-reports";
 
-function afterFailedRejoin(error: string, networks = {}) {
+function afterFailedRejoin(error: string, networks = {}, state = "alone") {
   const copies = [
     { node: "alpha", canTakeOver: false, lagSeconds: null, report: { role: "primary", hazards: [] } },
     {
@@ -15,15 +18,13 @@ function afterFailedRejoin(error: string, networks = {}) {
   const database = {
     name: "Shop-Database",
     engine: "postgresql",
-    state: "alone",
+    state,
     primary: "alpha",
     groups: [],
     copies,
   };
-  return databaseNotProtected({
-    cluster: { databases: [database], nodes: {}, networks },
-    definition: sampleDefinition,
-  } as never);
+  const situation = { cluster: { databases: [database], nodes: {}, networks }, definition: sampleDefinition };
+  return [databaseNotProtected, databaseHazard].flatMap((find) => find(situation as never));
 }
 
 it("a standby that cannot reach its primary is disconnected, and is offered no new copy", () => {
@@ -41,5 +42,15 @@ it("while a network is down, no error is a reason for a new copy", () => {
   const networks = { private: { name: "private", state: "down" } };
   expect(afterFailedRejoin("ERROR 2002 (HY000)", networks)).toMatchObject([
     { isDisconnected: true, remedies: [] },
+  ]);
+});
+
+it("a failed rejoin is also reported while another standby protects the database", () => {
+  expect(afterFailedRejoin("The rewind failed", {}, "protected")).toMatchObject([
+    {
+      kind: "database-hazard",
+      causes: [{ fallback: "bravo could not rejoin: The rewind failed" }],
+      remedies: [{ do: "copy-database" }],
+    },
   ]);
 });

@@ -1,6 +1,10 @@
 import { dataName } from "@/compiler/applications/data-name";
 import { canRepair, hazardPhrase, hazardsOf } from "@/features/database-replication/model/hazards";
-import { hasRoomForCopy, type ReplicatedDatabase } from "@/features/database-replication/protocol";
+import {
+  type DatabaseCopy,
+  hasRoomForCopy,
+  type ReplicatedDatabase,
+} from "@/features/database-replication/protocol";
 import { findDataSet } from "@/features/database-replication/server/copy-standings";
 import type { DataCopy } from "@/protocol/application";
 import { phrase } from "@/protocol/phrase";
@@ -18,9 +22,6 @@ export const databaseNotProtected: FindTrouble = (situation) =>
   situation.cluster.databases.flatMap((each) => {
     const { name, state, copies } = each;
     if (state !== "alone" && state !== "no-primary") return [];
-    const failures = copies.flatMap(({ node, report }) =>
-      report?.error ? [phrase("attention.database-rejoin-failed", { node, error: report.error })] : [],
-    );
     const { causes, remedies, ...advice } = (state === "alone" ? withoutStandby : withoutPrimary)(
       each,
       situation,
@@ -31,7 +32,7 @@ export const databaseNotProtected: FindTrouble = (situation) =>
         kind: "database-not-protected",
         about: { kind: "resource", name },
         since: null,
-        causes: [...found.causes, ...causes, ...failures],
+        causes: [...found.causes, ...causes, ...rejoinFailures(copies)],
         remedies: [...found.remedies, ...remedies],
         ...advice,
       },
@@ -39,6 +40,15 @@ export const databaseNotProtected: FindTrouble = (situation) =>
   });
 
 type Advice = Pick<Trouble, "level" | "phrase" | "causes" | "remedies" | "lacks" | "isDisconnected">;
+
+const rejoinFailures = (copies: DatabaseCopy[]): Phrase[] =>
+  copies.flatMap(({ node, report }) =>
+    report?.error ? [phrase("attention.database-rejoin-failed", { node, error: report.error })] : [],
+  );
+
+const mayCopyHelp = (standbys: DatabaseCopy[], situation: Situation): boolean =>
+  standbys.some(({ report }) => report?.error && !UNREACHABLE.test(report.error)) &&
+  networkDown(situation).length === 0;
 
 function adviceOnHazards({
   name,
@@ -54,19 +64,27 @@ function adviceOnHazards({
   };
 }
 
-/** Hazards that leave the promise standing. */
-export const databaseHazard: FindTrouble = ({ cluster, definition }) =>
-  cluster.databases.flatMap((each) => {
-    const advice = adviceOnHazards(each);
-    if (each.state === "alone" || each.state === "no-primary" || advice.causes.length === 0) return [];
+/** Hazards that leave the promise standing, and standbys that fail to rejoin while another one can take over. */
+export const databaseHazard: FindTrouble = (situation) =>
+  situation.cluster.databases.flatMap((each) => {
+    const { name, state, copies, primary } = each;
+    if (state === "alone" || state === "no-primary") return [];
+    const { causes, remedies } = adviceOnHazards(each);
+    const failed = copies.filter(
+      ({ node, canTakeOver, report }) => node !== primary && !canTakeOver && report?.error,
+    );
+    if (causes.length === 0 && failed.length === 0) return [];
     return [
       {
         kind: "database-hazard",
-        about: { kind: "resource", name: each.name },
+        about: { kind: "resource", name },
         level: "at-risk",
-        phrase: phrase("attention.database-hazard", { database: dataName(definition, each.name) }),
+        phrase: phrase("attention.database-hazard", { database: dataName(situation.definition, name) }),
         since: null,
-        ...advice,
+        causes: [...causes, ...rejoinFailures(failed)],
+        remedies: mayCopyHelp(failed, situation)
+          ? [...remedies, { do: "copy-database", resource: name }]
+          : remedies,
       },
     ];
   });
@@ -80,9 +98,7 @@ function withoutStandby(each: ReplicatedDatabase, situation: Situation): Advice 
     : [];
   const standbys = copies.filter(({ node, record }) => node !== primary && record !== null);
   const waitsFor = copies.find(({ node }) => node === primary)?.report?.waitsFor ?? [];
-  const hasFailed =
-    networkDown(situation).length === 0 &&
-    standbys.some(({ report }) => report?.error && !UNREACHABLE.test(report.error));
+  const hasFailed = mayCopyHelp(standbys, situation);
   // A setting that could lose data is a cause of its own.
   const isWeakened = hazardsOf(copies).some(({ effect }) => effect !== "notice");
   const lacking = isWeakened ? [] : standbys.filter(({ canTakeOver }) => !canTakeOver);
