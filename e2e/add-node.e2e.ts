@@ -47,6 +47,15 @@ test("a server without the cluster's packages gets them from the wizard, becomes
     await bravo.run(["systemctl", "start", "understudy-agent"]);
     await expect(add).toBeEnabled({ timeout: 60_000 });
   });
+  await test.step("while a node is stopped, it refuses because the other one would lose quorum", async () => {
+    const bravo = { clusterId: webCluster.id, node: "bravo" };
+    await stand.client.operate({ type: "node.stop-service", ...bravo });
+    await expect(dialog.getByRole("alert")).toContainText("would lose quorum");
+    await expect(add).toBeDisabled();
+    await seen(page, "add-node-loses-quorum");
+    await stand.client.operate({ type: "node.start-service", ...bravo });
+    await expect(add).toBeEnabled({ timeout: 60_000 });
+  });
   await add.click();
   await operationSucceeds(dialog, 120_000);
   await dialog.getByRole("button", { name: "Close" }).last().click();

@@ -37,6 +37,8 @@ export const operations = {
     "{node} still knows {evicted}. When it is back, the cluster may start nothing until you choose Restore Configuration in the warning about its corosync.conf.",
   "add-node.nodes-away":
     "The agents on {nodes} are not connected. A node that does not know the new one would disturb the whole cluster when it returns. Nothing was changed. Start these servers and their agents first, or evict the nodes.",
+  "membership.loses-quorum":
+    "The cluster service is not running on {nodes}. The cluster would lose quorum during this change and stop its applications. Nothing was changed. Start the cluster service on {nodes} first, or evict {nodes}.",
   "remove.not-stopped":
     "{resources} could not be stopped before the nodes. Only the node that stops last is certain to have the last writes.",
   "remove.unreachable": "{node} is not connected and still has this cluster's configuration",

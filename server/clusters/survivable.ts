@@ -2,6 +2,7 @@ import { compilerFeatures } from "@/features/compiler";
 import type { ClusterState, NodeState } from "@/protocol/console-state";
 import type { Definition } from "@/protocol/definition";
 import { partsOf } from "@/protocol/feature-list";
+import { votesNeeded } from "@/protocol/votes-needed";
 import type { Evidence } from "@/server/clusters/evidence";
 import { isServiceDown } from "@/server/clusters/service-down";
 import { isOptIn, standbysOf } from "@/server/clusters/standbys";
@@ -61,5 +62,5 @@ function votesToSpare(
 ): number {
   if (membership?.neededVotes !== undefined) return membership.totalVotes - membership.neededVotes;
   const voting = states.filter((state) => !["down", "joining"].includes(state)).length;
-  return voting - (nodes.length === 2 ? 1 : Math.floor(nodes.length / 2) + 1);
+  return voting - votesNeeded(nodes.length);
 }

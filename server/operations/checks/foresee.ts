@@ -9,6 +9,8 @@ import {
   definitionWithout,
   requireNoneAwayToAdd,
   requireNoneAwayToEvict,
+  requireQuorumToAdd,
+  requireQuorumToEvict,
 } from "@/server/operations/checks/membership-checks";
 import { requireDataElsewhere } from "@/server/operations/checks/require-data";
 import { requireConfWritable } from "@/server/operations/checks/require-supported";
@@ -28,6 +30,7 @@ export const foreseeNewNode: Foresee<"cluster.add-node"> = async (request, parts
   const { definition } = await parts.definitions.load(request.clusterId);
   requireConfWritable(parts.stateOf(request.clusterId));
   requireNoneAwayToAdd(silentNodes(definition, parts.stateOf(request.clusterId)));
+  requireQuorumToAdd(definition, parts.stateOf(request.clusterId));
   definitionWith(definition, request, parts.hostnameOf(request.serverId));
 };
 
@@ -38,6 +41,7 @@ export const foreseeEviction: Foresee<"node.evict"> = async (request, parts) => 
   const state = parts.stateOf(clusterId);
   const away = silentNodes(definitionWithout(definition, request, state), state);
   requireNoneAwayToEvict(away, definition, node, parts.nodeState(clusterId, node));
+  requireQuorumToEvict(definition, node, state);
 };
 
 export const foreseeGroupDeletion: Foresee<"group.delete"> = async ({ clusterId, group }, parts) => {

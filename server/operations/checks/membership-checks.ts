@@ -12,6 +12,7 @@ import type { ClusterState, NodeState } from "@/protocol/console-state";
 import type { Definition } from "@/protocol/definition";
 import type { RequestOf } from "@/protocol/operation";
 import { problemError } from "@/protocol/phrase";
+import { votesNeeded } from "@/protocol/votes-needed";
 import { requireConfWritable } from "@/server/operations/checks/require-supported";
 import type { Participant } from "@/server/operations/engine/operation-run";
 import { requireAgents } from "@/server/operations/steps/change-links";
@@ -74,4 +75,29 @@ export function requireNoneAwayToEvict(
     throw problemError({ code: "evict.nodes-away", params: { nodes: namesOf(away), node } });
 }
 
-const namesOf = (nodes: Participant[]): string => nodes.map(({ name }) => name).join(", ");
+/** The nodes count the new one's vote as expected before it starts. */
+export const requireQuorumToAdd = ({ nodes }: Definition, state: ClusterState | null): void =>
+  requireVotes(nodes, votesNeeded(nodes.length + 1), state);
+
+/** A node stops before the others cease to expect its vote. */
+export function requireQuorumToEvict(
+  { nodes }: Definition,
+  evicted: string,
+  state: ClusterState | null,
+): void {
+  const rest = nodes.filter(({ name }) => name !== evicted);
+  if (rest.length > 1 && mayVote(state?.nodes[evicted])) requireVotes(rest, votesNeeded(nodes.length), state);
+}
+
+function requireVotes(nodes: Definition["nodes"], needed: number, state: ClusterState | null): void {
+  // A cluster without quorum takes no command, and that refusal says so.
+  if (!state?.quorum?.quorate) return;
+  const stopped = nodes.filter(({ name }) => !mayVote(state.nodes[name]));
+  if (nodes.length - stopped.length < needed)
+    throw problemError({ code: "membership.loses-quorum", params: { nodes: namesOf(stopped) } });
+}
+
+const mayVote = (node: NodeState | undefined): boolean =>
+  node !== undefined && !["down", "fencing", "unknown"].includes(node.state);
+
+const namesOf = (nodes: { name: string }[]): string => nodes.map(({ name }) => name).join(", ");

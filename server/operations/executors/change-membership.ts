@@ -18,6 +18,8 @@ import {
   definitionWithout,
   requireNoneAwayToAdd,
   requireNoneAwayToEvict,
+  requireQuorumToAdd,
+  requireQuorumToEvict,
 } from "@/server/operations/checks/membership-checks";
 import { requireNoDrift } from "@/server/operations/checks/require-no-drift";
 import { requireConfWritable, requireSupported } from "@/server/operations/checks/require-supported";
@@ -60,6 +62,7 @@ export async function addNode(
     ...strandedAddresses(definition, around),
   ]);
   const on = await commander(run, parts, stored);
+  requireQuorumToAdd(stored.definition, parts.stateOf(stored.clusterId));
   await requireNoDrift(run, stored, on);
   await run.step(phrase("step.check-server", { node: added.name }), { node: added.name }, async () => {
     const report = await run.task(added, "host.report", {}, 15);
@@ -142,6 +145,7 @@ export async function evictNode(
     evicted.name,
     parts.nodeState(stored.clusterId, evicted.name),
   );
+  requireQuorumToEvict(stored.definition, evicted.name, parts.stateOf(stored.clusterId));
   const change = { clusterId: stored.clusterId, before: stored.definition, after: definition };
   const follow = await prepareForNode(run, parts, "evictNode", { ...change, node: evicted });
   const present = [evicted, ...rest].filter((node) => run.isConnected(node));

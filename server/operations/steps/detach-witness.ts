@@ -5,6 +5,7 @@ import { ENDS_TWO_NODE_SINCE } from "@/protocol/agent-protocol";
 import type { Definition, Witness } from "@/protocol/definition";
 import { phrase, problemError } from "@/protocol/phrase";
 import type { Phrase } from "@/protocol/problem";
+import { votesNeeded } from "@/protocol/votes-needed";
 import type { ClusterParts } from "@/server/operations/engine/commander";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
 import { settleAll } from "@/server/operations/engine/settle-all";
@@ -46,8 +47,7 @@ export async function detachWitness(
   const there = definition.nodes.filter((node) =>
     voting.includes(parts.nodeState(clusterId, node.name) ?? "unknown"),
   );
-  const total = definition.nodes.length;
-  const needed = total === 2 ? 1 : Math.floor(total / 2) + 1;
+  const needed = votesNeeded(definition.nodes.length);
   if (there.length < needed) throw stillNeeded(definition.name, there.length, needed);
   const engineName = engineNameOf(definition);
   try {
