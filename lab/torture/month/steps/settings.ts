@@ -25,6 +25,11 @@ export const settings = {
             kind === "database-not-protected" && causes.some(({ fallback }) => past.shown?.test(fallback)),
         ),
       );
+      // The repair takes what the console lists, and standbys are monitored less often than the primary.
+      const warnedAt = Date.now();
+      await until("a new report of each copy", 60, async () =>
+        (await scene.cluster()).databases[0]?.copies.every(({ report }) => !report || report.at > warnedAt),
+      );
       if (past.byHand) for (const host of hosts) await pasts.run(host, undoing(past));
       else await scene.ask({ type: "database.repair", clusterId, resource });
       await requireProtected(scene);
