@@ -250,9 +250,11 @@ class PostgreSQL:
             with suppress(OSError), rights_for(socket_lock):
                 if not socket_lock.stat().st_size:
                     socket_lock.unlink()
-        if (lock := self.lock_file()) and lock[0].isdigit() and not self.pid() and is_running(int(lock[0]), ""):
+        if (lock := self.lock_file()) and lock[0].isdigit() and not self.pid():
+            # Another process can have its number now. If the new server gets it, pg_ctl can believe the old "ready".
             # Only the number goes: the rest lets PostgreSQL find backends that are still running.
-            write(self.data / "postmaster.pid", "\n".join([str(2**22), *lock[1:], ""]), "postgres")
+            with suppress(OSError):
+                write(self.data / "postmaster.pid", "\n".join([str(2**22), *lock[1:], ""]), "postgres")
         elif not lock and not processes_of(self.data):
             # A power cut can leave it empty.
             (self.data / "postmaster.pid").unlink(missing_ok=True)
