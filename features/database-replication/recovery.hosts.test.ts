@@ -376,6 +376,19 @@ describe.runIf(engines.includes("postgresql"))("a primary that archives its WAL"
   });
 });
 
+describe.runIf(engines.includes("postgresql"))("a primary that is evicted", () => {
+  withBench("postgresql");
+
+  it("keeps only the administrator's replication slots (L5)", async () => {
+    const { primary } = bench.roles();
+    await bench.sql(primary, "select pg_create_physical_replication_slot('backup')");
+    await bench.stop(primary);
+    expect(await bench.sh(primary, "ls $data/pg_replslot")).toContain("understudy_");
+    await bench.ask(primary, "retire");
+    expect(await bench.sh(primary, "ls $data/pg_replslot")).toBe("backup");
+  });
+});
+
 describe.runIf(engines.includes("postgresql"))("three nodes", () => {
   withBench("postgresql", 3, undefined, async () => {
     bench.mode = "asynchronous";

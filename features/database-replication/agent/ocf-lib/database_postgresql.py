@@ -690,6 +690,9 @@ class PostgreSQL:
             where slot_name ~ '^understudy_' and slot_name <> all('{{{",".join(map(self.slot, nodes))}}}')""")
 
     def uninstall(self) -> None:
+        """Of a stopped server. A former primary still has its slots, and they would keep WAL without a limit."""
+        for slot in self.data.glob("pg_replslot/understudy_*"):
+            run("rm", "--recursive", slot, user="postgres")
         for file in [*self.own.glob("conf.d/understudy-*.conf"), *self.own.glob("understudy.*")]:
             file.unlink(missing_ok=True)
         for name in ("pg_hba.conf", "pg_ident.conf"):
