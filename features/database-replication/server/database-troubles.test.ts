@@ -54,3 +54,9 @@ it("a failed rejoin is also reported while another standby protects the database
     },
   ]);
 });
+
+it("a broken network also explains that standby's failure", () => {
+  expect(afterFailedRejoin("No route to host", {}, "protected")).toMatchObject([
+    { lacks: ["bravo"], isDisconnected: true, remedies: [] },
+  ]);
+});

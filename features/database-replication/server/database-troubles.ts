@@ -70,10 +70,12 @@ export const databaseHazard: FindTrouble = (situation) =>
     const { name, state, copies, primary } = each;
     if (state === "alone" || state === "no-primary") return [];
     const { causes, remedies } = adviceOnHazards(each);
+    // The last error stays in the report while a new copy runs.
     const failed = copies.filter(
-      ({ node, canTakeOver, report }) => node !== primary && !canTakeOver && report?.error,
+      ({ node, canTakeOver, report }) => node !== primary && !canTakeOver && report?.error && !report.copy,
     );
     if (causes.length === 0 && failed.length === 0) return [];
+    const hasFailed = mayCopyHelp(failed, situation);
     return [
       {
         kind: "database-hazard",
@@ -82,9 +84,8 @@ export const databaseHazard: FindTrouble = (situation) =>
         phrase: phrase("attention.database-hazard", { database: dataName(situation.definition, name) }),
         since: null,
         causes: [...causes, ...rejoinFailures(failed)],
-        remedies: mayCopyHelp(failed, situation)
-          ? [...remedies, { do: "copy-database", resource: name }]
-          : remedies,
+        ...(causes.length === 0 && { lacks: failed.map(({ node }) => node), isDisconnected: !hasFailed }),
+        remedies: hasFailed ? [...remedies, { do: "copy-database", resource: name }] : remedies,
       },
     ];
   });

@@ -35,7 +35,9 @@ function useCopyChoice(
   const database = useDatabase(props);
   const [chosen, choose] = useState("");
   const copies = database?.copies.filter((each) => suits(each, database)) ?? [];
-  const copy = copies.find(({ node }) => node === chosen) ?? copies[0];
+  // A rebuild must not begin with the standby that protects the database (L4).
+  const proposed = copies.find(({ canTakeOver }) => !canTakeOver) ?? copies[0];
+  const copy = copies.find(({ node }) => node === chosen) ?? proposed;
   const field = copy ? (
     <Choice label={t("node")} options={copies.map(({ node }) => node)} value={copy.node} onChange={choose} />
   ) : (
