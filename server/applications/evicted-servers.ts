@@ -20,6 +20,8 @@ export async function cleanUpIfEvicted(parts: CatchUpParts, serverId: string): P
   if (!found?.corosyncConf) return;
   const clusterName = found.name ?? "";
   for (const { id } of clusters.all().filter(({ definition }) => engineNameOf(definition) === clusterName)) {
+    // An eviction that is still running has not recorded yet that it found the server off.
+    if (operations.changeOf(id)) throw new Error("A cluster that may have evicted the server is changing");
     if (!(await missedEviction(parts, id, serverId))) continue;
     // Other tools or an operation may be adding the server again.
     const state = clusters.state(id);
