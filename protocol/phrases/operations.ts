@@ -39,6 +39,8 @@ export const operations = {
     "The agents on {nodes} are not connected. A node that does not know the new one would disturb the whole cluster when it returns. Nothing was changed. Start these servers and their agents first, or evict the nodes.",
   "membership.loses-quorum":
     "The cluster service is not running on {nodes}. The cluster would lose quorum during this change and stop its applications. Nothing was changed. Start the cluster service on {nodes} first, or evict {nodes}.",
+  "membership.loses-witness":
+    "The cluster service is not running on {nodes}, so the witness could not return after this change. Nothing was changed. Start the cluster service on {nodes} first, or remove the witness.",
   "remove.not-stopped":
     "{resources} could not be stopped before the nodes. Only the node that stops last is certain to have the last writes.",
   "remove.unreachable": "{node} is not connected and still has this cluster's configuration",

@@ -26,15 +26,15 @@ it("L1: a witness does not excuse an eviction down to two nodes while a group st
 });
 
 /** The nodes are named n0, n1 and so on. */
-function clusterOf(states: string) {
+function clusterOf(states: string, { missingVotes = 0, witness = false } = {}) {
   const nodes = states.split(" ").map((state, index) => ({ name: `n${index}`, state }));
   const state = {
-    quorum: { quorate: true },
+    quorum: { quorate: true, expected: nodes.length, votes: nodes.length - missingVotes },
     nodes: Object.fromEntries(nodes.map((node) => [node.name, node])),
   };
   return {
-    add: () => requireQuorumToAdd({ nodes } as never, state as never),
-    evictFirst: () => requireQuorumToEvict({ nodes } as never, "n0", state as never),
+    add: () => requireQuorumToAdd({ nodes, witness } as never, state as never),
+    evictFirst: () => requireQuorumToEvict({ nodes, witness } as never, "n0", state as never),
   };
 }
 
@@ -62,3 +62,13 @@ it.each(["up up", "up up up", "down up up", "up down up up up"])(
     expect(clusterOf(states).evictFirst).not.toThrow();
   },
 );
+
+it("a joining node does not count while a vote is missing (L3)", () => {
+  expect(clusterOf("up joining", { missingVotes: 1 }).add).toThrow(/would lose quorum/);
+});
+
+it("with a witness, all nodes that stay must run", () => {
+  const { add, evictFirst } = clusterOf("up down up up up", { witness: true });
+  for (const change of [add, evictFirst]) expect(change).toThrow(/n1, so the witness could not return/);
+  expect(clusterOf("down up up", { witness: true }).evictFirst).not.toThrow();
+});

@@ -76,28 +76,39 @@ export function requireNoneAwayToEvict(
 }
 
 /** The nodes count the new one's vote as expected before it starts. */
-export const requireQuorumToAdd = ({ nodes }: Definition, state: ClusterState | null): void =>
-  requireVotes(nodes, votesNeeded(nodes.length + 1), state);
+export const requireQuorumToAdd = (definition: Definition, state: ClusterState | null): void =>
+  requireVotes(definition, votesNeeded(definition.nodes.length + 1), state);
 
 /** A node stops before the others cease to expect its vote. */
 export function requireQuorumToEvict(
-  { nodes }: Definition,
+  { nodes, witness }: Definition,
   evicted: string,
   state: ClusterState | null,
 ): void {
   const rest = nodes.filter(({ name }) => name !== evicted);
-  if (rest.length > 1 && mayVote(state?.nodes[evicted])) requireVotes(rest, votesNeeded(nodes.length), state);
+  const needed = state && isVoting(evicted, state) ? votesNeeded(nodes.length) : 0;
+  if (rest.length > 1) requireVotes({ nodes: rest, witness }, needed, state);
 }
 
-function requireVotes(nodes: Definition["nodes"], needed: number, state: ClusterState | null): void {
+function requireVotes(
+  { nodes, witness }: Pick<Definition, "nodes" | "witness">,
+  needed: number,
+  state: ClusterState | null,
+): void {
   // A cluster without quorum takes no command, and that refusal says so.
   if (!state?.quorum?.quorate) return;
-  const stopped = nodes.filter(({ name }) => !mayVote(state.nodes[name]));
-  if (nodes.length - stopped.length < needed)
-    throw problemError({ code: "membership.loses-quorum", params: { nodes: namesOf(stopped) } });
+  const stopped = nodes.filter(({ name }) => !isVoting(name, state));
+  const params = { nodes: namesOf(stopped) };
+  if (nodes.length - stopped.length < needed) throw problemError({ code: "membership.loses-quorum", params });
+  // The witness leaves for the change, and returns only if all nodes run.
+  if (witness && stopped.length > 0) throw problemError({ code: "membership.loses-witness", params });
 }
 
-const mayVote = (node: NodeState | undefined): boolean =>
-  node !== undefined && !["down", "fencing", "unknown"].includes(node.state);
+function isVoting(node: string, { nodes, quorum }: ClusterState): boolean {
+  const state = nodes[node]?.state ?? "unknown";
+  // Its Corosync may not be a member yet.
+  if (state === "joining") return quorum !== null && quorum.votes >= quorum.expected;
+  return !["down", "fencing", "unknown"].includes(state);
+}
 
 const namesOf = (nodes: { name: string }[]): string => nodes.map(({ name }) => name).join(", ");

@@ -79,6 +79,8 @@ export async function addNode(
     { ...stored.secrets, ...request.secrets },
     connected,
   );
+  // The installation may have taken minutes.
+  requireQuorumToAdd(stored.definition, parts.stateOf(stored.clusterId));
   const change = { clusterId: stored.clusterId, before: stored.definition, after: definition };
   const follow = await prepareForNode(run, parts, "addNode", { ...change, node: added });
   const present = { clusterId: stored.clusterId, nodes: participantsOf(stored.definition), on };
@@ -151,7 +153,8 @@ export async function evictNode(
   const present = [evicted, ...rest].filter((node) => run.isConnected(node));
   const cluster = { clusterId: stored.clusterId, on, replaces: engineNameOf(definition) };
   await detachWitness(run, stored.definition, { ...cluster, nodes: present }, parts);
-  if (run.isConnected(evicted)) {
+  const isCleanedNow = run.isConnected(evicted);
+  if (isCleanedNow) {
     const seconds = waitSeconds(run, stored.definition, 300);
     await run
       .step(phrase("step.drain", { node: evicted.name }), { node: evicted.name }, () =>
@@ -178,7 +181,7 @@ export async function evictNode(
     }),
   );
   await nameDataLeftBehind(run, state, evicted.name);
-  if (!present.includes(evicted))
+  if (!isCleanedNow)
     await run.check(phrase("step.clean-up", { node: evicted.name }), { node: evicted.name }, async () => ({
       state: "warning",
       finding: phrase("application.cleaned-later", { node: evicted.name }),

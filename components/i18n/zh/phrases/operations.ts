@@ -40,6 +40,8 @@ export const operations: Record<keyof typeof english, string> = {
     "{nodes} 上的代理未连接。不知道新节点的节点恢复后会干扰整个群集。未做任何更改。请先启动这些服务器及其代理，或逐出这些节点。",
   "membership.loses-quorum":
     "{nodes} 上的群集服务未运行。此更改期间群集会失去仲裁并停止应用程序。未做任何更改。请先在 {nodes} 上启动群集服务，或将其逐出。",
+  "membership.loses-witness":
+    "{nodes} 上的群集服务未运行，此更改后见证将无法恢复。未做任何更改。请先在 {nodes} 上启动群集服务，或移除见证。",
   "remove.not-stopped": "未能在停止节点之前停止 {resources}。只有最后停止的节点确定拥有最新写入的数据。",
   "remove.unreachable": "{node} 未连接，其上仍有此群集的配置",
   "remove.unreachable.why": "该服务器恢复后会再次启动群集，但没有其他节点。",
