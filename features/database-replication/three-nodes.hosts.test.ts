@@ -1,11 +1,12 @@
 // Long test: it installs and runs real applications on its hosts.
 import { expect, it, onTestFinished } from "vitest";
+import { openStorageScreen } from "@/e2e/storage-screen";
 import { DatabaseClient } from "@/features/database-replication/testing/database-client";
 import { extraPackages, installPackages } from "@/lab/bench-packages";
 import { makeCluster, openStand } from "@/lab/stand/stand";
 import { groupAddress } from "@/lab/stand/web-cluster";
 
-it("an empty PostgreSQL on three nodes survives the crash of a node and of a process", async () => {
+it("an empty PostgreSQL on three nodes survives the crash of a node and of a process, and names a standby that fails", async () => {
   const stand = await openStand({ name: `three-databases-${process.pid}`, servers: 3 });
   onTestFinished(() => stand.close());
   const { lab, client } = stand;
@@ -48,6 +49,18 @@ it("an empty PostgreSQL on three nodes survives the crash of a node and of a pro
   const second = await primaryOf("3");
   await shop.write(100);
   await second.run(["sh", "-c", "kill -KILL $(head -1 /var/lib/postgresql/*/main/postmaster.pid)"]);
-  await primaryOf("4");
+  const third = await primaryOf("4");
   expect((await shop.takeLoss()).rows).toBe(0);
+
+  // The later standby, so that the dialog cannot be right by taking the first.
+  const broken = lab.host(third.name === "charlie" ? "bravo" : "charlie");
+  await broken.run(["sh", "-c", "echo 'mistake = 1' | tee -a /etc/postgresql/*/main/postgresql.conf"]);
+  for (const type of ["node.stop-service", "node.start-service"] as const)
+    await client.operate({ type, clusterId, node: broken.name });
+  const screen = await openStorageScreen(stand, clusterId);
+  onTestFinished(() => screen.close());
+  await screen.page.goto(`${stand.console.url}/clusters/${clusterId}`);
+  await screen.shows(`${broken.name} could not rejoin`, "database-standby-fails");
+  await screen.press("Rebuild Standby…");
+  expect(await screen.dialog.getByRole("combobox").inputValue()).toBe(broken.name);
 }, 900_000);
