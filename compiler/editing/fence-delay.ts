@@ -41,7 +41,6 @@ export function checkDelay(
   const isForeign = delayOf(device) === null && DELAY_PARAMETER in valuesOf(device.instanceAttributes);
   if (delay && !definition.nodes.some(({ name }) => name === delay.node))
     report("delay.node", "node.unknown");
-  // A device without plugs finds its nodes by itself.
   else if (delay && !canFence(plugs, delay.node)) report("delay.node", "fencing.delay-without-plug");
   else if (isForeign) report("delay", "fencing.own-delay");
   else checkMilliseconds(delay, { type, plugs }, device, report);

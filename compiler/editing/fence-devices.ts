@@ -186,7 +186,6 @@ function checkLevels(
     for (const [j, name] of level.entries()) {
       const device = devices.find((each) => each.name === name);
       if (!device) report(`levels.${i}.${j}`, "fence-device.unknown");
-      // One that says of no node that it fences it finds out by itself.
       else if (!canFence(device.plugs, node)) report(`levels.${i}.${j}`, "fencing.cannot-fence-node");
     }
   }
