@@ -42,6 +42,7 @@ export const databases = {
   panel: {
     title: "{name}: {engine}, {mode}",
     node: "Node",
+    unsuitable: "The state of {node} has changed. Wait, or choose another node.",
     role: "Role",
     data: "Data",
     lag: "Lag",

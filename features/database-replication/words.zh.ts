@@ -43,6 +43,7 @@ const databases: typeof en.databases = {
   panel: {
     title: "{name}：{engine}，{mode}",
     node: "节点",
+    unsuitable: "{node} 的状态已改变。请稍候，或选择其他节点。",
     role: "角色",
     data: "数据",
     lag: "复制延迟",

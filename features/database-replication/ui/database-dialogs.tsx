@@ -37,9 +37,18 @@ function useCopyChoice(
   const copies = database?.copies.filter((each) => suits(each, database)) ?? [];
   // A rebuild must not begin with the standby that protects the database (L4).
   const proposed = copies.find(({ canTakeOver }) => !canTakeOver) ?? copies[0];
-  const copy = copies.find(({ node }) => node === chosen) ?? proposed;
-  const field = copy ? (
-    <Choice label={t("node")} options={copies.map(({ node }) => node)} value={copy.node} onChange={choose} />
+  // Once shown, only the person changes the node.
+  if (!chosen && proposed) choose(proposed.node);
+  const copy = copies.find(({ node }) => node === chosen);
+  const nodes = copies.map(({ node }) => node);
+  const field = proposed ? (
+    <Choice
+      label={t("node")}
+      hint={copy ? undefined : t("unsuitable", { node: chosen })}
+      options={copy ? nodes : [chosen, ...nodes]}
+      value={chosen}
+      onChange={choose}
+    />
   ) : (
     <p className="text-bad">{none}</p>
   );
