@@ -83,6 +83,13 @@ it.each<[string, Facts, Facts, string]>([
   ["the standby is granted", { report: report({ isEligible: true }) }, leads(true), "current newest"],
   ["a granted standby is silent (L3)", { isOff: true, report: null }, leads(true), "unknown newest"],
   ["the primary has withdrawn the grant of a silent standby", off(), leads(false), "behind newest"],
+  ["a standby rejoins", { report: report({ role: "rejoining" }) }, leads(false), "copying newest"],
+  [
+    "its rejoin fails",
+    { report: report({ role: "rejoining", error: "no start" }) },
+    leads(false),
+    "behind newest",
+  ],
   ["a server was replaced", replaced, leads(false), "absent newest"],
   [
     "a first copy runs",

@@ -30,7 +30,8 @@ export function dataSetOf(database: ReplicatedDatabase, present: readonly string
       // Granted, but not confirmed by the standby itself.
       if (!leading.report || (seen?.isGranted && !copy.report)) return "unknown";
     } else if (!present.includes(copy.node)) return "unknown";
-    const isCopying = copy.record?.isIncomplete || copy.report?.role === "rejoining";
+    const failsToRejoin = leading && copy.report?.error && !copy.report.copy;
+    const isCopying = copy.record?.isIncomplete || (copy.report?.role === "rejoining" && !failsToRejoin);
     if (isCopying && (leading || !canGoBack(copy))) return "copying";
     if (leading) return "behind";
     if (copy.report?.isEligible || (newest && distance(newest, copy) === 0)) return "current";
