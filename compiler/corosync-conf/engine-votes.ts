@@ -4,6 +4,7 @@ import { type ConfSection, sectionsNamed, valueIn } from "@/compiler/corosync-co
 export interface EngineVotes {
   /** Of all nodes and the quorum device. */
   total: number;
+  device: number;
   /** `expected_votes`, which overrides the total; null: not in the file. */
   expected: number | null;
   /** Why Corosync does not start with the file, in its own words. `corosync -t` does not find these. */
@@ -15,7 +16,7 @@ export function engineVotes(conf: ConfSection): EngineVotes {
   const [quorum] = sectionsNamed(conf, "quorum");
   const isOn = (key: string) => Number(valueIn(quorum, key) ?? 0) !== 0;
   const nodes = sectionsNamed(conf, "nodelist").flatMap((list) => sectionsNamed(list, "node"));
-  const nodeVotes = nodes.reduce((sum, node) => sum + Number(valueIn(node, "quorum_votes") ?? 1), 0);
+  const nodeVotes = nodes.reduce((sum, node) => sum + votesOfNode(node), 0);
   const expected = numberIn(quorum, "expected_votes");
   const device = sectionsNamed(quorum, "device").find((each) => valueIn(each, "model"));
   const deviceVotes = numberIn(device, "votes");
@@ -46,12 +47,16 @@ export function engineVotes(conf: ConfSection): EngineVotes {
       "quorum.device.votes is too high or expected_votes is too low",
     ],
   ];
+  const ofDevice = device ? (deviceVotes ?? nodeVotes - 1) : 0;
   return {
-    total: nodeVotes + (device ? (deviceVotes ?? nodeVotes - 1) : 0),
+    total: nodeVotes + ofDevice,
+    device: ofDevice,
     expected,
     refusal: refusals.find(([when]) => when)?.[1] ?? null,
   };
 }
+
+export const votesOfNode = (node: ConfSection | undefined): number => numberIn(node, "quorum_votes") ?? 1;
 
 function numberIn(section: ConfSection | undefined, key: string): number | null {
   const value = valueIn(section, key);

@@ -38,9 +38,11 @@ export const operations = {
   "add-node.nodes-away":
     "The agents on {nodes} are not connected. A node that does not know the new one would disturb the whole cluster when it returns. Nothing was changed. Start these servers and their agents first, or evict the nodes.",
   "membership.loses-quorum":
-    "The cluster service is not running on {nodes}. The cluster would lose quorum during this change and stop its applications. Nothing was changed. Start the cluster service on {nodes} first, or evict {nodes}.",
+    "The cluster would lose quorum during this change and stop its applications, because it can count on no vote from {nodes}. No node was added or evicted. Bring {nodes} up first, or evict {nodes}.",
   "membership.loses-witness":
-    "The cluster service is not running on {nodes}, so the witness could not return after this change. Nothing was changed. Start the cluster service on {nodes} first, or remove the witness.",
+    "The cluster can count on no vote from {nodes}, so the witness could not return after this change. No node was added or evicted. Bring {nodes} up first, or remove the witness.",
+  "membership.needs-vote":
+    "The other nodes have no quorum without {node}, so applications would stop during this change. No node was added or evicted. If a quorum device is down, start it. Otherwise correct the votes in corosync.conf, as “Evict a node” in the manual describes.",
   "remove.not-stopped":
     "{resources} could not be stopped before the nodes. Only the node that stops last is certain to have the last writes.",
   "remove.unreachable": "{node} is not connected and still has this cluster's configuration",

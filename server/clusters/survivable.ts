@@ -2,7 +2,7 @@ import { compilerFeatures } from "@/features/compiler";
 import type { ClusterState, NodeState } from "@/protocol/console-state";
 import type { Definition } from "@/protocol/definition";
 import { partsOf } from "@/protocol/feature-list";
-import { votesNeeded } from "@/protocol/votes-needed";
+import { isVoting, votesNeeded } from "@/protocol/voting";
 import type { Evidence } from "@/server/clusters/evidence";
 import { isServiceDown } from "@/server/clusters/service-down";
 import { isOptIn, standbysOf } from "@/server/clusters/standbys";
@@ -61,6 +61,6 @@ function votesToSpare(
   states: NodeState["state"][],
 ): number {
   if (membership?.neededVotes !== undefined) return membership.totalVotes - membership.neededVotes;
-  const voting = states.filter((state) => !["down", "joining"].includes(state)).length;
+  const voting = states.filter((state) => isVoting(state)).length;
   return voting - votesNeeded(nodes.length);
 }

@@ -9,10 +9,9 @@ import {
   definitionWithout,
   requireNoneAwayToAdd,
   requireNoneAwayToEvict,
-  requireQuorumToAdd,
-  requireQuorumToEvict,
 } from "@/server/operations/checks/membership-checks";
 import { requireDataElsewhere } from "@/server/operations/checks/require-data";
+import { requireQuorumToAdd, requireQuorumToEvict } from "@/server/operations/checks/require-quorum";
 import { requireConfWritable } from "@/server/operations/checks/require-supported";
 import { participantsOf } from "@/server/operations/engine/commander";
 import type { OperationKind } from "@/server/operations/engine/operation-kind";
@@ -28,10 +27,13 @@ const silentNodes = (definition: Definition, state: ClusterState | null): Partic
 
 export const foreseeNewNode: Foresee<"cluster.add-node"> = async (request, parts) => {
   const { definition } = await parts.definitions.load(request.clusterId);
-  requireConfWritable(parts.stateOf(request.clusterId));
-  requireNoneAwayToAdd(silentNodes(definition, parts.stateOf(request.clusterId)));
-  requireQuorumToAdd(definition, parts.stateOf(request.clusterId));
-  definitionWith(definition, request, parts.hostnameOf(request.serverId));
+  const state = parts.stateOf(request.clusterId);
+  requireConfWritable(state);
+  requireNoneAwayToAdd(silentNodes(definition, state));
+  const added = parts.hostnameOf(request.serverId);
+  const after = definitionWith(definition, request, added);
+  // Without quorum the operation itself refuses, with a better reason.
+  if (state?.quorum?.quorate) requireQuorumToAdd(after, added, state);
 };
 
 export const foreseeEviction: Foresee<"node.evict"> = async (request, parts) => {
@@ -41,7 +43,7 @@ export const foreseeEviction: Foresee<"node.evict"> = async (request, parts) => 
   const state = parts.stateOf(clusterId);
   const away = silentNodes(definitionWithout(definition, request, state), state);
   requireNoneAwayToEvict(away, definition, node, parts.nodeState(clusterId, node));
-  requireQuorumToEvict(definition, node, state);
+  if (state?.quorum?.quorate) requireQuorumToEvict(definition, node, state);
 };
 
 export const foreseeGroupDeletion: Foresee<"group.delete"> = async ({ clusterId, group }, parts) => {

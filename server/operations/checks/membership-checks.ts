@@ -12,7 +12,6 @@ import type { ClusterState, NodeState } from "@/protocol/console-state";
 import type { Definition } from "@/protocol/definition";
 import type { RequestOf } from "@/protocol/operation";
 import { problemError } from "@/protocol/phrase";
-import { votesNeeded } from "@/protocol/votes-needed";
 import { requireConfWritable } from "@/server/operations/checks/require-supported";
 import type { Participant } from "@/server/operations/engine/operation-run";
 import { requireAgents } from "@/server/operations/steps/change-links";
@@ -73,42 +72,6 @@ export function requireNoneAwayToEvict(
   // Of two nodes that are lost for good, one must be evicted first.
   if (away.length > 0 && state !== "down")
     throw problemError({ code: "evict.nodes-away", params: { nodes: namesOf(away), node } });
-}
-
-/** The nodes count the new one's vote as expected before it starts. */
-export const requireQuorumToAdd = (definition: Definition, state: ClusterState | null): void =>
-  requireVotes(definition, votesNeeded(definition.nodes.length + 1), state);
-
-/** A node stops before the others cease to expect its vote. */
-export function requireQuorumToEvict(
-  { nodes, witness }: Definition,
-  evicted: string,
-  state: ClusterState | null,
-): void {
-  const rest = nodes.filter(({ name }) => name !== evicted);
-  const needed = state && isVoting(evicted, state) ? votesNeeded(nodes.length) : 0;
-  if (rest.length > 1) requireVotes({ nodes: rest, witness }, needed, state);
-}
-
-function requireVotes(
-  { nodes, witness }: Pick<Definition, "nodes" | "witness">,
-  needed: number,
-  state: ClusterState | null,
-): void {
-  // A cluster without quorum takes no command, and that refusal says so.
-  if (!state?.quorum?.quorate) return;
-  const stopped = nodes.filter(({ name }) => !isVoting(name, state));
-  const params = { nodes: namesOf(stopped) };
-  if (nodes.length - stopped.length < needed) throw problemError({ code: "membership.loses-quorum", params });
-  // The witness leaves for the change, and returns only if all nodes run.
-  if (witness && stopped.length > 0) throw problemError({ code: "membership.loses-witness", params });
-}
-
-function isVoting(node: string, { nodes, quorum }: ClusterState): boolean {
-  const state = nodes[node]?.state ?? "unknown";
-  // Its Corosync may not be a member yet.
-  if (state === "joining") return quorum !== null && quorum.votes >= quorum.expected;
-  return !["down", "fencing", "unknown"].includes(state);
 }
 
 const namesOf = (nodes: { name: string }[]): string => nodes.map(({ name }) => name).join(", ");

@@ -18,10 +18,9 @@ import {
   definitionWithout,
   requireNoneAwayToAdd,
   requireNoneAwayToEvict,
-  requireQuorumToAdd,
-  requireQuorumToEvict,
 } from "@/server/operations/checks/membership-checks";
 import { requireNoDrift } from "@/server/operations/checks/require-no-drift";
+import { requireQuorumToAdd, requireQuorumToEvict } from "@/server/operations/checks/require-quorum";
 import { requireConfWritable, requireSupported } from "@/server/operations/checks/require-supported";
 import { tellDangers } from "@/server/operations/checks/tell-dangers";
 import { type ClusterParts, commander, participantsOf } from "@/server/operations/engine/commander";
@@ -62,7 +61,7 @@ export async function addNode(
     ...strandedAddresses(definition, around),
   ]);
   const on = await commander(run, parts, stored);
-  requireQuorumToAdd(stored.definition, parts.stateOf(stored.clusterId));
+  requireQuorumToAdd(definition, added.name, parts.stateOf(stored.clusterId));
   await requireNoDrift(run, stored, on);
   await run.step(phrase("step.check-server", { node: added.name }), { node: added.name }, async () => {
     const report = await run.task(added, "host.report", {}, 15);
@@ -80,7 +79,8 @@ export async function addNode(
     connected,
   );
   // The installation may have taken minutes.
-  requireQuorumToAdd(stored.definition, parts.stateOf(stored.clusterId));
+  await commander(run, parts, stored);
+  requireQuorumToAdd(definition, added.name, parts.stateOf(stored.clusterId));
   const change = { clusterId: stored.clusterId, before: stored.definition, after: definition };
   const follow = await prepareForNode(run, parts, "addNode", { ...change, node: added });
   const present = { clusterId: stored.clusterId, nodes: participantsOf(stored.definition), on };
@@ -155,17 +155,11 @@ export async function evictNode(
   await detachWitness(run, stored.definition, { ...cluster, nodes: present }, parts);
   const isCleanedNow = run.isConnected(evicted);
   if (isCleanedNow) {
-    const seconds = waitSeconds(run, stored.definition, 300);
-    await run
-      .step(phrase("step.drain", { node: evicted.name }), { node: evicted.name }, () =>
-        run.task(on, "node.standby", { node: evicted.name, on: true, seconds }, seconds + 10),
-      )
-      .then(() => requireSuccessors(run, on, evicted, state, () => parts.stateOf(stored.clusterId)))
-      .catch(async (thrown) => {
-        // Nothing left yet: the witness votes as before. What went wrong first is what the person is told.
-        await attachWitness(run, stored.definition, { ...cluster, nodes: present }, parts).catch(() => {});
-        throw thrown;
-      });
+    await drain(run, parts, stored, { on, node: evicted.name, before: state }).catch(async (thrown) => {
+      // Nothing left yet: the witness votes as before. What went wrong first is what the person is told.
+      await attachWitness(run, stored.definition, { ...cluster, nodes: present }, parts).catch(() => {});
+      throw thrown;
+    });
     await removeFromServers(run, stored.definition, [evicted], "clean-up");
   }
   const without = withoutWitness(definition);
@@ -194,22 +188,35 @@ export async function evictNode(
   await follow();
 }
 
-/** Ends the node's standby again if its data would leave with it. */
-async function requireSuccessors(
+/** Ends the node's standby again if its data or the quorum would leave with it. */
+async function drain(
   run: OperationRun,
-  on: Participant,
-  { name: node }: Participant,
-  before: ClusterState | null,
-  stateNow: () => ClusterState | null,
+  parts: Parts,
+  stored: StoredDefinition,
+  { on, node, before }: { on: Participant; node: string; before: ClusterState | null },
 ): Promise<void> {
-  if (!Object.values(before?.applications ?? {}).some(({ dataSets }) => dataSets.length > 0)) return;
+  const stateNow = () => parts.stateOf(stored.clusterId);
+  const seconds = waitSeconds(run, stored.definition, 300);
+  await run.step(phrase("step.drain", { node }), { node }, () =>
+    run.task(on, "node.standby", { node, on: true, seconds }, seconds + 10),
+  );
   const rollback = new Rollback();
-  rollback.add(() => run.task(on, "node.standby", { node, on: false, seconds: 60 }, 70));
-  await run
-    .step(phrase("step.wait-successors", { node }), {}, () => waitForSuccessors(before, node, stateNow))
-    .catch(async (thrown) => {
-      throw await rollback.after(thrown);
-    });
+  if (before?.nodes[node]?.state !== "paused")
+    // The node that took the first command may be the one that failed.
+    rollback.add(async () =>
+      run.task(await commander(run, parts, stored), "node.standby", { node, on: false, seconds: 60 }, 70),
+    );
+  try {
+    if (Object.values(before?.applications ?? {}).some(({ dataSets }) => dataSets.length > 0))
+      await run.step(phrase("step.wait-successors", { node }), {}, () =>
+        waitForSuccessors(before, node, stateNow),
+      );
+    // The drain may have taken minutes.
+    await commander(run, parts, stored);
+    requireQuorumToEvict(withoutWitness(stored.definition), node, stateNow());
+  } catch (thrown) {
+    throw await rollback.after(thrown);
+  }
 }
 
 const away = (run: OperationRun, nodes: Participant[]) => nodes.filter((node) => !run.isConnected(node));

@@ -1,11 +1,12 @@
 import { engineNameOf } from "@/compiler/corosync-conf/engine-name";
+import { hasQuorum } from "@/compiler/corosync-conf/has-quorum";
 import { withoutWitness } from "@/compiler/editing/edit-witness";
 import { fencesByWatchdog } from "@/compiler/editing/watchdog-option";
 import { ENDS_TWO_NODE_SINCE } from "@/protocol/agent-protocol";
 import type { Definition, Witness } from "@/protocol/definition";
 import { phrase, problemError } from "@/protocol/phrase";
 import type { Phrase } from "@/protocol/problem";
-import { votesNeeded } from "@/protocol/votes-needed";
+import { isVoting, votesNeeded } from "@/protocol/voting";
 import type { ClusterParts } from "@/server/operations/engine/commander";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
 import { settleAll } from "@/server/operations/engine/settle-all";
@@ -13,9 +14,6 @@ import { distributeConf } from "@/server/operations/steps/link-steps";
 
 /** How long the nodes' connections to it may take to end. */
 const SECONDS = 30;
-
-/** Members that vote, whatever may run on them. */
-const voting: string[] = ["up", "paused", "draining", "maintenance"];
 
 /** Where a cluster's witness changes: its nodes, as far as they take part, and the one to command it through. */
 export interface OnCluster {
@@ -44,11 +42,10 @@ export async function detachWitness(
   if (old) throw problemError({ code: "witness.agent-old", params: { node: old.name } });
   const section = phrase("section.witness");
   const without = withoutWitness(definition);
-  const there = definition.nodes.filter((node) =>
-    voting.includes(parts.nodeState(clusterId, node.name) ?? "unknown"),
-  );
-  const needed = votesNeeded(definition.nodes.length);
-  if (there.length < needed) throw stillNeeded(definition.name, there.length, needed);
+  const voting = definition.nodes
+    .map(({ name }) => name)
+    .filter((node) => isVoting(parts.nodeState(clusterId, node)));
+  if (!hasQuorum(without, voting)) throw stillNeeded(definition, voting.length);
   const engineName = engineNameOf(definition);
   try {
     await distributeConf(run, nodes, without, engineName, on, section);
@@ -102,5 +99,9 @@ export async function retire(
   });
 }
 
-const stillNeeded = (cluster: string, there: number, needed: number) =>
-  problemError({ code: "witness.needed", params: { cluster, there, needed } });
+const stillNeeded = ({ name, nodes }: Definition, there: number) =>
+  // With unequal votes, a majority of the nodes can be too few.
+  problemError({
+    code: "witness.needed",
+    params: { cluster: name, there, needed: Math.max(there + 1, votesNeeded(nodes.length)) },
+  });

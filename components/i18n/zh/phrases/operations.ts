@@ -39,9 +39,11 @@ export const operations: Record<keyof typeof english, string> = {
   "add-node.nodes-away":
     "{nodes} 上的代理未连接。不知道新节点的节点恢复后会干扰整个群集。未做任何更改。请先启动这些服务器及其代理，或逐出这些节点。",
   "membership.loses-quorum":
-    "{nodes} 上的群集服务未运行。此更改期间群集会失去仲裁并停止应用程序。未做任何更改。请先在 {nodes} 上启动群集服务，或将其逐出。",
+    "无法计入 {nodes} 的投票，此更改期间群集会失去仲裁并停止应用程序。未添加或逐出任何节点。请先使 {nodes} 恢复正常运行，或将其逐出。",
   "membership.loses-witness":
-    "{nodes} 上的群集服务未运行，此更改后见证将无法恢复。未做任何更改。请先在 {nodes} 上启动群集服务，或移除见证。",
+    "无法计入 {nodes} 的投票，此更改后见证将无法恢复。未添加或逐出任何节点。请先使 {nodes} 恢复正常运行，或移除见证。",
+  "membership.needs-vote":
+    "没有 {node} 时其他节点达不到仲裁，此更改期间应用程序会停止。未添加或逐出任何节点。如果仲裁设备已停止，请将其启动；否则请按手册中“逐出节点”一节修改 corosync.conf 中的投票设置。",
   "remove.not-stopped": "未能在停止节点之前停止 {resources}。只有最后停止的节点确定拥有最新写入的数据。",
   "remove.unreachable": "{node} 未连接，其上仍有此群集的配置",
   "remove.unreachable.why": "该服务器恢复后会再次启动群集，但没有其他节点。",
