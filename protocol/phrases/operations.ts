@@ -226,6 +226,8 @@ export const operations = {
   "witness.left-out.why":
     "The membership changed, and the cluster now runs with the votes of its nodes only.",
   "witness.left-out.remedy": "Repair the cause, then add the witness again with Configure Quorum.",
+  "witness.not-restored.remedy":
+    "When all nodes are up, choose Take Over on the cluster's page. Then add the witness again with Configure Quorum.",
   "section.witness": "Witness",
   "step.write-key": "Write the new key on {node}",
   "step.take-key": "Activate the new key on all nodes at the same time",

@@ -20,8 +20,13 @@ function definitionOf(count: number, witness = false) {
   } as never;
 }
 
+const special: Record<string, object> = {
+  lost: { state: "down", agent: "silent" },
+  leaving: { state: "draining", reason: { code: "reason.shutting-down" } },
+};
+
 function clusterOf(states: string, { missingVotes = 0, witness = false } = {}) {
-  const nodes = states.split(" ").map((state, index) => [`n${index}`, { state }]);
+  const nodes = states.split(" ").map((state, index) => [`n${index}`, special[state] ?? { state }]);
   const { length } = nodes;
   const state = {
     quorum: { quorate: true, expected: length, votes: length - missingVotes },
@@ -44,7 +49,7 @@ it.each(["up", "up paused", "up joining up", "up down up up"])("a node may be ad
   expect(clusterOf(states).add).not.toThrow();
 });
 
-it.each(["up down up", "unknown down up", "up down up up"])(
+it.each(["up down up", "unknown down up", "up leaving up", "up down up up"])(
   "the first of %s is not evicted, because quorum needs its vote",
   (states) => {
     expect(clusterOf(states).evictFirst).toThrow(/no vote from n1\./);
@@ -66,6 +71,10 @@ it("with a witness, all nodes that stay must run", () => {
   const { add, evictFirst } = clusterOf("up down up up up", { witness: true });
   for (const change of [add, evictFirst]) expect(change).toThrow(/n1, so the witness could not return/);
   expect(clusterOf("down up up", { witness: true }).evictFirst).not.toThrow();
+});
+
+it("a lost node may be evicted although the witness cannot return", () => {
+  expect(clusterOf("lost down up up up", { witness: true }).evictFirst).not.toThrow();
 });
 
 it("no vote counts while the cluster's state is unknown (L3)", () => {

@@ -14,8 +14,10 @@ export function requireQuorumToAdd(after: Definition, added: string, state: Clus
 
 /** A node stops before the others cease to expect its vote. */
 export function requireQuorumToEvict(before: Definition, evicted: string, state: ClusterState | null): void {
-  if (state?.nodes[evicted]?.state !== "down") requireQuorumWithout(before, evicted, state);
-  requireWitnessReturns(before, evicted, state);
+  const node = state?.nodes[evicted];
+  if (node?.state !== "down") requireQuorumWithout(before, evicted, state);
+  // The witness cannot be removed while a node is lost, so that advice would lead in a circle.
+  if (node?.agent !== "silent") requireWitnessReturns(before, evicted, state);
 }
 
 function requireQuorumWithout(definition: Definition, node: string, state: ClusterState | null): void {
@@ -38,6 +40,9 @@ function requireWitnessReturns(definition: Definition, node: string, state: Clus
 
 function othersOf({ nodes }: Definition, node: string, state: ClusterState | null) {
   const others = nodes.map(({ name }) => name).filter((name) => name !== node);
-  const voting = others.filter((name) => isVoting(state?.nodes[name]?.state, state?.quorum));
+  const voting = others.filter((name) => {
+    const other = state?.nodes[name];
+    return isVoting(other?.state, state?.quorum) && other?.reason?.code !== "reason.shutting-down";
+  });
   return { voting, missing: others.filter((name) => !voting.includes(name)) };
 }

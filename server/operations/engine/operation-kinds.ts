@@ -23,13 +23,14 @@ import {
   checkReplacement,
 } from "@/server/operations/checks/request-checks";
 import type { FeatureOperationKinds, OperationKinds } from "@/server/operations/engine/operation-kind";
+import { addNode } from "@/server/operations/executors/add-node";
 import { adoptCluster, releaseCluster } from "@/server/operations/executors/adopt-cluster";
 import { analyseConfiguration } from "@/server/operations/executors/analyse-configuration";
 import { changeConfiguration, revertConfiguration } from "@/server/operations/executors/change-configuration";
-import { addNode, evictNode } from "@/server/operations/executors/change-membership";
 import { setClusterService } from "@/server/operations/executors/cluster-service";
 import { confirmOff } from "@/server/operations/executors/confirm-off";
 import { createCluster, resumeCreate, undoCreate } from "@/server/operations/executors/create-cluster";
+import { evictNode } from "@/server/operations/executors/evict-node";
 import { fenceNode } from "@/server/operations/executors/fence-node";
 import {
   cleanGroup,

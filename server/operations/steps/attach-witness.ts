@@ -4,6 +4,7 @@ import { withoutWitness } from "@/compiler/editing/edit-witness";
 import type { Definition } from "@/protocol/definition";
 import { witnessPackageNames } from "@/protocol/host-report";
 import { phrase, problemError } from "@/protocol/phrase";
+import type { Phrase } from "@/protocol/problem";
 import type { ClusterParts } from "@/server/operations/engine/commander";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
 import { settleAll } from "@/server/operations/engine/settle-all";
@@ -120,15 +121,36 @@ export async function attachAgain(
   let kept = definition;
   await attachWitness(run, definition, cluster, parts).catch(async (thrown) => {
     kept = without;
-    const title = phrase("step.witness-again");
-    await run.check(title, { section: phrase("section.witness") }, async () => ({
-      state: "warning",
-      finding: phrase("witness.left-out", { reason: String((thrown as Error).message) }),
+    await warnLeftOut(run, thrown, {
       why: phrase("witness.left-out.why"),
       remedy: phrase("witness.left-out.remedy"),
-    }));
+    });
   });
   return afterCompiling(kept);
+}
+
+/** After a failed change. Its own failure is a warning, so that the first one stays the operation's error. */
+export async function restoreWitness(
+  run: OperationRun,
+  definition: Definition,
+  cluster: OnCluster,
+  parts: Parts,
+): Promise<void> {
+  await attachWitness(run, definition, cluster, parts).catch((thrown) =>
+    warnLeftOut(run, thrown, { remedy: phrase("witness.not-restored.remedy") }),
+  );
+}
+
+const warnLeftOut = (run: OperationRun, thrown: Error, advice: { why?: Phrase; remedy: Phrase }) =>
+  run.check(phrase("step.witness-again"), { section: phrase("section.witness") }, async () => ({
+    state: "warning",
+    finding: phrase("witness.left-out", { reason: thrown.message }),
+    ...advice,
+  }));
+
+/** A witness that leaves for a change returns only with the help of its agent. */
+export function requireWitnessAgent(run: OperationRun, { witness }: Definition, parts: Parts): void {
+  if (witness) requireThere(run, [parts.participant(witness.serverId)]);
 }
 
 function requireThere(run: OperationRun, servers: Participant[]): void {

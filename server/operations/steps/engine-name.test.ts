@@ -10,7 +10,7 @@ import { isOurs } from "@/server/clusters/evidence";
 import { ALPHA, sampleHost, sampleView } from "@/server/clusters/sample-reports";
 import type { ExecutorParts } from "@/server/operations/engine/operation-kind";
 import { OperationRun } from "@/server/operations/engine/operation-run";
-import { addNode } from "@/server/operations/executors/change-membership";
+import { addNode } from "@/server/operations/executors/add-node";
 import { removeFromServers } from "@/server/operations/executors/remove-cluster";
 import { attachWitness } from "@/server/operations/steps/attach-witness";
 import { changeConf } from "@/server/operations/steps/change-conf";
@@ -61,7 +61,7 @@ function scene(definition: Definition, found: string | null) {
     commandNode: async () => "alpha",
     nodeSettings: [],
     lifecycles: {},
-    stateOf: () => null,
+    stateOf: () => ({ nodes: { alpha: { state: "up" }, bravo: { state: "up" } } }),
     participant: (serverId: string) => ({ name: "witness", serverId }),
     hostnameOf: () => "charlie",
     nodeState: () => "up" as const,

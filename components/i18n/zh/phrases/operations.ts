@@ -210,6 +210,8 @@ export const operations: Record<keyof typeof english, string> = {
   "witness.left-out": "见证现在没有投票权：{reason}",
   "witness.left-out.why": "成员已变更，群集目前仅依靠节点的票数运行。",
   "witness.left-out.remedy": "请先排除原因，再通过“配置仲裁”重新添加见证。",
+  "witness.not-restored.remedy":
+    "待所有节点正常运行后，请在群集页面上选择“采纳”，再通过“配置仲裁”重新添加见证。",
   "section.witness": "见证",
   "step.write-key": "在 {node} 上写入新密钥",
   "step.take-key": "在所有节点上同时启用新密钥",

@@ -1,0 +1,112 @@
+import { engineNameOf } from "@/compiler/corosync-conf/engine-name";
+import { fenceDevicesOf } from "@/compiler/editing/cluster-objects";
+import { withoutWitness } from "@/compiler/editing/edit-witness";
+import { dangersOfChange } from "@/compiler/safety/check-safety";
+import { strandedAddresses } from "@/compiler/safety/stranded-addresses";
+import type { RequestOf } from "@/protocol/operation";
+import { phrase } from "@/protocol/phrase";
+import { revisionReason } from "@/protocol/revision-summary";
+import { surroundingsOf } from "@/protocol/surroundings";
+import { prepareForNode } from "@/server/applications/lifecycle-steps";
+import { definitionWith, requireNoneAwayToAdd } from "@/server/operations/checks/membership-checks";
+import { requireNoDrift } from "@/server/operations/checks/require-no-drift";
+import { requireQuorumToAdd } from "@/server/operations/checks/require-quorum";
+import { requireConfWritable, requireSupported } from "@/server/operations/checks/require-supported";
+import { tellDangers } from "@/server/operations/checks/tell-dangers";
+import { type ClusterParts, commander, participantsOf } from "@/server/operations/engine/commander";
+import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
+import { Rollback } from "@/server/operations/engine/rollback";
+import { clusterExists, installEngine } from "@/server/operations/executors/create-cluster";
+import { removeFromServers } from "@/server/operations/executors/remove-cluster";
+import { attachAgain, requireWitnessAgent, restoreWitness } from "@/server/operations/steps/attach-witness";
+import { authkeyOf } from "@/server/operations/steps/authkey-of";
+import { checkFenceDevices } from "@/server/operations/steps/check-fence-devices";
+import { detachWitness } from "@/server/operations/steps/detach-witness";
+import {
+  applyDefinition,
+  away,
+  dismiss,
+  distributeMembers,
+} from "@/server/operations/steps/membership-steps";
+
+type Parts = ClusterParts & { hostnameOf(serverId: string): string };
+
+/** cluster.add-node: the new server gets the configuration, all others the new membership, then it starts. */
+export async function addNode(
+  run: OperationRun,
+  request: RequestOf<"cluster.add-node">,
+  parts: Parts,
+): Promise<void> {
+  const stored = await parts.definitions.load(request.clusterId);
+  requireNoneAwayToAdd(away(run, participantsOf(stored.definition)));
+  requireConfWritable(parts.stateOf(stored.clusterId));
+  const added: Participant = { name: parts.hostnameOf(request.serverId), serverId: request.serverId };
+  const definition = definitionWith(stored.definition, request, added.name);
+  const around = surroundingsOf(definition.nodes.map(({ serverId }) => parts.hostOf?.(serverId) ?? null));
+  await tellDangers(run, [
+    ...dangersOfChange(stored.definition, definition).standing,
+    // No refusal: a server can be removed from the possible owners only once it is a node.
+    ...strandedAddresses(definition, around),
+  ]);
+  const requireReady = async (): Promise<Participant> => {
+    const on = await commander(run, parts, stored);
+    requireNoneAwayToAdd(away(run, participantsOf(stored.definition)));
+    requireQuorumToAdd(definition, added.name, parts.stateOf(stored.clusterId));
+    requireWitnessAgent(run, definition, parts);
+    await requireNoDrift(run, stored, on);
+    return on;
+  };
+  await requireReady();
+  await run.step(phrase("step.check-server", { node: added.name }), { node: added.name }, async () => {
+    const report = await run.task(added, "host.report", {}, 15);
+    const { existingCluster } = report;
+    if (existingCluster.corosyncConf || existingCluster.cib) throw clusterExists(added, existingCluster.name);
+    requireSupported(added.name, report);
+  });
+  await installEngine(run, added, parts.stateOf(stored.clusterId));
+  const connected = participantsOf(definition).filter((node) => run.isConnected(node));
+  await checkFenceDevices(
+    run,
+    parts,
+    fenceDevicesOf(definition),
+    { ...stored.secrets, ...request.secrets },
+    connected,
+  );
+  // The installation may have taken minutes.
+  const on = await requireReady();
+  const change = { clusterId: stored.clusterId, before: stored.definition, after: definition };
+  const follow = await prepareForNode(run, parts, "addNode", { ...change, node: added });
+  const present = { clusterId: stored.clusterId, nodes: participantsOf(stored.definition), on };
+  const aside = await detachWitness(run, stored.definition, present, parts);
+  const settings = new Rollback();
+  try {
+    for (const { prepareServer } of parts.nodeSettings) await prepareServer?.(run, added, definition);
+    await distributeMembers(run, withoutWitness(definition), present.nodes, on, {
+      authkey: await authkeyOf(run, definition, on),
+      added,
+    });
+    await applyDefinition(run, on, definition, { secrets: { ...stored.secrets, ...request.secrets } });
+    const nodes = [...present.nodes, added];
+    const replaces = engineNameOf(definition);
+    const whole = await attachAgain(run, definition, { ...present, nodes, replaces }, parts);
+    for (const { apply } of parts.nodeSettings)
+      settings.add(await apply(run, stored.definition, whole, { on, secrets: stored.secrets }));
+    await run.step(phrase("step.store"), {}, () =>
+      parts.definitions.save(stored, {
+        definition: whole,
+        secrets: request.secrets,
+        author: run.user,
+        reason: revisionReason("revised.node-added", { node: added.name }),
+      }),
+    );
+  } catch (thrown) {
+    // As far as it can be put back; what went wrong first is what the person is told.
+    await settings.after(thrown);
+    await removeFromServers(run, definition, [added], "undo").catch(() => {});
+    await dismiss(run, { ...stored, definition: aside }, present.nodes, on, added.name).catch(() => {});
+    const replaces = engineNameOf(definition);
+    await restoreWitness(run, stored.definition, { ...present, replaces }, parts);
+    throw thrown;
+  }
+  await follow();
+}
