@@ -120,7 +120,9 @@ async function drain(
   if (before?.nodes[node]?.state !== "paused")
     rollback.add(() => {
       const running = firstRunning(run, parts, clusterId, [on, ...participantsOf(definition)]) ?? on;
-      return run.task(running, "node.standby", { node, on: false, seconds: 60 }, 70);
+      return run.step(phrase("step.resume", { node }), { node, section: phrase("section.undo") }, () =>
+        run.task(running, "node.standby", { node, on: false, seconds: 60 }, 70),
+      );
     });
   if (Object.values(before?.applications ?? {}).some(({ dataSets }) => dataSets.length > 0))
     await run.step(phrase("step.wait-successors", { node }), {}, () =>
