@@ -90,10 +90,11 @@ export class Scene {
     } catch (thrown) {
       if (!(thrown instanceof ProblemError)) throw thrown;
       this.problem = thrown.problem;
-      const { code, message } = thrown.problem;
+      const { code, message, detail } = thrown.problem;
       // A mistake of the test must not pass as a refusal.
       if (/^(request\.|reason\.needed$)/.test(code)) throw thrown;
       this.say(`  ${request.type}: ${code}: ${message}`);
+      if (detail.text !== undefined) this.say(`    ${JSON.stringify(detail.text)}`);
       if (code === "internal.unexpected") this.violated(`${request.type} failed with an internal error`);
       if (refusal.test(code) && (await revisions()) !== before)
         this.violated(`${request.type} was refused, but changed the cluster`);
