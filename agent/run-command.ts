@@ -1,4 +1,4 @@
-import { type ChildProcessWithoutNullStreams, execFile, spawn } from "node:child_process";
+import { type ChildProcess, type ChildProcessWithoutNullStreams, execFile, spawn } from "node:child_process";
 import { paths } from "@/agent/paths";
 import { withoutSecretsOf } from "@/agent/secrets-in-input";
 import { ProblemError } from "@/protocol/problem";
@@ -59,7 +59,6 @@ export function runCommand(
       {
         env: { ...commandEnvironment, ...options.environment } as unknown as NodeJS.ProcessEnv,
         cwd: "/",
-        timeout: timeoutMs,
         killSignal: "SIGKILL",
         maxBuffer: OUTPUT_MAX,
         encoding: "utf8",
@@ -93,9 +92,31 @@ export function runCommand(
         fail("command.failed", `${program} could not be run: ${error.message}`, null, stderr);
       },
     );
+    killAfter(child, timeoutMs);
     child.stdin?.on("error", () => undefined); // it ended without reading
     child.stdin?.end(options.input ?? "");
   });
+}
+
+/**
+ * A deadline for `execFile`; 0: none. Its own `timeout` drops unread output, and still reports success if the program has
+ * just ended. On an overloaded server, the caller would take an empty answer for the real one.
+ */
+function killAfter(child: ChildProcess, ms: number): void {
+  if (ms === 0) return;
+  // A descendant may hold the pipes open. A whole turn of the event loop first reads what is in them.
+  const closePipes = () =>
+    setImmediate(() =>
+      setImmediate(() => {
+        child.stdout?.destroy();
+        child.stderr?.destroy();
+      }),
+    );
+  const deadline = setTimeout(() => {
+    if (child.kill("SIGKILL")) child.once("exit", closePipes);
+    else closePipes();
+  }, ms);
+  for (const end of ["close", "error"]) child.once(end, () => clearTimeout(deadline));
 }
 
 /** For output that grows with the data, or a dialogue. Like `runCommand`, but the caller reads the pipes and awaits the end. */

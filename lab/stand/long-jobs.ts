@@ -25,13 +25,9 @@ export const runningJob = (host: LabHost, type: string): Promise<string> =>
   );
 
 /** While the file `on` lies beside this script, timers and commands get ten seconds instead of half an hour. */
-const SHORT_DEADLINES = `const children = require("node:child_process");
-const isOn = () => require("node:fs").existsSync(__dirname + "/on");
+const SHORT_DEADLINES = `const isOn = () => require("node:fs").existsSync(__dirname + "/on");
 const shortened = (ms) => (ms >= 1700000 && ms <= 1900000 && isOn() ? 10000 : ms);
-globalThis.setTimeout = new Proxy(setTimeout, { apply: (start, _, [work, ms, ...rest]) => start(work, shortened(ms), ...rest) });
-children.execFile = new Proxy(children.execFile, {
-  apply: (run, _, all) => run(...all.map((each) => (each?.timeout ? { ...each, timeout: shortened(each.timeout) } : each))),
-});`;
+globalThis.setTimeout = new Proxy(setTimeout, { apply: (start, _, [work, ms, ...rest]) => start(work, shortened(ms), ...rest) });`;
 const preloadFrom = (folder: string): string => `--require=${folder}/deadlines.cjs`;
 const [OF_JOBS, OF_AGENT] = ["/opt/job-deadlines", "/opt/agent-deadlines"];
 
