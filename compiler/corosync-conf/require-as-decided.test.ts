@@ -42,10 +42,10 @@ describe("a found corosync.conf, before it is distributed,", () => {
     const before = adopted(quorum);
     const three = grown(before);
     requireAsDecided(three, before);
-    expect(votesOf(three)).toEqual({ total: 3, expected: null, refusal: null });
+    expect(votesOf(three)).toEqual({ total: 3, device: 0, expected: null, refusal: null });
     const two = afterCompiling(withoutNode(three, "alpha"));
     requireAsDecided(two, three);
-    expect(votesOf(two)).toEqual({ total: 2, expected: null, refusal: null });
+    expect(votesOf(two)).toEqual({ total: 2, device: 0, expected: null, refusal: null });
   });
 
   it("may keep its author's votes while the same nodes vote, but not with another one", () => {
