@@ -100,7 +100,7 @@ export async function addNode(
       }),
     );
   } catch (thrown) {
-    // As far as it can be put back; what went wrong first is what the person is told.
+    // Undo as much as possible, and report the first error.
     await settings.after(thrown);
     await removeFromServers(run, definition, [added], "undo").catch(() => {});
     await dismiss(run, { ...stored, definition: aside }, present.nodes, on, added.name).catch(() => {});
