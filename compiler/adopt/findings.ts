@@ -3,7 +3,7 @@ import { isEncrypted } from "@/compiler/corosync-conf/encryption";
 import { engineVotes } from "@/compiler/corosync-conf/engine-votes";
 import { heartbeatNetworks } from "@/compiler/corosync-conf/links";
 import { countRings, hasUnlistedNodes } from "@/compiler/corosync-conf/rings";
-import { type ConfSection, readSections, sectionsNamed, valueIn } from "@/compiler/corosync-conf/sections";
+import { type ConfSection, isOnIn, readSections, sectionsNamed } from "@/compiler/corosync-conf/sections";
 import { transportOf } from "@/compiler/corosync-conf/transport";
 import { clusterOptionsOf, fenceDevicesOf, isFencingEnabled } from "@/compiler/editing/cluster-objects";
 import { claimedTwice } from "@/compiler/safety/claimed-twice";
@@ -101,7 +101,7 @@ function needsBothNodes(definition: Definition, conf: ConfSection): boolean {
   const [quorum] = sectionsNamed(conf, "quorum");
   return (
     definition.nodes.length === 2 &&
-    !["two_node", "auto_tie_breaker"].some((key) => Number(valueIn(quorum, key) ?? 0) !== 0) &&
+    !["two_node", "auto_tie_breaker"].some((key) => isOnIn(quorum, key)) &&
     clusterOptionsOf(definition)["no-quorum-policy"] !== "ignore"
   );
 }

@@ -1,4 +1,10 @@
-import { type ConfSection, sectionsNamed, valueIn } from "@/compiler/corosync-conf/sections";
+import {
+  type ConfSection,
+  isOnIn,
+  nodeSections,
+  sectionsNamed,
+  valueIn,
+} from "@/compiler/corosync-conf/sections";
 
 /** How Corosync counts votes with a corosync.conf. */
 export interface EngineVotes {
@@ -14,8 +20,8 @@ export interface EngineVotes {
 /** By the rules of Corosync 3.1.7 (votequorum_readconfig in exec/votequorum.c). */
 export function engineVotes(conf: ConfSection): EngineVotes {
   const [quorum] = sectionsNamed(conf, "quorum");
-  const isOn = (key: string) => Number(valueIn(quorum, key) ?? 0) !== 0;
-  const nodes = sectionsNamed(conf, "nodelist").flatMap((list) => sectionsNamed(list, "node"));
+  const isOn = (key: string) => isOnIn(quorum, key);
+  const nodes = nodeSections(conf);
   const nodeVotes = nodes.reduce((sum, node) => sum + votesOfNode(node), 0);
   const expected = numberIn(quorum, "expected_votes");
   const device = sectionsNamed(quorum, "device").find((each) => valueIn(each, "model"));

@@ -3,6 +3,7 @@ import { compile } from "@/compiler/compile";
 import { engineVotes, votesOfNode } from "@/compiler/corosync-conf/engine-votes";
 import {
   type ConfSection,
+  isOnIn,
   nodeSections,
   readSections,
   sectionsNamed,
@@ -18,7 +19,6 @@ export function hasQuorum(definition: Definition, running: readonly string[], wi
   const { corosyncConf } = compile(definition, "masked");
   const conf = readSections(corosyncConf);
   const [quorum] = sectionsNamed(conf, "quorum");
-  const isOn = (key: string) => Number(valueIn(quorum, key) ?? 0) !== 0;
   const sections = nodeSections(conf);
   const ids = readMembers(corosyncConf, definition.nodes).nodes.map(({ nodeId }) => nodeId);
   const members = definition.nodes.filter(({ name }) => running.includes(name)).map(({ nodeId }) => nodeId);
@@ -29,8 +29,8 @@ export function hasQuorum(definition: Definition, running: readonly string[], wi
   );
   const half = Math.max(total, expected ?? 0) / 2;
   if (votes > half) return true;
-  if (isOn("auto_tie_breaker")) return votes === half && members.includes(tieBreaker(quorum, ids));
-  return isOn("two_node") && ids.length === 2 && votes > 0;
+  if (isOnIn(quorum, "auto_tie_breaker")) return votes === half && members.includes(tieBreaker(quorum, ids));
+  return isOnIn(quorum, "two_node") && ids.length === 2 && votes > 0;
 }
 
 /** Of a list of ids, only the first is certain to win. */

@@ -3,6 +3,7 @@ import { idWithoutWriting } from "@/compiler/corosync-conf/generated-node-id";
 import { hasUnlistedNodes } from "@/compiler/corosync-conf/rings";
 import {
   type ConfSection,
+  isOnIn,
   isSection,
   nodeSections,
   readSections,
@@ -73,7 +74,7 @@ function withVotes(
   if (nodes.same) return quorum;
   const counted = leaving(quorum, "expected_votes");
   if (had) return withDeviceVotes(counted, had, nodes);
-  if (Number(valueIn(counted, "auto_tie_breaker") ?? 0) !== 0) return withTieBreaker(counted, nodes.now);
+  if (isOnIn(counted, "auto_tie_breaker")) return withTieBreaker(counted, nodes.now);
   const twoNode = valueIn(wanted, "two_node");
   if (valueIn(counted, "two_node") === twoNode) return counted;
   const others = leaving(counted, "two_node");
@@ -86,7 +87,7 @@ function withVotes(
  */
 function withTieBreaker(quorum: ConfSection, nodes: number): ConfSection {
   const others = leaving(quorum, "two_node");
-  if (nodes % 2 === 0 || Number(valueIn(quorum, "wait_for_all") ?? 0) !== 0) return others;
+  if (nodes % 2 === 0 || isOnIn(quorum, "wait_for_all")) return others;
   const waiting = leaving(others, "wait_for_all");
   return { ...waiting, entries: [...waiting.entries, { key: "wait_for_all", value: "1" }] };
 }

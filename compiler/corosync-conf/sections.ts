@@ -92,6 +92,10 @@ export const entryIn = (section: ConfSection | undefined, key: string): ConfEntr
 export const valueIn = (section: ConfSection | undefined, key: string): string | undefined =>
   entryIn(section, key)?.value;
 
+/** For options that are numbers, and off by default. */
+export const isOnIn = (section: ConfSection | undefined, key: string): boolean =>
+  Number(valueIn(section, key) ?? 0) !== 0;
+
 export const nodeSections = (conf: ConfSection): ConfSection[] =>
   sectionsNamed(conf, "nodelist").flatMap((list) => sectionsNamed(list, "node"));
 

@@ -1,4 +1,4 @@
-import { readSections, sectionsNamed, valueIn } from "@/compiler/corosync-conf/sections";
+import { isOnIn, readSections, sectionsNamed, valueIn } from "@/compiler/corosync-conf/sections";
 import type { Definition, NodeDefinition } from "@/protocol/definition";
 
 const quorumOf = ({ foreignCorosyncConf }: Definition) =>
@@ -8,9 +8,7 @@ const quorumOf = ({ foreignCorosyncConf }: Definition) =>
 export function optionsAgainstWitness(before: Definition, wanted: Definition): string[] {
   if (before.witness || !wanted.witness) return [];
   const quorum = quorumOf(before);
-  return ["auto_tie_breaker", "last_man_standing", "allow_downscale"].filter(
-    (key) => Number(valueIn(quorum, key) ?? 0) !== 0,
-  );
+  return ["auto_tie_breaker", "last_man_standing", "allow_downscale"].filter((key) => isOnIn(quorum, key));
 }
 
 /** The nodes in an order for restarts: the one that wins a tie comes last, so that half of the nodes keep their quorum. */

@@ -1,6 +1,6 @@
 import { perObject } from "@/common/remember";
 import { hasForeignWitness } from "@/compiler/corosync-conf/foreign-witness";
-import { readSections, sectionsNamed, valueIn } from "@/compiler/corosync-conf/sections";
+import { isOnIn, readSections, sectionsNamed, valueIn } from "@/compiler/corosync-conf/sections";
 import { clusterOptionsOf, fenceDevicesOf, isFencingEnabled } from "@/compiler/editing/cluster-objects";
 import { deviceTimeoutsOf } from "@/compiler/editing/fence-timeouts";
 import { fencingSayings } from "@/compiler/editing/fencing-state";
@@ -42,8 +42,8 @@ function ofVotes(definition: Definition): Phrase[] {
   const members = sectionsNamed(sectionsNamed(conf, "nodelist")[0], "node");
   const found = {
     device: hasForeignWitness(definition),
-    last_man_standing: Number(valueIn(quorum, "last_man_standing")) > 0,
-    allow_downscale: Number(valueIn(quorum, "allow_downscale")) > 0,
+    last_man_standing: isOnIn(quorum, "last_man_standing"),
+    allow_downscale: isOnIn(quorum, "allow_downscale"),
     expected_votes: Number(valueIn(quorum, "expected_votes")) < nodes.length,
     quorum_votes: members.some((node) => Number(valueIn(node, "quorum_votes") ?? 1) !== 1),
   };
