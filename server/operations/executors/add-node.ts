@@ -51,8 +51,10 @@ export async function addNode(
   const requireReady = async (): Promise<Participant> => {
     const on = await commander(run, parts, stored);
     requireNoneAwayToAdd(away(run, participantsOf(stored.definition)));
-    requireQuorumToAdd(definition, added.name, parts.stateOf(stored.clusterId));
+    const state = parts.stateOf(stored.clusterId);
+    requireQuorumToAdd(definition, added.name, state);
     requireWitnessAgent(run, definition, parts);
+    for (const { checkRequest } of parts.nodeSettings) checkRequest?.(request, stored.definition, state);
     await requireNoDrift(run, stored, on);
     return on;
   };

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { compile } from "@/compiler/compile";
 import { withWitness } from "@/compiler/editing/edit-witness";
 import type { AgentHub } from "@/server/agents/agent-hub";
-import { ALPHA, sampleDefinition } from "@/server/clusters/sample-reports";
+import { ALPHA, sampleDefinition, sampleHost } from "@/server/clusters/sample-reports";
 import { OperationRun } from "@/server/operations/engine/operation-run";
 import { addNode } from "@/server/operations/executors/add-node";
 import { evictNode } from "@/server/operations/executors/evict-node";
@@ -79,12 +79,28 @@ it("a running node whose agent goes away after the first check is not evicted (L
   expect(done).toEqual([]);
 });
 
-it("no node is added while the witness's agent is away, because the witness could not return", async () => {
-  const witness = { name: "judge", serverId: ALPHA.replace(/..$/, "77"), address: "203.0.113.7" };
-  const hub = { isConnected: (id: string) => id !== witness.serverId };
-  const definition = withWitness(sampleDefinition, { serverId: witness.serverId, address: witness.address });
+/** The addition of gamma. The witness's agent is never connected. */
+function addition({ hasWitness = false, checkRequest = (_done: string[]) => {} }) {
+  const witness = { name: "judge", serverId: ALPHA.replace(/..$/, "77") };
+  const decided = hasWitness ? { serverId: witness.serverId, address: "203.0.113.7" } : null;
+  const definition = withWitness(sampleDefinition, decided);
+  const { corosyncConf, configuration } = compile(definition, "masked");
+  const answers: Record<string, unknown> = {
+    "cib.read": { xml: `<cib>${configuration}</cib>` },
+    "cluster.read-configuration": { corosyncConf },
+    "host.report": { ...sampleHost(1), existingCluster: {} },
+  };
+  const done: string[] = [];
+  const hub = {
+    isConnected: (id: string) => id !== witness.serverId,
+    runTask: async (_server: string, type: string) => {
+      done.push(type);
+      return answers[type];
+    },
+  };
   const parts = {
-    definitions: { load: async () => ({ clusterId: ALPHA, definition }) },
+    definitions: { load: async () => ({ clusterId: ALPHA, definition, secrets: "masked" }) },
+    nodeSettings: [{ checkRequest: () => checkRequest(done) }],
     participant: () => witness,
     hostnameOf: () => "gamma",
     commandNode: async () => "alpha",
@@ -104,7 +120,16 @@ it("no node is added while the witness's agent is away, because the witness coul
     fenceDevices: [],
   };
   const run = new OperationRun(ALPHA, "root", hub as never, () => {});
-  await expect(addNode(run, request as never, parts as never)).rejects.toThrow(
-    /agents on judge are not connected/,
-  );
+  return addNode(run, request as never, parts as never);
+}
+
+it("no node is added while the witness's agent is away, because the witness could not return", async () => {
+  await expect(addition({ hasWitness: true })).rejects.toThrow(/agents on judge are not connected/);
+});
+
+it("a feature can still refuse a new node after the installation on its server", async () => {
+  const checkRequest = (done: string[]) => {
+    if (done.includes("host.report")) throw new Error("a node has failed meanwhile");
+  };
+  await expect(addition({ checkRequest })).rejects.toThrow("a node has failed meanwhile");
 });
