@@ -238,7 +238,7 @@ export const problems = {
   "witness.agent-old":
     "With the old agent on {node}, its watchdog could reset it when another node fails. Update the agent first.",
   "witness.needed":
-    "Only {there} nodes of {cluster} are up. Without the witness, {needed} are needed for quorum, so all services would stop. Nothing was changed. Bring more nodes online first.",
+    "Only {there} nodes of {cluster} are up. Without the witness, they have too few votes for quorum, so all services would stop. Nothing was changed. Bring more nodes online first.",
   "server.is-witness":
     "This server is the witness of the cluster {cluster}. Before you forget the server, choose another witness or none.",
   "key.differs":

@@ -100,8 +100,8 @@ export async function retire(
 }
 
 const stillNeeded = ({ name, nodes }: Definition, there: number) =>
-  // With unequal votes, a majority of the nodes can be too few.
   problemError({
     code: "witness.needed",
+    // Only API clients get `needed`: with unequal votes, no number of nodes is right.
     params: { cluster: name, there, needed: Math.max(there + 1, votesNeeded(nodes.length)) },
   });

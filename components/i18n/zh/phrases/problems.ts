@@ -186,7 +186,7 @@ export const problems: Record<keyof typeof english, string> = {
     "{servers} 上的代理未连接。设置见证时，所有节点和见证都必须已连接。未做任何更改。请先使这些代理恢复连接。",
   "witness.agent-old": "{node} 上的代理版本过旧，其他节点故障时，看门狗可能重启该节点。请先更新代理。",
   "witness.needed":
-    "{cluster} 只有 {there} 个节点正常运行。没有见证时，仲裁需要 {needed} 个节点，所有服务都会停止。未做任何更改。请先使更多节点恢复联机。",
+    "{cluster} 只有 {there} 个节点正常运行。没有见证时，它们的票数达不到仲裁要求，所有服务都会停止。未做任何更改。请先使更多节点恢复联机。",
   "server.is-witness": "此服务器是群集 {cluster} 的见证。移除它之前，请选择其他见证或不使用见证。",
   "key.differs":
     "{node} 没有新密钥，因此所有节点已恢复使用旧密钥。请检查该节点上是否有其他程序写入 `/etc/corosync/authkey`。",
