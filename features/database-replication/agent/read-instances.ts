@@ -9,7 +9,15 @@ import { type Instance, instanceSchema } from "@/features/database-replication/p
 
 const KEPT_MS = 120_000;
 const LISTED_WITHIN_MS = 5000;
-let last: { names: string; at: number; instances: Instance[] | undefined } | undefined;
+
+interface Listing {
+  /** The folders' entries, and since when they are these. */
+  names: string;
+  changedAt: number;
+  expiresAt: number;
+  instances: Instance[] | undefined;
+}
+let last: Listing | undefined;
 
 /** The PostgreSQL instances on this server; undefined: there are none, or they cannot be listed. */
 export async function readInstances(): Promise<Instance[] | undefined> {
@@ -19,9 +27,12 @@ export async function readInstances(): Promise<Instance[] | undefined> {
     );
     const folders = versions.length > 0 ? versions.map((each) => `${DEBIAN_INSTANCES}/${each}`) : [RPM_HOME];
     const names = JSON.stringify(await Promise.all(folders.map((folder) => readdir(folder))));
-    if (last?.names !== names || performance.now() - last.at > KEPT_MS) {
+    const now = performance.now();
+    if (last?.names !== names || now >= last.expiresAt) {
+      const changedAt = last?.names === names ? last.changedAt : now;
       const instances = await (versions.length > 0 ? listClusters() : listUnits());
-      last = { names, at: performance.now(), instances };
+      // A new instance has its folder before initdb has run, and is listed only afterwards. So a recent change is cached briefly.
+      last = { names, changedAt, expiresAt: now + Math.min(now - changedAt, KEPT_MS), instances };
     }
     return last.instances?.slice(0, 100);
   } catch {
