@@ -27,7 +27,7 @@ const ENVELOPE_ROOM = 100;
 export interface TaskRunnerEvents {
   step(taskId: string, step: Step): void;
   /** Called again if the console sends an ended task again. */
-  end(end: TaskEnd): void;
+  end(end: TaskEnd, type: TaskType): void;
   /** A task ended that may have changed this server. */
   changed(): void;
   failedUnforeseen(envelope: TaskEnvelope, error: unknown): void;
@@ -47,7 +47,7 @@ export class TaskRunner {
       const envelope = taskEnvelopeSchema.parse(message);
       const ended = this.#ended.get(envelope.id);
       if (ended) {
-        this.events.end(ended);
+        this.events.end(ended, envelope.type);
         return { accepted: true };
       }
       if (this.#running.has(envelope.id)) return { accepted: true };
@@ -74,7 +74,7 @@ export class TaskRunner {
       if (this.#ended.size <= KEPT) break;
       this.#ended.delete(oldest);
     }
-    this.events.end(end);
+    this.events.end(end, envelope.type);
     if (!isParallel) this.events.changed();
   }
 

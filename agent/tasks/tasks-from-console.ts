@@ -16,8 +16,8 @@ interface Parts {
 export const tasksFromConsole = ({ link, taskEnds, view, host }: Parts): TaskRunner =>
   new TaskRunner({
     step: (taskId, step) => link.tell("task-step", { taskId, step }),
-    end: (end) => {
-      log.info({ taskId: end.taskId, outcome: end.outcome }, "task ended");
+    end: (end, type) => {
+      log.info({ taskId: end.taskId, type, outcome: end.outcome }, "task ended");
       taskEnds.add(end);
       view.trigger();
     },
