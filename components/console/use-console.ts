@@ -14,7 +14,10 @@ export function useConsoleView<T>(select: (view: ConsoleView) => T): T {
   );
 }
 
-/** A part of the live state, `null` before the first snapshot. While the console is silent every state in it is unknown. */
+/** While this is false, a feature must show its own states as unknown. */
+export const useIsLive = (): boolean => useConsoleView(({ status }) => status === "live");
+
+/** A part of the live state, `null` before the first snapshot. While the console is silent, the platform's states in it are unknown. */
 export function useConsole<T>(select: (state: ConsoleState) => T): T | null {
   return useConsoleView((view) => (view.shown ? select(view.shown) : null));
 }

@@ -2,7 +2,7 @@
 import { useContext, useMemo } from "react";
 import { useTranslations } from "use-intl";
 import { usePast } from "@/components/console/past-moment";
-import { useConsoleView, useYou } from "@/components/console/use-console";
+import { useConsoleView, useIsLive, useYou } from "@/components/console/use-console";
 import type { Place } from "@/components/place/place";
 import { choicesOn, runOn, whyNotOn } from "@/components/verbs/many";
 import { useRunVerb } from "@/components/verbs/use-run-verb";
@@ -23,7 +23,7 @@ export interface OfferedVerb {
 /** A function that offers a verb for any objects; null before the first snapshot. */
 export function useOffer(): ((verb: Verb, places: readonly Place[]) => OfferedVerb) | null {
   const state = useConsoleView((view) => view.shown);
-  const live = useConsoleView((view) => view.status === "live");
+  const live = useIsLive();
   const past = usePast() !== null;
   const you = useYou();
   const t = useTranslations("verbs");

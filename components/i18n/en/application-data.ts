@@ -43,7 +43,6 @@ export const applicationData = {
     fileSystem: "File system {mountPoint}",
     noCopies:
       "The console cannot tell whether other nodes have this disk. Check that its device is the same disk on every node.",
-    silent: "Details are hidden while the console is silent, because they may be out of date.",
   },
   node: {
     abandon: "{node} is lost for good. I give up the data that only {node} has.",

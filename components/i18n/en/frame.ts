@@ -15,6 +15,7 @@ export const frame = {
   silent: "silent",
   silentBanner:
     "The console has been silent since {time}. The screen is not current, so every state is shown as unknown. Reconnecting…",
+  silentDetails: "Details are hidden while the console is silent, because they may be out of date.",
   databaseBanner:
     "The console's database does not answer. Clusters keep running and are shown live; nothing can be changed until the database is back.",
   diskBanner:

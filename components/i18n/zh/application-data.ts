@@ -44,7 +44,6 @@ export const applicationData: typeof en = {
     free: "可用 {free}，共 {size}",
     fileSystem: "文件系统 {mountPoint}",
     noCopies: "控制台无法判断其他节点是否有此磁盘。请确认其设备在每个节点上都是同一块磁盘。",
-    silent: "控制台无响应期间，详细信息可能已过时，因此暂不显示。",
   },
   node: {
     abandon: "{node} 已无法恢复。我放弃仅存在于 {node} 上的数据。",

@@ -16,6 +16,7 @@ export const frame: typeof en = {
   connecting: "正在连接…",
   silent: "无响应",
   silentBanner: "控制台自 {time} 起无响应。屏幕内容不是最新的，因此所有状态均显示为未知。正在重新连接…",
+  silentDetails: "控制台无响应期间，详细信息可能已过时，因此暂不显示。",
   databaseBanner: "控制台的数据库没有响应。群集继续运行并实时显示；在数据库恢复之前无法进行任何更改。",
   diskBanner:
     "存放控制台数据的磁盘已满。群集继续运行，但更改可能无法保存。请在控制台所在的计算机上释放磁盘空间。",
