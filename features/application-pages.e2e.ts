@@ -3,6 +3,7 @@ import { seenInEveryLook } from "@/e2e/every-look";
 import { seen } from "@/e2e/seen";
 import { expect, locate, test } from "@/e2e/stand";
 import { createStorage } from "@/e2e/storage-screen";
+import { whileConsoleHangs } from "@/e2e/while-console-hangs";
 import { DatabaseClient } from "@/features/database-replication/testing/database-client";
 import { makeThreeApplications, threeAddresses, UPLOADS } from "@/lab/stand/three-applications";
 
@@ -129,6 +130,27 @@ test("the healthy pages read well in every look", ({ signedIn: page }) =>
     page,
     pagesOf("healthy", ["", "/groups/Shop", "/groups/Site", "/storage", "/configuration"]),
   ));
+
+test("nothing is green while the console hangs", async ({ signedIn: page, stand }) => {
+  const green = page.locator("main .text-good").filter({ visible: true });
+  for (const [place, good] of [
+    ["", "Serving"],
+    ["/farms", "Serving"],
+    ["/groups/Site", "Serving"],
+    ["/groups/Shop", "Protected"],
+    ["/storage", "Protected"],
+    ["/availability", "Answers now"],
+    ["/firewall", "5405"],
+  ] as const) {
+    await page.goto(home + place);
+    await expect(page.locator("main")).toContainText(good, SLOW);
+    await whileConsoleHangs(page, stand, async () => {
+      await expect.soft(green, place).toHaveText([], { timeout: 2000 });
+      await seen(page, `silent${place.replaceAll("/", "-")}`);
+    });
+    await expect(page.locator("main")).toContainText(good, SLOW);
+  }
+});
 
 test("a drained server and a copy that is behind are not green", async ({ signedIn: page, stand }) => {
   await stand.client.operate({ type: "farm.drain", clusterId, resource: "Site-Balancer", node: "bravo" });

@@ -5,6 +5,7 @@ import { chooseCommand } from "@/e2e/menus";
 import { operationSucceeds } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
 import { expect, test } from "@/e2e/stand";
+import { whileConsoleHangs } from "@/e2e/while-console-hangs";
 import { makeKeytab } from "@/features/network-name/testing/dns-servers";
 import { type NameScene, openNameScene } from "@/features/network-name/testing/name-scene";
 import { joinServers } from "@/lab/stand/join-servers";
@@ -202,6 +203,8 @@ test("a group moves while DNS hangs, the console warns, and the name catches up"
   await scene.leadsTo(SHOP, scene.alpha, IPV6.alpha);
   await expect(card).toContainText("Correct", SLOW);
   await expect(warning).toBeHidden();
+  await whileConsoleHangs(page, stand, () => expect(card).toContainText("Unknown"));
+  await expect(card).toContainText("Correct", SLOW);
 });
 
 test("a name is changed, goes back and is removed while its service runs", async ({

@@ -5,7 +5,7 @@ import { useTranslations } from "use-intl";
 import { Age } from "@/components/console/age";
 import { callApi } from "@/components/console/api-client";
 import { Queries } from "@/components/console/queries";
-import { useCluster } from "@/components/console/use-console";
+import { useCluster, useIsLive } from "@/components/console/use-console";
 import { ProblemView } from "@/components/operation/problem-view";
 import { Spinner } from "@/components/ui/spinner";
 import { Calendar } from "@/features/availability/model/periods";
@@ -30,6 +30,7 @@ export function AvailabilityPage({ clusterId }: { clusterId: string }) {
 
 function Content({ clusterId, name }: { clusterId: string; name: string }) {
   const t = useTranslations("availability");
+  const isLive = useIsLive();
   const deletedNotes = useDeletedNotes();
   const { timeZone } = Intl.DateTimeFormat().resolvedOptions();
   const calendar = new Calendar(timeZone);
@@ -65,7 +66,7 @@ function Content({ clusterId, name }: { clusterId: string; name: string }) {
           <ServiceCard
             key={service.group}
             clusterId={clusterId}
-            service={error ? { ...service, status: "unknown" } : service}
+            service={error || !isLive ? { ...service, status: "unknown" } : service}
             onPeriod={setPeriod}
           />
         ))}

@@ -1,5 +1,6 @@
 "use client";
 import { useTranslations } from "use-intl";
+import { LiveOnly } from "@/components/console/live-only";
 import { Queries } from "@/components/console/queries";
 import { useCluster } from "@/components/console/use-console";
 import { ProblemView } from "@/components/operation/problem-view";
@@ -36,9 +37,9 @@ function Ports({ clusterId }: { clusterId: string }) {
   if (error) return <ProblemView problem={toProblem(error)} />;
   if (!data) return <Spinner />;
   return (
-    <>
+    <LiveOnly className="contents">
       {data.rows.length > 0 ? <PortsTable table={data} /> : <p>{t("empty")}</p>}
       <p className="max-w-3xl text-ink-soft text-xs">{t("limits")}</p>
-    </>
+    </LiveOnly>
   );
 }

@@ -4,7 +4,7 @@ import { useTranslations } from "use-intl";
 import { Age } from "@/components/console/age";
 import { callApi } from "@/components/console/api-client";
 import { Queries } from "@/components/console/queries";
-import { useCluster } from "@/components/console/use-console";
+import { useCluster, useIsLive } from "@/components/console/use-console";
 import type { ApplicationProps } from "@/components/feature-ui";
 import { ProblemView } from "@/components/operation/problem-view";
 import { TimeChart } from "@/components/ui/time-chart";
@@ -53,6 +53,7 @@ export const FarmTab = ({ cluster, application }: ApplicationProps) => (
 
 function Farms({ cluster, farms }: { cluster: ClusterState; farms: readonly Farm[] }) {
   const t = useTranslations("farms.page");
+  const isLive = useIsLive();
   const {
     data: readings = [],
     error,
@@ -80,8 +81,8 @@ function Farms({ cluster, farms }: { cluster: ClusterState; farms: readonly Farm
         <FarmPanel
           key={farm.resource}
           cluster={cluster}
-          farm={farm}
-          live={isStale ? undefined : liveOf(last, farm)}
+          farm={isLive ? farm : unknownFarm(farm)}
+          live={isLive && !isStale ? liveOf(last, farm) : undefined}
         >
           {last ? <Charts farm={farm} readings={readings} to={last.at} /> : null}
         </FarmPanel>
@@ -89,6 +90,14 @@ function Farms({ cluster, farms }: { cluster: ClusterState; farms: readonly Farm
     </>
   );
 }
+
+const unknownFarm = (farm: Farm): Farm => ({
+  ...farm,
+  state: "unknown",
+  holder: null,
+  pages: [],
+  servers: farm.servers.map((server) => ({ ...server, state: "unknown", reason: null })),
+});
 
 const liveOf = (reading: Reading | undefined, { resource }: Farm) =>
   reading?.farms.find((each) => each.resource === resource);

@@ -1,7 +1,7 @@
 "use client";
 import { useTranslations } from "use-intl";
 import { useAge } from "@/components/console/use-age";
-import { useConsole } from "@/components/console/use-console";
+import { useConsole, useIsLive } from "@/components/console/use-console";
 import type { ApplicationProps } from "@/components/feature-ui";
 import { usePhrase } from "@/components/i18n/use-phrase";
 import { Badge, type Tone } from "@/components/ui/badge";
@@ -26,7 +26,8 @@ export const NameCards = ({ cluster, application }: ApplicationProps) =>
 function NameCard({ cluster, name }: { cluster: ClusterState; name: NameState }) {
   const t = useTranslations("networkName.card");
   const text = usePhrase();
-  const { group, settings, state, node, expected, answer, problems } = name;
+  const { group, settings, node, expected, answer, problems } = name;
+  const state = useIsLive() ? name.state : "unknown";
   const askedAt = useConsole(({ servers }) => {
     const report = servers[cluster.nodes[node ?? ""]?.serverId ?? ""]?.report;
     const status = report?.networkNames?.kept.find(({ hostname }) => hostname === settings.hostname);
