@@ -105,7 +105,7 @@ test("the analysis names what is unusual about servers, and a cluster works on t
       'ID=rocky\nID_LIKE=debian\nVERSION_ID="8.10"\nNAME="Rocky Linux 8.10"\n',
     );
     const next = await analyse("zh");
-    await expect(line("failed", "不支持 Rocky Linux 8.10")).toContainText("3.9");
+    await expect(line("failed", "Rocky Linux 8.10")).toContainText("dnf install python3.12");
     await seen(page, "analysis-zh");
     await expect(next).toBeDisabled();
     await expect(makeCluster()).rejects.toThrow(/bravo cannot become a node/);
