@@ -7,6 +7,7 @@ import {
   applicationProtection,
   applicationState,
   protectionOf,
+  vouchedStanding,
 } from "@/protocol/application-health";
 import type { ClusterState } from "@/protocol/console-state";
 
@@ -44,6 +45,15 @@ test.each([
   ["unknown", "unknown"],
 ] as const)("data whose standby is %s is %s", (standby, protection) => {
   expect(protectionOf(example, dataSet(standby))).toBe(protection);
+});
+
+test("data whose copy has stalled is not protected, and no longer being copied", () => {
+  const copies = [
+    dataCopy({ place: "alpha", standing: "newest", isPresent: true }),
+    dataCopy({ place: "bravo", standing: "copying", isPresent: true, isStalled: true }),
+  ];
+  expect(protectionOf(example, dataSet("copying", { copies }))).toBe("unprotected");
+  expect(copies.map((copy) => vouchedStanding(example, copy))).toEqual(["newest", "incomplete"]);
 });
 
 test("copies that look current do not outvote their replication (L2)", () => {

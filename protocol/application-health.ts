@@ -53,14 +53,20 @@ export function protectionOf(cluster: Pick<Parts, "nodes">, dataSet: DataSet): P
     if (dataSet.kind === "promotable") return "promotable";
     return isShared ? "shared" : "protected";
   }
-  return remaining.some(({ standing }) => standing === "copying") ? "copying" : "unprotected";
+  return remaining.some((copy) => shownStanding(copy) === "copying") ? "copying" : "unprotected";
 }
 
+/** The API's standings, and two that only screens tell apart. */
+export type ShownStanding = Standing | "incomplete" | "away";
+
+export const shownStanding = ({ standing, isStalled }: DataCopy): ShownStanding =>
+  standing === "copying" && isStalled ? "incomplete" : standing;
+
 /** `away`: its node is down or silent, and the copy was the newest. A copy there is never shown as able to take over. */
-export function vouchedStanding(cluster: Pick<Parts, "nodes">, copy: DataCopy): Standing | "away" {
-  if (copy.isPresent && !isLost(cluster, copy)) return copy.standing;
+export function vouchedStanding(cluster: Pick<Parts, "nodes">, copy: DataCopy): ShownStanding {
+  if (copy.isPresent && !isLost(cluster, copy)) return shownStanding(copy);
   if (copy.standing === "newest") return "away";
-  return copy.standing === "current" ? "unknown" : copy.standing;
+  return copy.standing === "current" ? "unknown" : shownStanding(copy);
 }
 
 const isLost = ({ nodes }: Pick<Parts, "nodes">, { place }: DataCopy): boolean =>

@@ -4,7 +4,7 @@ import { phraseSchema } from "@/protocol/problem";
 
 /**
  * `newest`: the copy that serves, or that served last; no other has more. `current`: it can take over, and loses no more than
- * its replication promises. `behind`: it lacks writes. `copying`: it is being filled. `absent`: this place has no copy.
+ * its replication promises. `behind`: it lacks writes. `copying`: it is not filled yet. `absent`: this place has no copy.
  */
 export const standingSchema = z.enum(["newest", "current", "behind", "copying", "absent", "unknown"]);
 export type Standing = z.infer<typeof standingSchema>;
@@ -21,6 +21,7 @@ export const dataCopySchema = z.strictObject({
   behindBytes: z.number().nullable().describe("null: none, or unknown"),
   isNeeded: z.literal(true).optional().describe("it may have last writes that no other node has fetched yet"),
   mayTakeOver: z.literal(true).optional().describe("it is behind, but the cluster would still use it"),
+  isStalled: z.literal(true).optional().describe("its standing is copying, but nothing is known to fill it"),
   isRollbackSource: z
     .literal(true)
     .optional()

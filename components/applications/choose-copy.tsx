@@ -95,7 +95,7 @@ export function ChooseCopy({
                 />
                 {copy.place}
               </label>
-              <StandingBadge standing={copy.standing} />
+              <StandingBadge copy={copy} />
               {copy === recommended ? <Badge tone="busy">{t("recommended")}</Badge> : null}
             </div>
             <CopyHistory copy={copy} />

@@ -4,10 +4,11 @@ import { useInstant } from "@/components/i18n/use-instant";
 import { usePhrase } from "@/components/i18n/use-phrase";
 import { StateBadge } from "@/components/state/state-badge";
 import { sizeText } from "@/components/ui/size-text";
-import type { DataCopy, Standing } from "@/protocol/application";
+import type { DataCopy } from "@/protocol/application";
+import { shownStanding } from "@/protocol/application-health";
 
-export const StandingBadge = ({ standing }: { standing: Standing }) => (
-  <StateBadge kind="copy" state={standing} />
+export const StandingBadge = ({ copy }: { copy: DataCopy | undefined }) => (
+  <StateBadge kind="copy" state={copy ? shownStanding(copy) : "unknown"} />
 );
 
 /** When a copy was last written, whether it served last, and how the console knows. */

@@ -11,6 +11,7 @@ const looks: Record<StateOf["copy"], string> = {
   current: "border-solid text-good",
   copying: "border-solid text-busy",
   behind: "border-dashed text-warn",
+  incomplete: "border-dashed text-warn",
   absent: "border-dotted text-line-strong",
   away: "border-dotted text-ink-soft",
   unknown: "border-dotted text-ink-soft",

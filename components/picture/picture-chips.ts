@@ -66,7 +66,7 @@ function chipsOfApplication(
   ];
 }
 
-const worstFirst = ["behind", "copying", "unknown", "away", "current", "newest"] as const;
+const worstFirst = ["incomplete", "behind", "copying", "unknown", "away", "current", "newest"] as const;
 
 /** Of the node's worst copy; null: it has none. */
 function standingOn(cluster: ClusterState, { dataSets }: Application, node: string): StateOf["copy"] | null {

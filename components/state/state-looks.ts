@@ -19,15 +19,14 @@ import {
   Zap,
 } from "lucide-react";
 import type { Tone } from "@/components/ui/badge";
-import type { Standing } from "@/protocol/application";
-import type { ApplicationState, Protection } from "@/protocol/application-health";
+import type { ApplicationState, Protection, ShownStanding } from "@/protocol/application-health";
 
 export type StateOf = {
   node: "up" | "down" | "paused" | "draining" | "joining" | "fencing" | "maintenance" | "unknown";
   group: "online" | "partially-online" | "pending" | "offline" | "failed" | "unmanaged" | "unknown";
   application: ApplicationState;
   protection: Protection;
-  copy: Standing | "away";
+  copy: ShownStanding;
   instance: "serving" | "converging" | "draining" | "drained" | "out" | "unknown";
   resource:
     | "online"
@@ -95,7 +94,16 @@ export const looks: { [K in StateKind]: Record<StateOf[K], Look> } = {
     unprotected: exposed,
     unknown,
   },
-  copy: { newest: good, away: unknown, current: good, behind: exposed, copying: busy, absent: off, unknown },
+  copy: {
+    newest: good,
+    away: unknown,
+    current: good,
+    behind: exposed,
+    copying: busy,
+    incomplete: exposed,
+    absent: off,
+    unknown,
+  },
   instance: { serving: good, converging: busy, draining: paused, drained: paused, out: bad, unknown },
   resource: {
     online: good,

@@ -62,6 +62,7 @@ export const applications = {
   "reason.not-promotable": "The resource agent of {resource} does not allow {node} to become the primary.",
   "why.data-behind": "{node} has old data. The newest data is on {newest}.",
   "why.data-copying": "{node} is still copying the data from {newest}.",
+  "why.data-incomplete": "The copy on {node} is incomplete. The newest data is on {newest}.",
   "why.data-absent": "{node} has no copy of the data. The newest data is on {newest}.",
   "why.data-not-current": "{node} has no current copy of the data.",
   "safety.put-back":

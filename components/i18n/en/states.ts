@@ -35,6 +35,7 @@ export const states = {
     current: "current",
     behind: "behind",
     copying: "being copied",
+    incomplete: "incomplete",
     absent: "no copy",
     unknown: "unknown",
   },

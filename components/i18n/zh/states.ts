@@ -37,6 +37,7 @@ export const states: typeof en = {
     current: "已同步",
     behind: "落后",
     copying: "正在复制",
+    incomplete: "不完整",
     absent: "无副本",
     unknown: "未知",
   },

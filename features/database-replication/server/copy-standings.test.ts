@@ -6,6 +6,7 @@ import {
   remembered,
   type Witnessed,
 } from "@/features/database-replication/server/database-state";
+import { shownStanding } from "@/protocol/application-health";
 
 type Facts = Partial<Witnessed> & { isOff?: boolean };
 
@@ -152,6 +153,20 @@ it.each<[string, Facts, Facts, string]>([
       .copies.map(({ standing }) => standing)
       .join(" "),
   ).toBe(standings);
+});
+
+it.each<[string, Partial<CopyReport> | null, Facts, string]>([
+  ["it runs", {}, leads(false), "copying"],
+  ["maintenance holds it back", { isPaused: true }, leads(false), "incomplete"],
+  ["it has failed", { error: "no start" }, leads(false), "incomplete"],
+  ["it runs again", { error: "no start", copy: { done: 1, total: 2 } }, leads(false), "copying"],
+  ["its node does not report (L3)", null, leads(false), "incomplete"],
+  ["the primary is off", {}, off(record({ wasPrimary: true })), "incomplete"],
+])("an unfinished copy is shown right when %s", (_when, facts, bravo, shown) => {
+  const alpha = { ...halfCopied(null, false), report: facts && report({ role: "rejoining", ...facts }) };
+  const { copies } = conclude(alpha, bravo);
+  expect(copies[0]?.standing).toBe("copying");
+  expect(copies.map(shownStanding)).toEqual([shown, "newest"]);
 });
 
 it("the last primary loses nothing, however long ago it was a standby", () => {

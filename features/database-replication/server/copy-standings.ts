@@ -30,8 +30,8 @@ export function dataSetOf(database: ReplicatedDatabase, present: readonly string
       // Granted, but not confirmed by the standby itself.
       if (!leading.report || (seen?.isGranted && !copy.report)) return "unknown";
     } else if (!present.includes(copy.node)) return "unknown";
-    const failsToRejoin = leading && copy.report?.error && !copy.report.copy;
-    const isCopying = copy.record?.isIncomplete || (copy.report?.role === "rejoining" && !failsToRejoin);
+    const isCopying =
+      copy.record?.isIncomplete || (leading ? isRejoining(copy) : copy.report?.role === "rejoining");
     if (isCopying && (leading || !canGoBack(copy))) return "copying";
     if (leading) return "behind";
     if (copy.report?.isEligible || (newest && distance(newest, copy) === 0)) return "current";
@@ -49,8 +49,10 @@ export function dataSetOf(database: ReplicatedDatabase, present: readonly string
     const marginMs = mode === "asynchronous" && !record?.wasPrimary ? ASYNCHRONOUS_LOSS_SECONDS * 1000 : 0;
     const isBehind = standing === "behind" || (standing === "unknown" && copy === last);
     const missing = lagBytes ?? (newest && report?.engine === "postgresql" ? distance(newest, copy) : null);
+    const isStalled = standing === "copying" && record?.isIncomplete && !(leading && isBeingFilled(copy));
     return dataCopy({
       ...place,
+      ...(isStalled && { isStalled }),
       servedLast: last && !last.record?.isIncomplete && doubted.length === 0 ? copy === last : null,
       writtenAt,
       behindSince: isBehind && completeAt !== null ? completeAt - marginMs : null,
@@ -84,6 +86,14 @@ export const findDataSet = (
 /** For a node that has never reported, the members of a node that knows them count. */
 const hasCopy = ({ node, record }: DatabaseCopy, knowing: DatabaseCopy | undefined): boolean =>
   record === undefined ? (knowing?.record?.members.includes(node) ?? true) : record !== null;
+
+/** The last error stays in the report while a new copy runs. */
+const isRejoining = ({ report }: DatabaseCopy): boolean =>
+  report?.role === "rejoining" && (!report.error || Boolean(report.copy));
+
+/** In maintenance, a running copy goes on, but no new one starts. */
+const isBeingFilled = (copy: DatabaseCopy): boolean =>
+  isRejoining(copy) && (!copy.report?.isPaused || Boolean(copy.report.copy));
 
 /** A forced promotion gives up an unfinished copy, and uses the data that it was to replace. */
 const canGoBack = ({ record, report }: DatabaseCopy): boolean =>

@@ -112,7 +112,7 @@ function CopyRow(props: DatabaseCopy & { dataCopy: DataCopy | undefined }) {
       <td>{node}</td>
       <td>{record === null ? "–" : t(`role.${canTakeOver ? "ready" : (report?.role ?? "silent")}`)}</td>
       <td>
-        <StandingBadge standing={dataCopy?.standing ?? "unknown"} />
+        <StandingBadge copy={dataCopy} />
       </td>
       <td>
         {lagSeconds === null || lagBytes === null

@@ -41,6 +41,8 @@ const waitStandings = (wanted: Record<string, string>) =>
       ({ place, standing }) => wanted[place] === standing,
     ),
   );
+const waitUnbarred = (host: LabHost) =>
+  until("the constraint is gone", 60, async () => !(await constraintsOn(host)).includes("drbd-fence"));
 const waitMounted = (host: LabHost) =>
   until(`${host.name} has mounted the disk`, 180, () => host.run(["findmnt", mountPoint]).catch(() => null));
 
@@ -75,6 +77,27 @@ async function giveDisk({ name }: LabHost): Promise<void> {
     .selectOption({ label: "lab-fresh (96 MiB)" });
   await screen.commit("Replace Disk");
 }
+
+it(
+  "a resync that breaks off is shown as incomplete until it continues (L3)",
+  async () => {
+    const { standby } = await findOwner(stand, mountPoint);
+    await open("/groups/Data");
+    await standby.run(["drbdsetup", "disk-options", "0", "--c-max-rate=250k"]);
+    await standby.run(["drbdadm", "invalidate", "Data"]);
+    await screen.shows(/^Being copied$/, "resync-runs");
+    await standby.unplug("private");
+    await screen.shows(/^incomplete$/, "resync-broken-off");
+    expect(await standby.run(["drbdadm", "dstate", "Data"])).toMatch(/^Inconsistent/);
+    expect(await screen.page.getByText(/^being copied$/i).count()).toBe(0);
+    await standby.plug("private");
+    await screen.shows(/^Being copied$/, "resync-continues");
+    await standby.run(["drbdadm", "adjust", "Data"]);
+    await waitProtected(stand, clusterId);
+    await waitUnbarred(standby);
+  },
+  LONG_MS,
+);
 
 let newest: LabHost;
 let stale: LabHost;
@@ -134,11 +157,7 @@ it(
     await waitProtected(stand, clusterId);
     expect(await filesOn((await findOwner(stand, mountPoint)).owner)).toEqual(["both", "newest"]);
     expect(await stale.run(["lvs"])).toContain("split-brain");
-    await until(
-      "the constraint is gone",
-      60,
-      async () => !(await constraintsOn(stale)).includes("drbd-fence"),
-    );
+    await waitUnbarred(stale);
   },
   LONG_MS,
 );
@@ -293,11 +312,7 @@ it(
       await until("both copies are complete", 120, async () =>
         (await host.run(["drbdadm", "dstate", "More"])).startsWith("UpToDate/UpToDate"),
       );
-      await until(
-        "no constraint is left",
-        60,
-        async () => !(await constraintsOn(host)).includes("drbd-fence"),
-      );
+      await waitUnbarred(host);
     }
   },
   LONG_MS,

@@ -4,6 +4,7 @@ export const replicatedDisks = {
     suspended: "writes are suspended",
     protected: "protected",
     copying: "being copied, {size} left",
+    sourceAway: "incomplete, the newest copy does not answer",
     finishing: "the copy is being completed",
     alone: "not protected, the other node is not connected",
     apart: "not protected, disconnected",

@@ -10,6 +10,7 @@ const replicatedDisks: typeof en = {
     suspended: "写入已挂起",
     protected: "受保护",
     copying: "正在同步，剩余 {size}",
+    sourceAway: "不完整，最新的副本没有响应",
     finishing: "正在完成同步",
     alone: "未受保护，另一节点未连接",
     apart: "未受保护，连接已断开",

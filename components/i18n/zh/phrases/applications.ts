@@ -57,6 +57,7 @@ export const applications: Record<keyof typeof english, string> = {
   "reason.not-promotable": "{resource} 的资源代理不允许 {node} 成为主节点。",
   "why.data-behind": "{node} 上的数据已过时。最新数据在 {newest} 上。",
   "why.data-copying": "{node} 仍在从 {newest} 复制数据。",
+  "why.data-incomplete": "{node} 上的副本不完整。最新数据在 {newest} 上。",
   "why.data-absent": "{node} 上没有数据副本。最新数据在 {newest} 上。",
   "why.data-not-current": "{node} 上没有最新的数据副本。",
   "safety.put-back":

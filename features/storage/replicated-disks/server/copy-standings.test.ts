@@ -69,6 +69,7 @@ function conclusionOf(...moments: Moment[]) {
     standings: dataSet?.copies.map(({ standing }) => standing).join(" "),
     behindSince: dataSet?.copies[1]?.behindSince,
     mayTakeOver: dataSet?.copies[1]?.mayTakeOver,
+    isStalled: dataSet?.copies[1]?.isStalled ?? false,
     needsChoice: dataSet?.needsChoice,
     troubles: diskNotProtected({ cluster: previous, definition } as unknown as Situation),
   };
@@ -263,5 +264,35 @@ describe("the standby of an asynchronous disk whose owner was fenced", () => {
   it("is current if the owner had stopped using the disk", () => {
     const demoted: Moment = [connected("Secondary"), connected("Secondary")];
     expect(conclusionOf(well, demoted, fenced).standings).toBe("newest current");
+  });
+});
+
+describe("a half-filled copy", () => {
+  const peer = { connection: "Connected", behindKib: 1024 };
+  const source = {
+    ...connected("Primary"),
+    peers: [{ ...peer, replication: "SyncSource", disk: "Inconsistent" }],
+  };
+  const target = {
+    ...alone("Inconsistent"),
+    peers: [{ ...peer, replication: "SyncTarget", disk: "UpToDate" }],
+  };
+  const paused = { ...target, peers: [{ ...peer, replication: "PausedSyncT", disk: "UpToDate" }] };
+
+  it.each<[string, Moment, boolean]>([
+    ["is being copied during a resync", [source, target], false],
+    ["is being copied while only the source's agent is silent", ["silent", target], false],
+    ["is stalled once the connection is lost", [writing, alone("Inconsistent")], true],
+    ["is stalled although its own report is from before the loss", [writing, target], true],
+    [
+      "is stalled although the source's report is from before the loss",
+      [source, alone("Inconsistent")],
+      true,
+    ],
+    ["is stalled while the resync is paused", [source, paused], true],
+    ["is stalled while the source is off", ["off", alone("Inconsistent")], true],
+    ["is stalled while DRBD runs nowhere", ["stopped", "stopped"], true],
+  ])("%s", (_what, moment, isStalled) => {
+    expect(conclusionOf([source, target], moment)).toMatchObject({ standings: "newest copying", isStalled });
   });
 });

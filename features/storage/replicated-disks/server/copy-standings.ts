@@ -53,6 +53,7 @@ export function standingsOf(
       behindSince: lacksWrites ? (was?.behindSince ?? fellBehind) : null,
       behindBytes: behindKib ? behindKib * 1024 : null,
       ...(standing === "behind" && isUsable(place) && !place.isBarred && { mayTakeOver: true }),
+      ...(standing === "copying" && !isBeingFilled(place, places) && { isStalled: true }),
       evidence,
     });
   });
@@ -147,6 +148,17 @@ function otherOf(
   // While DRBD runs nowhere, nothing is written.
   const isIdle = places.every((each) => each.lacks || (each.isPresent && !each.volume));
   return isIdle && was && was.standing !== "newest" ? [was.standing, was.evidence] : ["unknown", null];
+}
+
+/** A complete copy sends to it. Either end's report may be from before a loss, so each that reports must agree. */
+function isBeingFilled(place: Place, places: readonly Place[]): boolean {
+  const isOpen = (peer: DrbdVolume["peers"][number] | undefined) =>
+    peer?.connection === "Connected" && !peer.replication.startsWith("PausedSync");
+  const sources = places.filter((each) => each !== place && isUsable(each));
+  const isSent = sources.some(({ volume }) => isOpen(peerAt(place, volume)));
+  if (!place.volume) return isSent;
+  const isReceived = place.volume.peers.some((peer) => isOpen(peer) && peer.disk === "UpToDate");
+  return isReceived && (isSent || sources.length === 0);
 }
 
 /** The cluster promotes such a copy, and asks nobody. */

@@ -30,7 +30,7 @@ export function DeleteDisk({ clusterId, group }: { clusterId: string; group: str
           .filter(({ standing }) => standing !== "absent")
           .map((copy) => (
             <li key={copy.place} className="flex items-center gap-2">
-              <StandingBadge standing={copy.standing} />
+              <StandingBadge copy={copy} />
               {t(isUpToDate(copy) ? "good" : "old", { node: copy.place })}
             </li>
           ))}

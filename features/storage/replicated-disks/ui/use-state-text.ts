@@ -9,6 +9,8 @@ export function useStateText(): (disk: ReplicatedDisk) => string {
   const locale = useLocale();
   const instant = useInstant();
   return ({ state, behindKib, details, mayLoseBytes, unprotectedSince, copies, lacking }) => {
+    if (state === "copying" && !copies.some(({ usable, inUse }) => usable || inUse))
+      return t("state.sourceAway");
     if (state === "copying" && behindKib === 0) return t("state.finishing");
     const isRemote = state === "disk-failed" && copies.some(({ inUse, failed }) => inUse && failed);
     const loss = mayLoseBytes ? t("mayLose", { size: sizeText(mayLoseBytes, locale) }) : t("mayLoseUnknown");
