@@ -1,5 +1,5 @@
 import { mkdir, writeFile } from "node:fs/promises";
-import { afterAll, afterEach, beforeAll } from "vitest";
+import { afterAll, afterEach, beforeAll, beforeEach } from "vitest";
 import { openStorageScreen, type StorageScreen } from "@/e2e/storage-screen";
 import type { LabOptions } from "@/lab/open-lab";
 import { makeDiskCluster } from "@/lab/stand/disk-cluster";
@@ -23,11 +23,15 @@ export function setDiskScene(
 ): void {
   let stand: Stand | undefined;
   let screen: StorageScreen | undefined;
+  let urlAtStart: string | undefined;
   beforeAll(async () => {
     stand = await openStand({ name: `${name}-${process.pid}`, servers: 2, kernel: "uml", ...options });
     const clusterId = await makeCluster(stand, "disks");
     screen = await openStorageScreen(stand, clusterId);
     await ready({ stand, clusterId, screen });
+  });
+  beforeEach(() => {
+    urlAtStart = screen?.page.url();
   });
   afterEach(async ({ task }) => {
     if (task.result?.state !== "fail") return;
@@ -39,7 +43,8 @@ export function setDiskScene(
         `${folder}/${host.name}.log`,
         await host.run(["journalctl", "--no-pager", "--lines=3000"]).catch(String),
       );
-    await screen?.page.reload();
+    // The next test must not fail because this one ended on another page.
+    if (urlAtStart) await screen?.page.goto(urlAtStart);
   });
   afterAll(async () => {
     await screen?.close();
