@@ -124,7 +124,6 @@ async function build(
   if (uml) await makeChannelKeys(name);
   await writeRecord(record);
   record.powerSwitch = await startSwitchProcess(name, options.firmwareMs ?? 0);
-  await writeRecord(record);
   const lab = new Lab(record, cache);
   await Promise.all(lab.hosts.map((host) => host.start()));
   await Promise.all(lab.hosts.map((host) => host.booted()));

@@ -1,20 +1,28 @@
 import { fork } from "node:child_process";
-import { open } from "node:fs/promises";
+import { open, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { folderOf } from "@/lab/lab-record";
-import { processIdentity } from "@/lab/process-identity";
+import { type ProcessIdentity, processIdentity } from "@/lab/process-identity";
 
-/** Starts power-switch-process.ts detached. Resolves when the power switch listens. */
-export async function startSwitchProcess(name: string, firmwareMs: number) {
-  const log = await open(join(folderOf(name), "power-switch.log"), "a", 0o600);
-  const started = await forkSwitch(name, firmwareMs, log.fd);
-  await log.close();
-  return started;
+/** Starts power-switch-process.ts detached. Resolves when the power switch is in the lab's record and listens. */
+export async function startSwitchProcess(name: string, firmwareMs: number): Promise<ProcessIdentity | null> {
+  const logFile = join(folderOf(name), "power-switch.log");
+  const log = await open(logFile, "a", 0o600);
+  try {
+    return await processIdentity(await forkSwitch(name, firmwareMs, log.fd));
+  } catch (thrown) {
+    // The log is deleted with the failed lab.
+    const logged = await readFile(logFile, "utf8");
+    throw new Error(`the power switch did not start: ${String(thrown)}\n${logged}`, { cause: thrown });
+  } finally {
+    await log.close();
+  }
 }
 
-function forkSwitch(name: string, firmwareMs: number, log: number) {
-  return new Promise<Awaited<ReturnType<typeof processIdentity>>>((resolve, reject) => {
+/** Answers its process id. */
+function forkSwitch(name: string, firmwareMs: number, log: number): Promise<number> {
+  return new Promise((resolve, reject) => {
     const child = fork(
       fileURLToPath(new URL("power-switch-process.ts", import.meta.url)),
       [name, String(firmwareMs)],
@@ -27,9 +35,9 @@ function forkSwitch(name: string, firmwareMs: number, log: number) {
     child.once("message", () => {
       child.disconnect();
       child.unref();
-      resolve(processIdentity(child.pid ?? 0));
+      resolve(child.pid ?? 0);
     });
     child.once("error", reject);
-    child.once("exit", (code) => reject(new Error(`the power switch ended with ${code}`)));
+    child.once("exit", (code) => reject(new Error(`exit code ${code}`)));
   });
 }
