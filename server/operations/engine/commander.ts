@@ -34,6 +34,10 @@ export type FeatureLifecycle = Lifecycle<ClusterParts>;
 export const participantsOf = (definition: Definition): Participant[] =>
   definition.nodes.map(({ name, serverId }) => ({ name, serverId }));
 
+/** The nodes whose agents are connected now. Ask again after a wait. */
+export const connectedNodes = (run: OperationRun, definition: Definition): Participant[] =>
+  participantsOf(definition).filter((node) => run.isConnected(node));
+
 /**
  * The participant through which to command a cluster.
  * @throws ProblemError `cluster.unreachable` when no agent is connected, `cluster.no-quorum` when none is in a
@@ -45,12 +49,11 @@ export async function commander(
   stored: StoredDefinition,
 ): Promise<Participant> {
   const { definition, clusterId } = stored;
-  const connected = participantsOf(definition).filter((node) => run.isConnected(node));
-  if (connected.length === 0) {
+  if (connectedNodes(run, definition).length === 0) {
     throw problemError({ code: "cluster.unreachable", params: { cluster: definition.name } });
   }
   const name = await parts.commandNode(clusterId, run);
-  const chosen = connected.find((node) => node.name === name);
+  const chosen = connectedNodes(run, definition).find((node) => node.name === name);
   if (chosen) return chosen;
   throw problemError({ code: "cluster.no-quorum", params: { cluster: definition.name } });
 }

@@ -1,7 +1,7 @@
 import type { RequestOf } from "@/protocol/operation";
 import { phrase, problemError } from "@/protocol/phrase";
 import { waitsForAll } from "@/protocol/waits-for-all";
-import { participantsOf } from "@/server/operations/engine/commander";
+import { connectedNodes } from "@/server/operations/engine/commander";
 import type { OperationRun } from "@/server/operations/engine/operation-run";
 import { requireConfirmed } from "@/server/operations/executors/remove-cluster";
 import type { StateParts } from "@/server/operations/steps/member-steps";
@@ -17,12 +17,12 @@ export async function confirmOff(
 ): Promise<void> {
   requireConfirmed(node, confirmName);
   const { definition } = await parts.definitions.load(clusterId);
-  const others = participantsOf(definition).filter((other) => other.name !== node && run.isConnected(other));
-  if (others.length === 0) throw nobodyElse(node);
+  const others = () => connectedNodes(run, definition).filter(({ name }) => name !== node);
+  if (others().length === 0) throw nobodyElse(node);
   const commanding = await parts.commandNode(clusterId, run);
   const state = parts.stateOf(clusterId);
   const through = commanding ?? (waitsForAll(state?.quorum) ? state?.seenBy : null);
-  const on = others.find(({ name }) => name === through);
+  const on = others().find(({ name }) => name === through);
   if (!on) throw nobodyElse(node);
   const told = { node, reason: reason === "" ? "" : `: ${reason}` };
   await run.step(phrase("step.confirm-off", told), { node: on.name }, () =>

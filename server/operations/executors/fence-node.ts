@@ -3,7 +3,7 @@ import { watchdogWaitOf } from "@/compiler/editing/watchdog-option";
 import { hostingOf } from "@/protocol/hosting-of";
 import type { RequestOf } from "@/protocol/operation";
 import { phrase, problemError } from "@/protocol/phrase";
-import { type ClusterParts, participantsOf } from "@/server/operations/engine/commander";
+import { type ClusterParts, connectedNodes } from "@/server/operations/engine/commander";
 import type { OperationRun } from "@/server/operations/engine/operation-run";
 import { requireConfirmed } from "@/server/operations/executors/remove-cluster";
 
@@ -16,13 +16,13 @@ export async function fenceNode(
   const { node, action, clusterId } = request;
   if (action !== "on") requireConfirmed(node, request.confirmName);
   const { definition } = await parts.definitions.load(clusterId);
-  const others = participantsOf(definition).filter((other) => other.name !== node && run.isConnected(other));
-  const [any] = others;
-  if (!any) throw nobodyElse(node);
+  const others = () => connectedNodes(run, definition).filter(({ name }) => name !== node);
+  if (others().length === 0) throw nobodyElse(node);
   const commanding = await parts.commandNode(clusterId, run);
   // Switching a node on is safe, and may bring quorum back.
   if (commanding === null && action !== "on") throw nobodyElse(node);
-  const on = others.find(({ name }) => name === commanding) ?? any;
+  const on = others().find(({ name }) => name === commanding) ?? others()[0];
+  if (!on) throw nobodyElse(node);
   const wait = watchdogWaitOf(definition) ?? 0;
   // A device that hangs leaves a fifth of this time for the watchdog.
   const seconds = Math.max(

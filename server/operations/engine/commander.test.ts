@@ -1,0 +1,52 @@
+import { describe, expect, it } from "vitest";
+import type { AgentHub } from "@/server/agents/agent-hub";
+import { ALPHA, BETA, sampleDefinition } from "@/server/clusters/sample-reports";
+import { commander } from "@/server/operations/engine/commander";
+import { OperationRun } from "@/server/operations/engine/operation-run";
+import { confirmOff } from "@/server/operations/executors/confirm-off";
+import { fenceNode } from "@/server/operations/executors/fence-node";
+
+const definition = {
+  ...sampleDefinition,
+  nodes: [...sampleDefinition.nodes, { ...sampleDefinition.nodes[0], name: "gamma", serverId: "third" }],
+};
+const stored = { clusterId: ALPHA, definition };
+const request = { id: ALPHA, clusterId: ALPHA, node: "gamma", confirmName: "gamma", reason: "" };
+
+/** Only alpha is connected at first. The wait for a view ends with the report of beta. */
+function scene() {
+  const connected = [ALPHA];
+  const asked: string[] = [];
+  const hub = {
+    isConnected: (serverId: string) => connected.includes(serverId),
+    runTask: async (serverId: string) => asked.push(serverId),
+  } as unknown as AgentHub;
+  const parts = {
+    definitions: { load: async () => stored },
+    stateOf: () => null,
+    async commandNode() {
+      connected.push(BETA);
+      return "beta";
+    },
+  };
+  return { run: new OperationRun(ALPHA, "root", hub, () => {}), parts: parts as never, asked };
+}
+
+describe("a node whose agent connects during the wait for a view", () => {
+  it("takes the commands, instead of a refusal for lack of quorum", async () => {
+    const { run, parts } = scene();
+    expect(await commander(run, parts, stored as never)).toMatchObject({ name: "beta" });
+  });
+
+  it("fences another node, instead of a node that may have no quorum", async () => {
+    const { run, parts, asked } = scene();
+    await fenceNode(run, { ...request, type: "node.fence", action: "off" }, parts);
+    expect(asked).toEqual([BETA]);
+  });
+
+  it("confirms that another node is off", async () => {
+    const { run, parts, asked } = scene();
+    await confirmOff(run, { ...request, type: "node.confirm-off" }, parts);
+    expect(asked).toEqual([BETA]);
+  });
+});
