@@ -4,7 +4,7 @@ import { settingsDigest } from "@/features/cluster-time/server/clock-state";
 import type { Definition } from "@/protocol/definition";
 import { phrase, problemError } from "@/protocol/phrase";
 import type { Phrase } from "@/protocol/problem";
-import { participantsOf } from "@/server/operations/engine/commander";
+import { connectedNodes, participantsOf } from "@/server/operations/engine/commander";
 import type { Finding, OperationRun, Participant } from "@/server/operations/engine/operation-run";
 import { settleAll } from "@/server/operations/engine/settle-all";
 import { installOnServer } from "@/server/operations/steps/install-on-server";
@@ -55,7 +55,7 @@ export async function applyTimeWhereConnected(
 
 /** Restores the configured settings on connected nodes that report others. */
 export async function restoreTime(run: OperationRun, definition: Definition): Promise<void> {
-  const there = participantsOf(definition).filter((node) => run.isConnected(node));
+  const there = connectedNodes(run, definition);
   const found = await Promise.all(
     there.map(async (node) => ({ node, ...(await run.task(node, "host.report", {}, 15)) })),
   );

@@ -7,7 +7,7 @@ import { FOLLOWS_SINCE } from "@/protocol/agent-protocol";
 import type { Definition } from "@/protocol/definition";
 import { phrase, problemError } from "@/protocol/phrase";
 import { nodeAddressesOf } from "@/server/applications/follow-task";
-import { type FeatureLifecycle, participantsOf } from "@/server/operations/engine/commander";
+import { connectedNodes, type FeatureLifecycle, participantsOf } from "@/server/operations/engine/commander";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
 import { settleAll } from "@/server/operations/engine/settle-all";
 
@@ -96,7 +96,7 @@ const maintenance: Hook<"maintenance"> = async (run, parts, { clusterId, before,
 const destroy: Hook<"destroy"> = async (run, parts, { clusterId, before }) => {
   const databases = databasesOf(before);
   for (const { name } of databases) await tellNewest(run, parts.stateOf(clusterId), name);
-  const nodes = participantsOf(before).filter((node) => run.isConnected(node));
+  const nodes = connectedNodes(run, before);
   return async () => {
     // The cluster is gone already. A node's failure is shown as its step.
     for (const { engine } of databases) await Promise.allSettled(nodes.map((on) => release(run, on, engine)));

@@ -13,7 +13,7 @@ import {
   requireMembers,
 } from "@/features/watchdog-fencing/server/watchdog-guards";
 import type { Definition } from "@/protocol/definition";
-import { participantsOf } from "@/server/operations/engine/commander";
+import { connectedNodes } from "@/server/operations/engine/commander";
 import type { Command, NodeSettings } from "@/server/operations/engine/node-settings";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
 import { isLeftInMaintenance, Rollback } from "@/server/operations/engine/rollback";
@@ -23,11 +23,7 @@ const changesDelay = (before: Definition, after: Definition) =>
   before.watchdogFencing === true && after.watchdogFencing === true && delayOf(before) !== delayOf(after);
 
 const configureConnected = (run: OperationRun, definition: Definition) =>
-  configureWatchdogs(
-    run,
-    definition,
-    participantsOf(definition).filter((node) => run.isConnected(node)),
-  );
+  configureWatchdogs(run, definition, connectedNodes(run, definition));
 
 /** SBD and systemd's units on the nodes. */
 export const watchdogSettings: NodeSettings = {

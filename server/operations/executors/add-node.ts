@@ -13,7 +13,12 @@ import { requireNoDrift } from "@/server/operations/checks/require-no-drift";
 import { requireQuorumToAdd } from "@/server/operations/checks/require-quorum";
 import { requireConfWritable, requireSupported } from "@/server/operations/checks/require-supported";
 import { tellDangers } from "@/server/operations/checks/tell-dangers";
-import { type ClusterParts, commander, participantsOf } from "@/server/operations/engine/commander";
+import {
+  type ClusterParts,
+  commander,
+  connectedNodes,
+  participantsOf,
+} from "@/server/operations/engine/commander";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
 import { Rollback } from "@/server/operations/engine/rollback";
 import { clusterExists, installEngine } from "@/server/operations/executors/create-cluster";
@@ -66,7 +71,7 @@ export async function addNode(
     requireSupported(added.name, report);
   });
   await installEngine(run, added, parts.stateOf(stored.clusterId));
-  const connected = participantsOf(definition).filter((node) => run.isConnected(node));
+  const connected = connectedNodes(run, definition);
   await checkFenceDevices(
     run,
     parts,

@@ -14,7 +14,12 @@ import { requireDelayWrapper, usesDelayWrapper } from "@/server/operations/check
 import { guardOf, requireNoDrift } from "@/server/operations/checks/require-no-drift";
 import { requireResourceSecrets } from "@/server/operations/checks/require-secrets";
 import { requireEngineTakes } from "@/server/operations/checks/require-supported";
-import { type ClusterParts, commander, participantsOf } from "@/server/operations/engine/commander";
+import {
+  type ClusterParts,
+  commander,
+  connectedNodes,
+  participantsOf,
+} from "@/server/operations/engine/commander";
 import type { StoredDefinition } from "@/server/operations/engine/definition-book";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
 import { isLeftInMaintenance, Rollback } from "@/server/operations/engine/rollback";
@@ -66,7 +71,7 @@ export async function changeDefinition(
   const reports = { state: () => parts.stateOf(clusterId), hostOf: parts.hostOf ?? (() => null) };
   for (const { requirePossible } of parts.nodeSettings)
     await requirePossible?.(run, before.definition, definition, reports);
-  const connected = participantsOf(definition).filter((node) => run.isConnected(node));
+  const connected = connectedNodes(run, definition);
   await checkFenceDevices(
     run,
     parts,

@@ -16,7 +16,7 @@ import type { Definition } from "@/protocol/definition";
 import { phrase, problemError } from "@/protocol/phrase";
 import { revisionReason } from "@/protocol/revision-summary";
 import { commandNode } from "@/server/operations/engine/command-node";
-import { type ClusterParts, participantsOf } from "@/server/operations/engine/commander";
+import { type ClusterParts, connectedNodes } from "@/server/operations/engine/commander";
 import type { ExecutorParts } from "@/server/operations/engine/operation-kind";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
 import { changeAtOnce } from "@/server/operations/steps/change-at-once";
@@ -339,7 +339,7 @@ export class Site<Parts extends ClusterParts = ExecutorParts> {
   }
 
   get #connected(): Participant[] {
-    return participantsOf(this.place.definition).filter((each) => this.run.isConnected(each));
+    return connectedNodes(this.run, this.place.definition);
   }
 
   get #ofLink() {

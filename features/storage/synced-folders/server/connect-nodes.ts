@@ -6,7 +6,7 @@ import {
 } from "@/features/storage/synced-folders/compiler/folders";
 import { type NodeKeys, PLACEMENT_SINCE } from "@/features/storage/synced-folders/protocol";
 import type { Definition } from "@/protocol/definition";
-import { participantsOf } from "@/server/operations/engine/commander";
+import { connectedNodes } from "@/server/operations/engine/commander";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
 
 export const TASK_S = 300;
@@ -35,7 +35,7 @@ export async function exchangeKeys(
   folder: Folder & { resource: string },
 ): Promise<NodeKeys["nodes"]> {
   const { id } = folder;
-  const present = participantsOf(definition).filter((node) => run.isConnected(node));
+  const present = connectedNodes(run, definition);
   const [fresh, earlier] = [[] as NodeKeys["nodes"], storedKeysOf(definition, folder.resource)?.nodes ?? []];
   for (const node of present) {
     const { publicKey, peers = [] } = await run.task(node, "folder.make-key", { id });

@@ -20,6 +20,7 @@ import { phrase, problemError } from "@/protocol/phrase";
 import { revisionReason } from "@/protocol/revision-summary";
 import {
   type ClusterParts,
+  connectedNodes,
   type FeatureLifecycle,
   participantsOf,
 } from "@/server/operations/engine/commander";
@@ -52,7 +53,7 @@ export const folderLifecycle: FeatureLifecycle = {
     async () => {
       const on = placingNode(run, parts, clusterId, after);
       if (on) await run.task(on, "folder.place", { id, change: null });
-      for (const node of participantsOf(after).filter((each) => run.isConnected(each)))
+      for (const node of connectedNodes(run, after))
         await run.step(phrase("step.forget-folder", { node: node.name }), { node: node.name }, () =>
           run.task(node, "folder.forget", { id }, TASK_S),
         );
