@@ -1,17 +1,15 @@
 import type { AttentionRemedy } from "@/protocol/attention";
-import type { NodeState } from "@/protocol/console-state";
 import { phrase } from "@/protocol/phrase";
+import { isVoting } from "@/protocol/voting";
 import { waitsForAll } from "@/protocol/waits-for-all";
 import { nodeRemedies } from "@/server/attention/node-remedies";
 import type { FindTrouble, Situation } from "@/server/attention/situation";
-
-const voting: readonly NodeState["state"][] = ["up", "paused", "draining", "maintenance"];
 
 export const quorumLost: FindTrouble = (situation) => {
   const { cluster } = situation;
   if (cluster.quorum?.quorate !== false || cluster.state === "partitioned") return [];
   const about = { kind: "cluster", name: cluster.name } as const;
-  const away = Object.values(cluster.nodes).filter(({ state }) => !voting.includes(state));
+  const away = Object.values(cluster.nodes).filter(({ state }) => !isVoting(state));
   const nodes = away.map(({ name }) => name).join(", ");
   const item = {
     kind: "quorum-lost",
