@@ -67,6 +67,16 @@ async function updateOnlyTheDc() {
   return { dc, behind };
 }
 
+/** The first of two nodes to start has no quorum. */
+async function refusesToFenceWithoutQuorum() {
+  await lab.host("alpha").run(["systemctl", "start", "corosync"]);
+  for (const action of ["off", "reboot"] as const)
+    expect(await runTask("alpha", "node.fence", { node: "bravo", action, seconds: 10 })).toMatchObject({
+      problem: { code: "fence.no-quorum", params: { node: "bravo", through: "alpha" } },
+    });
+  await lab.host("alpha").run(["systemctl", "stop", "corosync"]);
+}
+
 it("each has renewed the certificate it joined with, and kept what it comes with now", async () => {
   const identityOf = async (host: string) =>
     JSON.parse(await lab.host(host).run(["cat", "/etc/understudy/identity.json"]));
@@ -105,6 +115,7 @@ it("two agents create a cluster, run a group, move it, report it, restart a stop
     Promise.all(hosts.map(async (host) => expect(await runTask(host, type, input)).toMatchObject(done)));
   const write = { clusterName: "demo", corosyncConf: corosyncConf(lab.hosts), authkey, replaces: null };
   await both("cluster.write-configuration", write);
+  await refusesToFenceWithoutQuorum();
   await both("cluster.start", { seconds: 50 });
   await both("cluster.wait-online", { nodes: hosts, seconds: 50 });
   const { dc, behind } = await updateOnlyTheDc();

@@ -1,3 +1,4 @@
+import { readQuorum } from "@/agent/corosync/quorum-tool";
 import { resetsWithoutQuorum } from "@/agent/fencing/sbd-service";
 import { ownName } from "@/agent/own-name";
 import { unknownNode } from "@/agent/pacemaker/cib-changes";
@@ -7,6 +8,9 @@ import type { Executor } from "@/agent/tasks/task-context";
 import { problemError } from "@/protocol/phrase";
 
 export const fenceNode: Executor<"node.fence"> = async ({ node, action, seconds }, context) => {
+  // Pacemaker's fencer does not check quorum, and the console's view may be from before a split.
+  if (action !== "on" && !(await readQuorum()).quorate)
+    throw problemError({ code: "fence.no-quorum", params: { node, through: ownName.now } });
   const view = await readCrmMon();
   if (!view.nodes.some(({ name }) => name === node)) throw unknownNode(node);
   const params = { node };

@@ -406,6 +406,8 @@ export const problems = {
   "fence.itself": "{node} cannot fence itself. Nothing was done.",
   "fence.disabled": "Fencing is off in this cluster. Nothing was done.",
   "fence.no-device": "No fence device of this cluster can fence {node} now. Nothing was done.",
+  "fence.no-quorum":
+    "{through} has no quorum, so it must not fence {node}, which may be serving. Nothing was done. Check the networks between the nodes.",
   "fence.nobody-else":
     "No other node of the cluster is connected and has quorum, so {node} cannot be fenced. Nothing was done. Use the server's own power switch.",
   "cluster.not-all-connected":

@@ -13,8 +13,8 @@ const definition = {
 const stored = { clusterId: ALPHA, definition };
 const request = { id: ALPHA, clusterId: ALPHA, node: "gamma", confirmName: "gamma", reason: "" };
 
-/** Only alpha is connected at first. The wait for a view ends with the report of beta. */
-function scene() {
+/** By default, only alpha is connected at first, and the wait for a view ends with the report of beta. */
+function scene({ viewOf = "beta", states = {} as Record<string, string> } = {}) {
   const connected = [ALPHA];
   const asked: string[] = [];
   const hub = {
@@ -24,9 +24,10 @@ function scene() {
   const parts = {
     definitions: { load: async () => stored },
     stateOf: () => null,
+    nodeState: (_cluster: string, node: string) => states[node] ?? null,
     async commandNode() {
       connected.push(BETA);
-      return "beta";
+      return viewOf;
     },
   };
   return { run: new OperationRun(ALPHA, "root", hub, () => {}), parts: parts as never, asked };
@@ -48,5 +49,31 @@ describe("a node whose agent connects during the wait for a view", () => {
     const { run, parts, asked } = scene();
     await confirmOff(run, { ...request, type: "node.confirm-off" }, parts);
     expect(asked).toEqual([BETA]);
+  });
+});
+
+it("a command is not refused for lack of quorum when the reporting node has just disconnected", async () => {
+  const { run, parts } = scene({ viewOf: "gamma" });
+  await expect(commander(run, parts, stored as never)).rejects.toMatchObject({
+    problem: { code: "cluster.not-known" },
+  });
+});
+
+describe("the node that reports the cluster's state", () => {
+  const fence = { ...request, type: "node.fence", action: "off" } as const;
+
+  it.each(["unknown", "joining"])(
+    "is fenced by a member of its partition, not by a node that is %s",
+    async (alpha) => {
+      const { run, parts, asked } = scene({ viewOf: "gamma", states: { alpha, beta: "up" } });
+      await fenceNode(run, fence, parts);
+      expect(asked).toEqual([BETA]);
+    },
+  );
+
+  it("can be fenced from the other side of a split, whose agent then checks its own quorum", async () => {
+    const { run, parts, asked } = scene({ viewOf: "gamma", states: { alpha: "unknown", beta: "down" } });
+    await fenceNode(run, fence, parts);
+    expect(asked).toEqual([ALPHA]);
   });
 });

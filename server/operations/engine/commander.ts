@@ -49,11 +49,12 @@ export async function commander(
   stored: StoredDefinition,
 ): Promise<Participant> {
   const { definition, clusterId } = stored;
-  if (connectedNodes(run, definition).length === 0) {
-    throw problemError({ code: "cluster.unreachable", params: { cluster: definition.name } });
-  }
+  const params = { cluster: definition.name };
+  if (connectedNodes(run, definition).length === 0)
+    throw problemError({ code: "cluster.unreachable", params });
   const name = await parts.commandNode(clusterId, run);
+  if (name === null) throw problemError({ code: "cluster.no-quorum", params });
   const chosen = connectedNodes(run, definition).find((node) => node.name === name);
-  if (chosen) return chosen;
-  throw problemError({ code: "cluster.no-quorum", params: { cluster: definition.name } });
+  if (!chosen) throw problemError({ code: "cluster.not-known", params });
+  return chosen;
 }

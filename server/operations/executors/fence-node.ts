@@ -3,6 +3,7 @@ import { watchdogWaitOf } from "@/compiler/editing/watchdog-option";
 import { hostingOf } from "@/protocol/hosting-of";
 import type { RequestOf } from "@/protocol/operation";
 import { phrase, problemError } from "@/protocol/phrase";
+import { isVoting } from "@/protocol/voting";
 import { type ClusterParts, connectedNodes } from "@/server/operations/engine/commander";
 import type { OperationRun } from "@/server/operations/engine/operation-run";
 import { requireConfirmed } from "@/server/operations/executors/remove-cluster";
@@ -21,7 +22,11 @@ export async function fenceNode(
   const commanding = await parts.commandNode(clusterId, run);
   // Switching a node on is safe, and may bring quorum back.
   if (commanding === null && action !== "on") throw nobodyElse(node);
-  const on = others().find(({ name }) => name === commanding) ?? others()[0];
+  // The last choice has quorum too when two nodes are split. Its agent refuses otherwise.
+  const on =
+    others().find(({ name }) => name === commanding) ??
+    others().find(({ name }) => isVoting(parts.nodeState(clusterId, name))) ??
+    others()[0];
   if (!on) throw nobodyElse(node);
   const wait = watchdogWaitOf(definition) ?? 0;
   // A device that hangs leaves a fifth of this time for the watchdog.

@@ -332,6 +332,8 @@ export const problems: Record<keyof typeof english, string> = {
   "fence.itself": "{node} 不能隔离自己。未执行任何操作。",
   "fence.disabled": "此群集未启用隔离。未执行任何操作。",
   "fence.no-device": "此群集目前没有可以隔离 {node} 的隔离设备。未执行任何操作。",
+  "fence.no-quorum":
+    "{through} 没有仲裁，因此不能隔离可能仍在提供服务的 {node}。未执行任何操作。请检查节点之间的网络。",
   "fence.nobody-else":
     "群集中没有其他已连接且具有仲裁的节点，因此无法隔离 {node}。未执行任何操作。请使用服务器自身的电源开关。",
   "cluster.not-all-connected":
