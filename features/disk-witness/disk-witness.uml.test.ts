@@ -1,4 +1,5 @@
 // Long test: its hosts boot a kernel of their own.
+// Runs alone: beside a busy lab, fence_sbd takes about as long as the fencing delay.
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { nginxPid } from "@/lab/stand/nginx";
 import { makeWebCluster, openStand, type Stand, type WebCluster } from "@/lab/stand/stand";
@@ -114,6 +115,17 @@ describe("a disk as witness, on hosts with watchdogs of their own", { timeout: 5
     await isWell(150);
     const after = await boots();
     expect(nodes.filter((_, i) => after[i] !== before[i])).toEqual([gone]);
+  });
+
+  it("serves again without help after both nodes were reset at once", async () => {
+    const before = await boots();
+    const resets = nodes.map((node) => `sbd -d ${DISK} message ${node} reset &`).join(" ");
+    await run("alpha", "systemd-run", "--on-active=2", "sh", "-c", `${resets} wait`);
+    await until("both nodes have restarted", 120, async () =>
+      (await boots()).every((boot, i) => boot !== "" && boot !== before[i]),
+    );
+    await until("a node serves", 180, async () => nodes.includes(await owner()));
+    await isWell(60);
   });
 
   it("of which the owner loses the disk alone costs nothing: the cluster vouches for the node", async () => {
