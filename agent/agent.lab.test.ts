@@ -75,6 +75,9 @@ async function refusesToFenceWithoutQuorum() {
       problem: { code: "fence.no-quorum", params: { node: "bravo", through: "alpha" } },
     });
   await lab.host("alpha").run(["systemctl", "stop", "corosync"]);
+  expect(await runTask("alpha", "node.fence", { node: "bravo", action: "off", seconds: 10 })).toMatchObject({
+    problem: { code: "quorum.unknown", params: { node: "alpha" } },
+  });
 }
 
 it("each has renewed the certificate it joined with, and kept what it comes with now", async () => {

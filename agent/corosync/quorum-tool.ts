@@ -1,5 +1,7 @@
+import { ownName } from "@/agent/own-name";
 import { runCommand } from "@/agent/run-command";
 import type { QuorumDevice } from "@/protocol/cluster-view";
+import { problemError } from "@/protocol/phrase";
 
 export interface Quorum {
   /** Changes with each membership, such as "1.9". Missing if read by Corosync's libraries. */
@@ -44,8 +46,19 @@ function readDevice(output: string): QuorumDevice | null {
   return { alive: flags.includes("A"), casts: flags.includes("V"), votes: Number(row[2] ?? row[1]) };
 }
 
-export async function readQuorum(): Promise<Quorum> {
-  // It exits with 2 where there is no quorum, which is an answer.
+/** null: Corosync does not answer. */
+async function askQuorum(): Promise<Quorum | null> {
+  // The exit code does not tell: 1 means an error in current versions, and "quorate" in Corosync 2.
   const { stdout } = await runCommand("corosync-quorumtool", ["-s"], { accept: [0, 1, 2], timeoutMs: 3000 });
-  return parseQuorumTool(stdout);
+  return /^Quorate:/m.test(stdout) ? parseQuorumTool(stdout) : null;
 }
+
+/** @throws ProblemError `quorum.unknown` while Corosync does not answer */
+export async function readQuorum(): Promise<Quorum> {
+  const quorum = await askQuorum();
+  if (!quorum) throw problemError({ code: "quorum.unknown", params: { node: ownName.now } });
+  return quorum;
+}
+
+/** For waits: also false while Corosync does not answer. */
+export const witnessVotes = async (): Promise<boolean> => (await askQuorum())?.device?.casts === true;

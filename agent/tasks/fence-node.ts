@@ -9,8 +9,11 @@ import { problemError } from "@/protocol/phrase";
 
 export const fenceNode: Executor<"node.fence"> = async ({ node, action, seconds }, context) => {
   // Pacemaker's fencer does not check quorum, and the console's view may be from before a split.
-  if (action !== "on" && !(await readQuorum()).quorate)
-    throw problemError({ code: "fence.no-quorum", params: { node, through: ownName.now } });
+  const requireQuorum = async (): Promise<void> => {
+    if (action !== "on" && !(await readQuorum()).quorate)
+      throw problemError({ code: "fence.no-quorum", params: { node, through: ownName.now } });
+  };
+  await requireQuorum();
   const view = await readCrmMon();
   if (!view.nodes.some(({ name }) => name === node)) throw unknownNode(node);
   const params = { node };
@@ -21,6 +24,8 @@ export const fenceNode: Executor<"node.fence"> = async ({ node, action, seconds 
   const byWatchdog = action === "reboot" && (await resetsWithoutQuorum());
   if (!byWatchdog && (await devicesFor(node)).length === 0)
     throw problemError({ code: "fence.no-device", params });
+  // A device can take seconds to list its nodes.
+  await requireQuorum();
   context.step("task.node.fence.fence", { node, action });
   const began = performance.now();
   await fence(node, action, seconds);

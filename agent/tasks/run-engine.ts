@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { namesWitness } from "@/agent/corosync/corosync-conf";
 import { startQdevice, stopQdevice } from "@/agent/corosync/qdevice";
-import { readQuorum } from "@/agent/corosync/quorum-tool";
+import { witnessVotes } from "@/agent/corosync/quorum-tool";
 import { resetsWithoutQuorum } from "@/agent/fencing/sbd-service";
 import { withoutStartDelay } from "@/agent/fencing/start-delay";
 import { switchAtBoot } from "@/agent/host/boot-units";
@@ -95,11 +95,8 @@ export const restartCluster: Executor<"cluster.restart"> = async (input, context
 export async function waitForNeededWitness(context: TaskContext): Promise<void> {
   if (!(await resetsWithoutQuorum()) || !namesWitness(await readFile(paths.corosyncConf, "utf8"))) return;
   const seconds = 30;
-  await waitUntil(
-    context,
-    seconds,
-    async () => (await readQuorum()).device?.casts === true,
-    () => problemError({ code: "witness.no-vote", params: { seconds } }),
+  await waitUntil(context, seconds, witnessVotes, () =>
+    problemError({ code: "witness.no-vote", params: { seconds } }),
   );
 }
 

@@ -13,7 +13,7 @@ import {
   startQnetd,
   stopQnetd,
 } from "@/agent/corosync/qnetd";
-import { readQuorum } from "@/agent/corosync/quorum-tool";
+import { witnessVotes } from "@/agent/corosync/quorum-tool";
 import { type Executor, waitUntil } from "@/agent/tasks/task-context";
 import { problemError } from "@/protocol/phrase";
 
@@ -58,7 +58,7 @@ export const connectToWitness: Executor<"witness.connect"> = async ({ certificat
   return waitUntil(
     context,
     seconds,
-    async () => ((await readQuorum()).device?.casts ? {} : false),
+    async () => (await witnessVotes()) && {},
     () => problemError({ code: "witness.no-vote", params: { seconds } }),
   );
 };

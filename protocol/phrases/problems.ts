@@ -403,6 +403,8 @@ export const problems = {
     "No other node of the cluster is connected and has quorum, so the cluster cannot receive the confirmation that {node} is off. Nothing was done. Bring another node online first.",
   "fence-device.unknown":
     "This cluster has no fence device {device}. It may have been removed in the meantime.",
+  "quorum.unknown":
+    "Corosync does not answer on {node}, so its quorum is unknown. See `journalctl -u corosync` on that server.",
   "fence.itself": "{node} cannot fence itself. Nothing was done.",
   "fence.disabled": "Fencing is off in this cluster. Nothing was done.",
   "fence.no-device": "No fence device of this cluster can fence {node} now. Nothing was done.",

@@ -329,6 +329,8 @@ export const problems: Record<keyof typeof english, string> = {
   "confirm-off.nobody-else":
     "群集中没有其他已连接且拥有仲裁的节点，因此群集无法接收 {node} 已关闭的确认。未执行任何操作。请先使其他节点恢复联机。",
   "fence-device.unknown": "此群集中没有隔离设备 {device}。它可能已被移除。",
+  "quorum.unknown":
+    "{node} 上的 Corosync 没有响应，因此仲裁状态未知。请在该服务器上查看 `journalctl -u corosync`。",
   "fence.itself": "{node} 不能隔离自己。未执行任何操作。",
   "fence.disabled": "此群集未启用隔离。未执行任何操作。",
   "fence.no-device": "此群集目前没有可以隔离 {node} 的隔离设备。未执行任何操作。",
