@@ -109,7 +109,7 @@ program
   .description("a synchronised folder against lsyncd: until a changed file is on the standby, and idle cost")
   .option("--rounds <number>", "changes with each contestant", count, 40)
   .option("--directories <number>", "of 100 files each", count, 1000)
-  .option("--seconds <number>", "of the idle measurement", count, 120)
+  .option("--seconds <number>", "of each of the ten idle rounds", count, 60)
   .action(async (options: { rounds: number; directories: number; seconds: number }) =>
     (await import("@/bench/folders/bench-folders")).benchFolders(options),
   );

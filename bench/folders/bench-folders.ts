@@ -16,6 +16,7 @@ const FOLDER = "/srv/ours";
 const AFTERMATH_MS = 500;
 /** The next scan checks the last change again. The search for databases reads all files five minutes after the first copy. */
 const IDLE_AFTER_MS = { change: 65_000, firstCopy: 310_000 };
+const IDLE_ROUNDS = 10;
 const STREAM_EVERY_MS = 200;
 
 const contestants = [
@@ -59,14 +60,13 @@ export async function benchFolders(options: Options): Promise<void> {
 
     console.log("waiting until the folder is idle");
     await pause(Math.max(IDLE_AFTER_MS.change, copiedAt + IDLE_AFTER_MS.firstCopy - performance.now()));
-    console.log(`measuring for ${seconds} s`);
-    const [onActive, onStandby] = await Promise.all([
-      idlePercent(active, seconds),
-      idlePercent(standby, seconds),
-    ]);
+    const idleRounds = await measureIdle(active, standby, seconds);
+    console.table(idleRounds);
+    const mean = (node: "onActive" | "onStandby") =>
+      idleRounds.reduce((sum, round) => sum + round[node], 0) / IDLE_ROUNDS;
     const idle = {
-      onActive,
-      onStandby,
+      onActive: mean("onActive"),
+      onStandby: mean("onStandby"),
       monitor: await monitorPercent(active),
       shownLagSeconds: await shownLag(),
     };
@@ -88,13 +88,20 @@ export async function benchFolders(options: Options): Promise<void> {
       })),
       {
         what: "idle folder, busier node",
-        rounds: 1,
-        measured: Math.max(onActive + idle.monitor, onStandby),
+        rounds: IDLE_ROUNDS,
+        measured: Math.max(idle.onActive + idle.monitor, idle.onStandby),
         unit: "% of a core",
         limit: { atMost: 2 },
       },
     ]);
-    await writeReport("bench-folders", { ...(await describeMachine()), files, seconds, delays, idle });
+    await writeReport("bench-folders", {
+      ...(await describeMachine()),
+      files,
+      seconds,
+      delays,
+      idle,
+      idleRounds,
+    });
   } finally {
     await stand.close();
   }
@@ -133,4 +140,17 @@ async function measureDelays(active: LabHost, standby: LabHost, { rounds, direct
   for (let round = 0; round < rounds; round++)
     for (const each of results) each.single.push(...(await change(each, 1)));
   return results;
+}
+
+async function measureIdle(active: LabHost, standby: LabHost, seconds: number) {
+  console.log(`measuring ${IDLE_ROUNDS} rounds of ${seconds} s`);
+  const rounds = [];
+  while (rounds.length < IDLE_ROUNDS) {
+    const [onActive, onStandby] = await Promise.all([
+      idlePercent(active, seconds),
+      idlePercent(standby, seconds),
+    ]);
+    rounds.push({ onActive, onStandby });
+  }
+  return rounds;
 }
