@@ -117,13 +117,20 @@ describe("a disk as witness, on hosts with watchdogs of their own", { timeout: 5
     expect(nodes.filter((_, i) => after[i] !== before[i])).toEqual([gone]);
   });
 
-  it("serves again without help after both nodes were reset at once", async () => {
+  it("waits after both sides of a split were reset, and serves without help when the split heals", async () => {
     const before = await boots();
     const resets = nodes.map((node) => `sbd -d ${DISK} message ${node} reset &`).join(" ");
     await run("alpha", "systemd-run", "--on-active=2", "sh", "-c", `${resets} wait`);
+    await stand.lab.partition(["alpha"]);
     await until("both nodes have restarted", 120, async () =>
       (await boots()).every((boot, i) => boot !== "" && boot !== before[i]),
     );
+    for (const host of nodes)
+      await until(`${host} waits for the other node`, 120, async () =>
+        (await said(host, "crm_mon", "-1")).includes("partition WITHOUT quorum"),
+      );
+    expect(await owner()).toBe("");
+    await stand.lab.heal();
     await until("a node serves", 180, async () => nodes.includes(await owner()));
     await isWell(60);
   });
