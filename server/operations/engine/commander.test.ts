@@ -55,7 +55,7 @@ describe("a node whose agent connects during the wait for a view", () => {
 it("a command is not refused for lack of quorum when the reporting node has just disconnected", async () => {
   const { run, parts } = scene({ viewOf: "gamma" });
   await expect(commander(run, parts, stored as never)).rejects.toMatchObject({
-    problem: { code: "cluster.not-known" },
+    problem: { code: "agent.not-connected", params: { server: "gamma" } },
   });
 });
 

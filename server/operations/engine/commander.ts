@@ -3,6 +3,7 @@ import type { ClusterState, NodeState } from "@/protocol/console-state";
 import type { Definition } from "@/protocol/definition";
 import type { HostReport } from "@/protocol/host-report";
 import { problemError } from "@/protocol/phrase";
+import { notConnected } from "@/server/agents/not-connected";
 import type { DefinitionBook, StoredDefinition } from "@/server/operations/engine/definition-book";
 import type { Lifecycle } from "@/server/operations/engine/lifecycle";
 import type { NodeSettings } from "@/server/operations/engine/node-settings";
@@ -41,7 +42,8 @@ export const connectedNodes = (run: OperationRun, definition: Definition): Parti
 /**
  * The participant through which to command a cluster.
  * @throws ProblemError `cluster.unreachable` when no agent is connected, `cluster.no-quorum` when none is in a
- * partition that may act, `cluster.not-known` when it is not known whether one is
+ * partition that may act, `cluster.not-known` when it is not known whether one is, `agent.not-connected` when the
+ * chosen agent has just disconnected
  */
 export async function commander(
   run: OperationRun,
@@ -55,6 +57,6 @@ export async function commander(
   const name = await parts.commandNode(clusterId, run);
   if (name === null) throw problemError({ code: "cluster.no-quorum", params });
   const chosen = connectedNodes(run, definition).find((node) => node.name === name);
-  if (!chosen) throw problemError({ code: "cluster.not-known", params });
+  if (!chosen) throw notConnected(name);
   return chosen;
 }
