@@ -2,6 +2,7 @@ import { ownName } from "@/agent/own-name";
 import { runCommand } from "@/agent/run-command";
 import type { QuorumDevice } from "@/protocol/cluster-view";
 import { problemError } from "@/protocol/phrase";
+import { toProblem } from "@/protocol/problem";
 
 export interface Quorum {
   /** Changes with each membership, such as "1.9". Missing if read by Corosync's libraries. */
@@ -46,11 +47,20 @@ function readDevice(output: string): QuorumDevice | null {
   return { alive: flags.includes("A"), casts: flags.includes("V"), votes: Number(row[2] ?? row[1]) };
 }
 
-/** null: Corosync does not answer. */
-async function askQuorum(): Promise<Quorum | null> {
-  // The exit code does not tell: 1 means an error in current versions, and "quorate" in Corosync 2.
-  const { stdout } = await runCommand("corosync-quorumtool", ["-s"], { accept: [0, 1, 2], timeoutMs: 3000 });
-  return /^Quorate:/m.test(stdout) ? parseQuorumTool(stdout) : null;
+/** If Corosync stops midway, the tool omits the votes, or prints arbitrary ones after a complaint. */
+const isComplete = (output: string): boolean =>
+  /^Total votes:/m.test(output) && !/^Unable to get node/m.test(output);
+
+/** For waits. null: Corosync does not answer. */
+export async function askQuorum(): Promise<Quorum | null> {
+  try {
+    // The exit code does not tell: 1 means an error in current versions, and "quorate" in older ones.
+    const { stdout } = await runCommand("corosync-quorumtool", ["-s"], { accept: "any", timeoutMs: 3000 });
+    return isComplete(stdout) ? parseQuorumTool(stdout) : null;
+  } catch (thrown) {
+    if (toProblem(thrown).code === "command.timeout") return null;
+    throw thrown;
+  }
 }
 
 /** @throws ProblemError `quorum.unknown` while Corosync does not answer */

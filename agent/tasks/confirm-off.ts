@@ -1,4 +1,4 @@
-import { type Quorum, readQuorum } from "@/agent/corosync/quorum-tool";
+import { askQuorum, type Quorum, readQuorum } from "@/agent/corosync/quorum-tool";
 import { ownName } from "@/agent/own-name";
 import { unknownNode } from "@/agent/pacemaker/cib-changes";
 import { rememberedNodes } from "@/agent/pacemaker/crm-node";
@@ -31,7 +31,7 @@ export const confirmOff: Executor<"node.confirm-off"> = async ({ node, seconds }
   return waitUntil(
     context,
     seconds,
-    async () => (await readQuorum()).quorate && {},
+    async () => (await askQuorum())?.quorate === true && {},
     () => problemError({ code: "confirm-off.still-waits", params: { node, seconds } }),
   );
 };

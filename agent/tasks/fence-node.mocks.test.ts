@@ -26,7 +26,7 @@ beforeEach(() => {
   vi.mocked(devicesFor).mockResolvedValue(["power-switch"]);
 });
 
-test("a node fences under Corosync 2, whose tool exits with 1 for quorum", async () => {
+test("a node fences under an older Corosync, whose tool exits with 1 for quorum", async () => {
   corosyncAnswers(recorded("corosync/recorded/2.4/quorumtool.txt"), 1);
   await switchAlpha("off");
   expect(fence).toHaveBeenCalledWith("alpha", "off", 10);
