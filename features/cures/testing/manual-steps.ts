@@ -19,6 +19,7 @@ export const manualSteps: Record<string, readonly string[]> = {
     "agent.update-ends",
     "simulation.incomplete",
     "cluster.not-answering",
+    "quorum.unknown",
     "cure.ask-policy",
     "cures.test-failed",
     "key.differs",
