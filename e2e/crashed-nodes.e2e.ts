@@ -9,12 +9,19 @@ import { SwitchControl } from "@/lab/switch-control";
 
 test("a node that nothing can fence has crashed", async ({ signedIn: page, stand, trio, person }) => {
   test.setTimeout(300_000);
-  const owner = await served(trio.address);
+  // The fence device is lost with the node, and starts on another one.
+  const device = (await stand.client.state()).clusters[trio.id]?.fencing.devices["power-switch"];
+  const owner = await moveWeb(stand, trio, device?.owner ?? "");
   const power = new SwitchControl(stand.lab);
   await power.behave({ refuses: true });
   try {
-    await stand.lab.host(owner).crash();
     await person.open(stand.console.url);
+    const crashedAt = performance.now();
+    await stand.lab.host(owner).crash();
+    await stand.client.waitForState("the warning", 60, ({ clusters }) =>
+      clusters[trio.id]?.attention.some(({ kind }) => kind === "node-not-fenced"),
+    );
+    expect(performance.now() - crashedAt, "fencing gets 20 s first").toBeGreaterThan(20_000);
     await person.cure(`node-not-fenced:${owner}`, "confirm-off", 60);
     const dialog = page.getByRole("dialog");
     await dialog.getByLabel(/^How you know/).fill("Its power cable is out");
@@ -65,7 +72,7 @@ test("the service hangs as it stops, on the node whose agent moves it", async ({
   person,
 }) => {
   test.setTimeout(300_000);
-  const owner = await toCommander(stand, trio);
+  const owner = await moveWeb(stand, trio, (await stand.client.state()).clusters[trio.id]?.seenBy ?? "");
   const host = stand.lab.host(owner);
   const [target] = others(owner);
   // A long timeout, as databases have: the cluster does not act on the hanging stop during this test.
@@ -156,9 +163,8 @@ async function hangAtStop(host: LabHost): Promise<void> {
   await host.writeFile("/run/hangs", "");
 }
 
-/** Moves Web to the node whose agent commands the cluster, and returns that node's name. */
-async function toCommander(stand: Stand, trio: WebCluster): Promise<string> {
-  const node = (await stand.client.state()).clusters[trio.id]?.seenBy ?? "";
+/** Returns the name of the node that then serves Web. */
+async function moveWeb(stand: Stand, trio: WebCluster, node: string): Promise<string> {
   if ((await served(trio.address)) !== node)
     await stand.client.operate({ type: "group.move", clusterId: trio.id, group: "Web", node });
   return isServed(stand, trio, node);

@@ -89,6 +89,36 @@ describe("the attention list", () => {
     expect(first?.id).toBe("node-not-fenced:beta");
   });
 
+  describe("when the fence device does not run while beta is being fenced", () => {
+    const deviceIs =
+      (seen: Partial<ReturnType<typeof sampleResource>>) => (reported: Reported, server: string) => {
+        betaLost(true)(reported, server);
+        reported.pacemaker.resources[1] = { ...sampleResource("Power", null), ...seen };
+      };
+    const asksAfter = (previous: ReturnType<typeof stateWhen>, change: ReturnType<typeof deviceIs>) =>
+      attentionWhen(change, { previous })
+        .flatMap(({ remedies }) => remedies)
+        .some((remedy) => remedy.do === "confirm-off");
+
+    it.each([
+      ["is still listed on beta", deviceIs(sampleResource("Power", "beta"))],
+      ["is starting on alpha", deviceIs({ role: "starting", active: true, nodes: ["alpha", "beta"] })],
+      ["is stopping on alpha", deviceIs({ ...sampleResource("Power", "alpha"), role: "stopping" })],
+      ["is between its stop and its start", deviceIs({})],
+      ["has failed", deviceIs({ failed: true })],
+    ])("shows the failover, and asks only after 20 s, if it %s", (_, change) => {
+      const lost = stateWhen(change, { previous: stateWhen(nothing) });
+      expect(lost.attention.map(({ id }) => id)).toContain("failing-over:beta");
+      expect(asksAfter(lost, change)).toBe(false);
+      Object.assign(lost.nodes.beta ?? {}, { since: NOW - 21_000 });
+      expect(asksAfter(lost, change)).toBe(true);
+    });
+
+    it("asks at once if it is disabled", () => {
+      expect(asksAfter(stateWhen(nothing), deviceIs({ targetRole: "stopped" }))).toBe(true);
+    });
+  });
+
   it("offers to finish an eviction that broke off after the node had lost its configuration", () => {
     const bare = attentionWhen((reported, server) => {
       betaLost(false)(reported, server);

@@ -2,17 +2,17 @@ import type { AttentionRemedy } from "@/protocol/attention";
 import type { NodeState } from "@/protocol/console-state";
 import { canFence } from "@/protocol/fencing";
 import { knownFencingMs } from "@/protocol/head-start";
+import { cannotBeFenced } from "@/server/attention/cannot-be-fenced";
 import type { Situation } from "@/server/attention/situation";
 import { FENCING_HANGS_MS } from "@/server/clusters/service-down";
-import { unfenceable } from "@/server/clusters/unfenceable";
 
 /** Commands after which the node can run groups again. */
 export function nodeRemedies(
   { name: node, state, agent, reason, since }: NodeState,
-  { cluster, definition, now }: Situation,
+  situation: Situation,
 ): AttentionRemedy[] {
-  const { enabled, devices } = cluster.fencing;
-  const hasSwitch = Object.values(devices).some(
+  const { cluster, now } = situation;
+  const hasSwitch = Object.values(cluster.fencing.devices).some(
     // Without quorum the cluster stops its fence devices, but still uses them for a manual request.
     (device) =>
       (device.state === "online" || cluster.quorum?.quorate === false) && canFence(device.plugs, node),
@@ -32,9 +32,7 @@ export function nodeRemedies(
     case "fencing": {
       // A wrong confirmation can destroy data, so it is not offered while the device may still succeed.
       const isOverdue = since === null || now - since >= FENCING_HANGS_MS + knownFencingMs(node, cluster);
-      return isOverdue || unfenceable(definition, enabled, devices).includes(node)
-        ? [{ do: "confirm-off", node }]
-        : [];
+      return isOverdue || cannotBeFenced(node, situation) ? [{ do: "confirm-off", node }] : [];
     }
     case "down":
       // An interrupted eviction leaves it so, and there is nothing to start.

@@ -3,20 +3,21 @@ import { applicationNames } from "@/protocol/application-service";
 import { watchdogWaitMs } from "@/protocol/head-start";
 import { phrase } from "@/protocol/phrase";
 import type { Phrase } from "@/protocol/problem";
+import { cannotBeFenced } from "@/server/attention/cannot-be-fenced";
 import { nodeRemedies } from "@/server/attention/node-remedies";
 import type { FindTrouble, Situation } from "@/server/attention/situation";
 import { FENCING_HANGS_MS } from "@/server/clusters/service-down";
-import { unfenceable } from "@/server/clusters/unfenceable";
 
 /** Lost nodes that could not be fenced. Their groups stay down. */
 export const nodeNotFenced: FindTrouble = (situation) => {
-  const { cluster, definition, now } = situation;
-  const stuck = unfenceable(definition, cluster.fencing.enabled, cluster.fencing.devices);
+  const { cluster, now } = situation;
   return Object.values(cluster.nodes)
     .filter(({ name, state, since }) => {
       if (state !== "fencing") return false;
       return (
-        stuck.includes(name) || since === null || now - since >= FENCING_HANGS_MS + watchdogWaitMs(cluster)
+        cannotBeFenced(name, situation) ||
+        since === null ||
+        now - since >= FENCING_HANGS_MS + watchdogWaitMs(cluster)
       );
     })
     .map((lost) => {
