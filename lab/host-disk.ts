@@ -21,7 +21,22 @@ export async function prepareHostDisk(
   if ((await tryCommand(["mountpoint", "--quiet", folder])).code === 0) return;
   await command(["mount", "-t", "tmpfs", "-o", `mode=755,size=${DISK_BYTES}`, "tmpfs", folder]);
   await writeFirstFiles(folder, index, name);
+  await dropRealTimeWithWitness(join(folder, "upper/etc"));
   if (hasApt) await writeAptSources(join(folder, "upper/etc"));
+}
+
+/**
+ * Corosync spins while it waits for a witness (docs/internals/quorum.md). At real-time priority, that would starve the other
+ * hosts, which share the machine's processors. So it gets the priority it takes where real time is refused.
+ */
+async function dropRealTimeWithWitness(etc: string): Promise<void> {
+  const dropIns = join(etc, "systemd/system/corosync-qdevice.service.d");
+  const lower = "chrt --all-tasks --other --pid 0 $$pid && renice --priority -20 --pgrp $$pid";
+  await mkdir(dropIns);
+  await writeFile(
+    join(dropIns, "lab.conf"),
+    `[Service]\nExecStartPre=+/bin/sh -c 'pid=$$(systemctl show --value --property=MainPID corosync) && ${lower}'\n`,
+  );
 }
 
 async function writeAptSources(etc: string): Promise<void> {

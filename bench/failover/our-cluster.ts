@@ -67,7 +67,6 @@ export async function makeOurCluster(
   const { nodes: count, addressAlone, profile, byWizards, fencingMs }: Kind = ourKinds[kind];
   const nodes = hosts.slice(0, count);
   const witness = hosts[nodes.length];
-  if (witness) await Promise.all(nodes.map(withoutRealTime));
   const plan = {
     name: `ours-${addressOffset}`,
     hosts: nodes.map(({ name }) => name),
@@ -98,15 +97,6 @@ export async function makeOurCluster(
     ...tuning,
   ]);
   return cluster;
-}
-
-/** LAN-fast with a witness needs two processors per node (docs/internals/quorum.md), and lab hosts share the machine's. */
-async function withoutRealTime(host: LabHost): Promise<void> {
-  await host.writeFile(
-    "/etc/systemd/system/corosync.service.d/bench.conf",
-    "[Service]\nRestrictRealtime=yes\n",
-  );
-  await host.run(["systemctl", "daemon-reload"]);
 }
 
 /** As *Configure Quorum* does it: the head start, which only two nodes alone need, is taken out with it. */

@@ -146,7 +146,7 @@ export class UmlHost extends LabHost {
     await plugTap(this.lab.index, network, this.name, plugged);
   }
 
-  /** The same first files as any host's, for its first start to copy; with a clock of its own, nothing keeps it. */
+  /** The same first files as any host's, for its first start to copy, except those that protect a shared clock and scheduler. */
   protected override async prepareDisk(): Promise<void> {
     await super.prepareDisk();
     const guest = join(this.folder, "guest");
@@ -156,8 +156,9 @@ export class UmlHost extends LabHost {
     await rename(join(this.folder, "upper"), files);
     const units = join(files, "etc/systemd/system");
     await rm(join(units, "systemd-modules-load.service"));
-    for (const path of [join(files, "etc/default/chrony"), join(units, "chrony.service.d")])
-      await rm(path, { recursive: true });
+    await rm(join(files, "etc/default/chrony"));
+    for (const dropIns of ["chrony.service.d", "corosync-qdevice.service.d"])
+      await rm(join(units, dropIns), { recursive: true });
     // This kernel's softdog cannot be stopped unless it is told so: whatever feeds it could not end without a reset.
     await mkdir(join(files, "etc/modprobe.d"), { recursive: true });
     await writeFile(join(files, "etc/modprobe.d/lab.conf"), "options softdog nowayout=0\n");
