@@ -117,6 +117,14 @@ describe("the attention list", () => {
     it("asks at once if it is disabled", () => {
       expect(asksAfter(stateWhen(nothing), deviceIs({ targetRole: "stopped" }))).toBe(true);
     });
+
+    it("asks at once if Pacemaker does not know it", () => {
+      const unknown = (reported: Reported, server: string) => {
+        betaLost(true)(reported, server);
+        reported.pacemaker.resources.splice(1, 1);
+      };
+      expect(asksAfter(stateWhen(nothing), unknown)).toBe(true);
+    });
   });
 
   it("offers to finish an eviction that broke off after the node had lost its configuration", () => {

@@ -2,7 +2,7 @@ import { canFence, isProven } from "@/protocol/fencing";
 import { hastyDevices } from "@/protocol/head-start";
 import { phrase } from "@/protocol/phrase";
 import type { FindTrouble } from "@/server/attention/situation";
-import { unfenceable } from "@/server/clusters/unfenceable";
+import { nodesNotCovered, unfenceable } from "@/server/clusters/unfenceable";
 
 /** A fence device that moves to another node is stopped for a moment. */
 const MOVES_WITHIN_MS = 5000;
@@ -28,10 +28,8 @@ export const fencingOff: FindTrouble = ({ cluster }) =>
 /** Nodes without a fence device. A device that is broken counts here: it has its own item. */
 export const nodeUnfenceable: FindTrouble = ({ cluster, definition }) => {
   const { enabled, devices } = cluster.fencing;
-  const all = Object.fromEntries(
-    Object.entries(devices).map(([name, device]) => [name, { ...device, state: "online" as const }]),
-  );
-  const nodes = unfenceable(definition, enabled, all);
+  if (enabled !== true) return [];
+  const nodes = nodesNotCovered(definition, Object.values(devices));
   const first = Object.keys(devices)[0];
   if (first === undefined && nodes.length > 0)
     return [
