@@ -30,6 +30,8 @@ start='
   exec -a restart "$1/usr/bin/linux.uml" "${@:4}"'
 while :; do
   unshare --mount --propagation private bash -ec "$start" bash "$kernel" "$folder" "$packages" "$@" >"$folder/console.log" 2>&1
+  # Two resets at once, as SBD's processes ask for, can make this kernel panic before its last line.
+  grep -q 'sysrq: Resetting' "$folder/console.log" && continue
   tail -n 1 "$folder/console.log" | grep -q '^Failed to exec kernel' || break
 done
 echo 1 >"$channel/cgroup.kill"
