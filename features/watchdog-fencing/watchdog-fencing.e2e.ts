@@ -1,4 +1,5 @@
 // Long test: its hosts boot a kernel of their own.
+// Runs alone: hosts with their own kernel time out beside another such lab.
 import { seenInEveryLook } from "@/e2e/every-look";
 import { chooseCommand } from "@/e2e/menus";
 import { operationSucceeds } from "@/e2e/operation-succeeds";
@@ -7,6 +8,7 @@ import { commitDangerous, expect, test } from "@/e2e/stand";
 import {
   isSbdActive,
   printEngineLogs,
+  priorityOf,
   watchdogFilesOf,
 } from "@/features/watchdog-fencing/testing/node-facts";
 import { addConsoleMachine, bootIdOf } from "@/lab/stand/console-machine";
@@ -75,6 +77,12 @@ test("two servers without a fence device fail over with the console's machine as
     expect(await witness.run(["corosync-qnetd-tool", "-l"])).toContain("pair");
     await expect(page.locator("main [data-watchdog=up]")).toBeAttached(SLOW);
     await seenInEveryLook(page, { armed: url });
+  });
+
+  await test.step("Corosync cannot keep a node's only processor from the witness's client", async () => {
+    for (const host of nodes)
+      for (const unit of ["corosync", "corosync-qdevice"])
+        expect(await priorityOf(host, unit), `${unit} on ${host.name}`).toBe("RR 99");
   });
 
   await test.step("without the witness, a node cannot be stopped", async () => {

@@ -27,6 +27,8 @@ ${startDelaySettings(startDelaySeconds)}
 # If it gets no processor for two seconds, the last node loses the witness's vote and resets.
 Nice=-20
 CPUWeight=10000
+# Corosync spins at this priority while it waits for the vote. Not by CPUSchedulingPolicy, which fails where real time is refused.
+ExecStartPost=-/usr/bin/chrt --rr --pid 99 $MAINPID
 `,
     pacemaker: `[Unit]
 # At shutdown, the last node needs the witness's vote until its services have stopped.

@@ -5,13 +5,22 @@ import type { Stand } from "@/lab/stand/stand";
 export const isSbdActive = async (host: LabHost): Promise<boolean> =>
   (await host.exec(["systemctl", "is-active", "sbd"])).code === 0;
 
+/** The scheduling class and real-time priority of a unit's main process, such as `RR 99`. */
+export async function priorityOf(host: LabHost, unit: string): Promise<string> {
+  const pid = await host.run(["systemctl", "show", "--value", "--property=MainPID", unit]);
+  const columns = await host.run(["ps", "-o", "class=,rtprio=", "-p", pid.trim()]);
+  return columns.trim().replace(/\s+/, " ");
+}
+
 /** Files that watchdog fencing has written on a host. */
 export const watchdogFilesOf = async (host: LabHost): Promise<string> =>
   (await host.exec(["grep", "-rl", "Understudy.*watchdog fencing", "/etc/systemd/system", "/etc/default"]))
     .stdout;
 
 export async function printEngineLogs(hosts: LabHost[]): Promise<void> {
-  const units = ["sbd", "corosync", "corosync-qdevice", "pacemaker"].map((unit) => `--unit=${unit}`);
+  const units = ["sbd", "corosync", "corosync-qdevice", "corosync-qnetd", "pacemaker"].map(
+    (unit) => `--unit=${unit}`,
+  );
   for (const host of hosts) console.log(await host.run(["journalctl", "--lines=80", ...units]).catch(String));
 }
 
