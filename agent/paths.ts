@@ -37,6 +37,7 @@ export const paths = {
   corosyncConf: "/etc/corosync/corosync.conf",
   corosyncUnitSettings: "/etc/systemd/system/corosync.service.d/understudy.conf",
   pacemakerUnitSettings: "/etc/systemd/system/pacemaker.service.d/understudy.conf",
+  qdeviceUnitSettings: "/etc/systemd/system/corosync-qdevice.service.d/understudy.conf",
   /** With watchdog fencing: SBD's options file as it was when SBD started. */
   sbdStartedWith: "/run/understudy-sbd-started",
   /** With watchdog fencing: overrides the delay of Corosync's start. */

@@ -5,6 +5,7 @@ import { seen } from "@/e2e/seen";
 import { expect, test } from "@/e2e/stand";
 import { joinServers } from "@/lab/stand/join-servers";
 import { nginxPid } from "@/lab/stand/nginx";
+import { priorityOf } from "@/lab/stand/unit-priority";
 import { until } from "@/lab/stand/until";
 
 test("a witness gets a vote, is lost and comes back, lets a lone node go on, and is taken away", async ({
@@ -23,6 +24,7 @@ test("a witness gets a vote, is lost and comes back, lets a lone node go on, and
   const configuration = () => lab.host("alpha").run(["cibadmin", "--query", "--scope", "configuration"]);
   const isActive = async (host: string, unit: string) =>
     (await lab.host(host).exec(["systemctl", "is-active", unit])).stdout.trim() === "active";
+  const qdeviceUnit = (host: string) => lab.host(host).run(["systemctl", "cat", "corosync-qdevice"]);
   const webServers = () => Promise.all(nodes.map((host) => nginxPid(lab.host(host))));
   const openQuorum = async () => {
     await page.goto(`${stand.console.url}/clusters/${webCluster.id}`);
@@ -38,6 +40,7 @@ test("a witness gets a vote, is lost and comes back, lets a lone node go on, and
     new Map(Object.values((await client.state()).servers).map(({ id, hostname }) => [hostname, id]));
   await joinServers(client, [witness, third]);
   const before = await conf("alpha");
+  const unitBefore = await qdeviceUnit("alpha");
   const running = await webServers();
 
   await test.step("the wizard proposes what fits two nodes, and refuses an address that is none", async () => {
@@ -89,6 +92,11 @@ test("a witness gets a vote, is lost and comes back, lets a lone node go on, and
     await expect(dialog.getByText("3 of 3, 2 needed")).toBeVisible();
     await seen(page, "witness-votes");
     await dialog.getByRole("button", { name: "Cancel" }).click();
+  });
+
+  await test.step("Corosync cannot keep a node's only processor from the witness's client", async () => {
+    for (const host of nodes)
+      expect(await priorityOf(lab.host(host), "corosync-qdevice"), host).toBe("RR 99");
   });
 
   await test.step("with its vote no node needs a head start, and none is left", async () => {
@@ -165,6 +173,7 @@ test("a witness gets a vote, is lost and comes back, lets a lone node go on, and
     for (const host of nodes)
       expect(await quorumOf(host)).toMatch(/Total votes:\s+3\s+Quorum:\s+2[\s\S]*A,V,NMW \S+ \(local\)/);
     expect(await isActive(third.name, "corosync-qdevice")).toBe(false);
+    expect(await qdeviceUnit(third.name)).toBe(unitBefore);
   });
 
   await test.step("a node's service stops and starts with its connection to the witness", async () => {
@@ -176,6 +185,7 @@ test("a witness gets a vote, is lost and comes back, lets a lone node go on, and
     await until("alpha has its vote again", 20, async () =>
       /Total votes:\s+3[\s\S]*A,V,NMW \S+ \(local\)/.test(await quorumOf("alpha")),
     );
+    expect(await priorityOf(lab.host("alpha"), "corosync-qdevice")).toBe("RR 99");
   });
 
   await test.step("taken away, two nodes decide as two again, and nothing is left of it", async () => {
@@ -188,6 +198,7 @@ test("a witness gets a vote, is lost and comes back, lets a lone node go on, and
       expect(await conf(host)).toBe(before);
       expect(await quorumOf(host)).toMatch(/Expected votes:\s+2[\s\S]*Flags:\s+2Node Quorate/);
       expect(await isActive(host, "corosync-qdevice")).toBe(false);
+      expect(await qdeviceUnit(host)).toBe(unitBefore);
     }
     expect(await isActive(witness.name, "corosync-qnetd")).toBe(false);
     await client.waitForState("the cluster is up without a witness", 15, (state) => {

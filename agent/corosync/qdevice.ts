@@ -2,6 +2,7 @@ import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { switchAtBoot } from "@/agent/host/boot-units";
+import { keepUnitSettings, removeUnitSettings } from "@/agent/host/unit-settings";
 import { paths } from "@/agent/paths";
 import { runCommand } from "@/agent/run-command";
 
@@ -33,6 +34,15 @@ async function withFile(content: Buffer, work: (path: string) => Promise<unknown
   }
 }
 
+/** Lines for the unit's section `[Service]`. Without them, a node with one processor can lose the witness's vote. */
+export const QDEVICE_PRIORITY = `# Corosync spins at this priority while it waits for the vote. Not by CPUSchedulingPolicy, which fails where real time is refused.
+ExecStartPost=-/usr/bin/chrt --rr --pid 99 $MAINPID
+`;
+
+/** Takes effect at its next start. */
+export const raiseQdevicePriority = (): Promise<void> =>
+  keepUnitSettings(paths.qdeviceUnitSettings, `# Written by Understudy.\n[Service]\n${QDEVICE_PRIORITY}`);
+
 /** `restart` reads corosync.conf again, and costs the witness's vote for a moment. */
 export async function startQdevice(verb: "start" | "restart", timeoutMs: number): Promise<void> {
   await runCommand("systemctl", ["reset-failed", unit], { accept: "any" });
@@ -49,5 +59,8 @@ export async function stopQdevice(timeoutMs: number): Promise<void> {
   await runCommand("systemctl", ["stop", unit], { timeoutMs });
 }
 
-/** Its key and certificates are no more. */
-export const removeWitnessKeys = () => rm(paths.witnessOnNode, { recursive: true, force: true });
+/** Removes its key, its certificates and its raised priority. */
+export async function removeQdeviceSettings(): Promise<void> {
+  await rm(paths.witnessOnNode, { recursive: true, force: true });
+  await removeUnitSettings(paths.qdeviceUnitSettings);
+}

@@ -1,6 +1,7 @@
 import { readCmap } from "@/agent/corosync/cmap";
 import {
-  removeWitnessKeys,
+  raiseQdevicePriority,
+  removeQdeviceSettings,
   requestCertificate,
   startQdevice,
   stopQdevice,
@@ -54,6 +55,7 @@ export const signWitnessCertificate: Executor<"witness.sign-certificate"> = asyn
 
 export const connectToWitness: Executor<"witness.connect"> = async ({ certificate, seconds }, context) => {
   if (certificate !== null) await takeCertificate(Buffer.from(certificate, "base64"));
+  await raiseQdevicePriority();
   await startQdevice("restart", Math.min(seconds * 1000, context.remainingMs()));
   return waitUntil(
     context,
@@ -65,7 +67,7 @@ export const connectToWitness: Executor<"witness.connect"> = async ({ certificat
 
 export const disconnectFromWitness: Executor<"witness.disconnect"> = async (_, context) => {
   await stopQdevice(Math.min(60_000, context.remainingMs()));
-  await removeWitnessKeys();
+  await removeQdeviceSettings();
   return {};
 };
 

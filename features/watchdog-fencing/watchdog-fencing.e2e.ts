@@ -8,7 +8,6 @@ import { commitDangerous, expect, test } from "@/e2e/stand";
 import {
   isSbdActive,
   printEngineLogs,
-  priorityOf,
   watchdogFilesOf,
 } from "@/features/watchdog-fencing/testing/node-facts";
 import { addConsoleMachine, bootIdOf } from "@/lab/stand/console-machine";
@@ -16,6 +15,7 @@ import { diskNodes, diskTiming, waitSettled } from "@/lab/stand/disk-cluster";
 import { joinServers } from "@/lab/stand/join-servers";
 import { nginxPid } from "@/lab/stand/nginx";
 import { makeWebCluster } from "@/lab/stand/stand";
+import { priorityOf } from "@/lab/stand/unit-priority";
 import { fetchPage, servedBy } from "@/lab/stand/web-page";
 
 test.use({ standName: "watchdog", labOptions: { servers: 2, kernel: "uml", memoryMiB: 1024 } });

@@ -1,4 +1,5 @@
 import { rm } from "node:fs/promises";
+import { QDEVICE_PRIORITY } from "@/agent/corosync/qdevice";
 import { optionsFileOf } from "@/agent/distribution/system-paths";
 import { sbdUnit } from "@/agent/fencing/sbd-service";
 import { startDelaySettings } from "@/agent/fencing/start-delay";
@@ -27,9 +28,7 @@ ${startDelaySettings(startDelaySeconds)}
 # If it gets no processor for two seconds, the last node loses the witness's vote and resets.
 Nice=-20
 CPUWeight=10000
-# Corosync spins at this priority while it waits for the vote. Not by CPUSchedulingPolicy, which fails where real time is refused.
-ExecStartPost=-/usr/bin/chrt --rr --pid 99 $MAINPID
-`,
+${QDEVICE_PRIORITY}`,
     pacemaker: `[Unit]
 # At shutdown, the last node needs the witness's vote until its services have stopped.
 After=corosync-qdevice.service

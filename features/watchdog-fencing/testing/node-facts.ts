@@ -5,13 +5,6 @@ import type { Stand } from "@/lab/stand/stand";
 export const isSbdActive = async (host: LabHost): Promise<boolean> =>
   (await host.exec(["systemctl", "is-active", "sbd"])).code === 0;
 
-/** The scheduling class and real-time priority of a unit's main process, such as `RR 99`. */
-export async function priorityOf(host: LabHost, unit: string): Promise<string> {
-  const pid = await host.run(["systemctl", "show", "--value", "--property=MainPID", unit]);
-  const columns = await host.run(["ps", "-o", "class=,rtprio=", "-p", pid.trim()]);
-  return columns.trim().replace(/\s+/, " ");
-}
-
 /** Files that watchdog fencing has written on a host. */
 export const watchdogFilesOf = async (host: LabHost): Promise<string> =>
   (await host.exec(["grep", "-rl", "Understudy.*watchdog fencing", "/etc/systemd/system", "/etc/default"]))
