@@ -111,6 +111,11 @@ describe("the port for browsers", () => {
     expect(headers.get("x-content-type-options")).toBe("nosniff");
   });
 
+  it("keeps an idle connection for longer than the minute of a proxy", async () => {
+    const answer = await fetch(`${tested.url}/healthz`);
+    expect(answer.headers.get("keep-alive")).toBe("timeout=65");
+  });
+
   it("slows down guessing of passwords, and says for how long", async () => {
     const guessed = await Promise.all(
       Array.from({ length: 14 }, () =>

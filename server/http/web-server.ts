@@ -16,6 +16,11 @@ import { PEER_ADDRESS_HEADER } from "@/server/identity/sign-in";
 import type { Log } from "@/server/log";
 
 const PROVIDER_HEADER = "x-understudy-provider";
+/**
+ * A request that is sent just as the console closes an idle connection fails. So the client should close it first, as nginx does after
+ * 60 s. Node's default is 5 s.
+ */
+const KEEP_ALIVE_MS = 65_000;
 
 type Fetch = (request: Request) => Response | Promise<Response>;
 
@@ -44,7 +49,7 @@ export function createWebServer(
   const api = getRequestListener(parts.api, { overrideGlobalObjects: false });
   const signIn = getRequestListener(parts.signIn, { overrideGlobalObjects: false });
   const headers = { dev: parts.dev, strict: isStrict(parts.tls) };
-  const limits = { headersTimeout: 15_000, requestTimeout: 60_000 };
+  const limits = { headersTimeout: 15_000, requestTimeout: 60_000, keepAliveTimeout: KEEP_ALIVE_MS };
   const serve = (request: IncomingMessage, response: ServerResponse) => {
     setPeer(request, parts.tls.mode === "proxy");
     setSecurityHeaders(request, response, headers);
