@@ -17,8 +17,8 @@ import type { Log } from "@/server/log";
 
 const PROVIDER_HEADER = "x-understudy-provider";
 /**
- * A request that is sent just as the console closes an idle connection fails. So the client should close it first, as nginx does after
- * 60 s. Node's default is 5 s.
+ * A request that is sent just as the console closes an idle connection fails, so the client should close it first. nginx with
+ * `keepalive` does after 60 s. Node's default is 5 s.
  */
 const KEEP_ALIVE_MS = 65_000;
 
