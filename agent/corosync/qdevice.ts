@@ -43,6 +43,8 @@ ExecStartPost=-/usr/bin/chrt --rr --pid 99 $MAINPID
 export const raiseQdevicePriority = (): Promise<void> =>
   keepUnitSettings(paths.qdeviceUnitSettings, `# Written by Understudy.\n[Service]\n${QDEVICE_PRIORITY}`);
 
+export const resetQdevicePriority = (): Promise<boolean> => removeUnitSettings(paths.qdeviceUnitSettings);
+
 /** `restart` reads corosync.conf again, and costs the witness's vote for a moment. */
 export async function startQdevice(verb: "start" | "restart", timeoutMs: number): Promise<void> {
   await runCommand("systemctl", ["reset-failed", unit], { accept: "any" });
@@ -59,8 +61,5 @@ export async function stopQdevice(timeoutMs: number): Promise<void> {
   await runCommand("systemctl", ["stop", unit], { timeoutMs });
 }
 
-/** Removes its key, its certificates and its raised priority. */
-export async function removeQdeviceSettings(): Promise<void> {
-  await rm(paths.witnessOnNode, { recursive: true, force: true });
-  await removeUnitSettings(paths.qdeviceUnitSettings);
-}
+/** Its key and certificates are no more. */
+export const removeWitnessKeys = () => rm(paths.witnessOnNode, { recursive: true, force: true });

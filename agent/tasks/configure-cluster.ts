@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { access, mkdir, readFile, rm } from "node:fs/promises";
-import { removeQdeviceSettings } from "@/agent/corosync/qdevice";
+import { removeWitnessKeys, resetQdevicePriority } from "@/agent/corosync/qdevice";
 import { emptyDirectory } from "@/agent/empty-directory";
 import { disableSbd } from "@/agent/fencing/sbd-service";
 import { endTwoNodeMode } from "@/agent/fencing/two-node-mode";
@@ -82,7 +82,8 @@ export const removeCluster: Executor<"cluster.remove"> = async ({ clusterName, s
   context.step("task.cluster.remove.remove");
   await leaveApplications(context.remainingMs());
   await Promise.all([
-    removeQdeviceSettings(),
+    removeWitnessKeys(),
+    resetQdevicePriority(),
     leaveEndedEngine(),
     disableSbd(),
     ...partsOf(agentFeatures, "leave").map((leave) => leave(context.remainingMs())),

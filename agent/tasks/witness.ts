@@ -1,8 +1,9 @@
 import { readCmap } from "@/agent/corosync/cmap";
 import {
   raiseQdevicePriority,
-  removeQdeviceSettings,
+  removeWitnessKeys,
   requestCertificate,
+  resetQdevicePriority,
   startQdevice,
   stopQdevice,
   takeCertificate,
@@ -40,6 +41,8 @@ export const requestWitnessCertificate: Executor<"witness.request-certificate"> 
 }) => {
   const inMemory = (await readCmap("icmap", "totem.cluster_name")).get("totem.cluster_name");
   if (inMemory !== clusterName) throw oldName(clusterName, inMemory ?? "");
+  // Not when it connects: a node then has neither `two_node` nor the vote, and a reload of systemd can take long.
+  await raiseQdevicePriority();
   return { request: (await requestCertificate(clusterName, authority)).toString("base64") };
 };
 
@@ -55,7 +58,6 @@ export const signWitnessCertificate: Executor<"witness.sign-certificate"> = asyn
 
 export const connectToWitness: Executor<"witness.connect"> = async ({ certificate, seconds }, context) => {
   if (certificate !== null) await takeCertificate(Buffer.from(certificate, "base64"));
-  await raiseQdevicePriority();
   await startQdevice("restart", Math.min(seconds * 1000, context.remainingMs()));
   return waitUntil(
     context,
@@ -66,8 +68,10 @@ export const connectToWitness: Executor<"witness.connect"> = async ({ certificat
 };
 
 export const disconnectFromWitness: Executor<"witness.disconnect"> = async (_, context) => {
+  // First, so that a failure leaves the node connected.
+  await resetQdevicePriority();
   await stopQdevice(Math.min(60_000, context.remainingMs()));
-  await removeQdeviceSettings();
+  await removeWitnessKeys();
   return {};
 };
 
