@@ -1,9 +1,9 @@
 import { test as base, expect, type Locator, type Page } from "@playwright/test";
 import { browserTroubles } from "@/e2e/browser-troubles";
-import { clusterEvidence } from "@/e2e/cluster-evidence";
 import { loadPage } from "@/e2e/load-page";
 import { SecretsOfStand } from "@/e2e/secrets-of-stand";
 import type { LabOptions } from "@/lab/open-lab";
+import { clusterEvidence } from "@/lab/stand/cluster-evidence";
 import { LabIdentityProvider } from "@/lab/stand/identity-provider";
 import { makeWebCluster, openStand, type Stand, type WebCluster } from "@/lab/stand/stand";
 import { until } from "@/lab/stand/until";

@@ -1,6 +1,6 @@
-import { clusterEvidence } from "@/e2e/cluster-evidence";
 import { Person } from "@/e2e/person";
 import { locate, type Stand, test as standing, type WebCluster } from "@/e2e/stand";
+import { clusterEvidence } from "@/lab/stand/cluster-evidence";
 import { makeWebCluster } from "@/lab/stand/stand";
 import { until } from "@/lab/stand/until";
 import { fetchPage } from "@/lab/stand/web-page";

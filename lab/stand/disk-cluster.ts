@@ -1,4 +1,5 @@
 import type { LabHost } from "@/lab/lab";
+import { clusterEvidence } from "@/lab/stand/cluster-evidence";
 import { makeCluster, type Stand } from "@/lab/stand/stand";
 import { until } from "@/lab/stand/until";
 import type { FileSystem } from "@/protocol/file-system";
@@ -61,7 +62,11 @@ export async function waitSettled({ lab, client }: Parts, clusterId: string): Pr
       ({ state, serverId }) => state === "up" && servers[serverId]?.connection === "connected",
     ),
   );
-  await lab.host("alpha").run(["crm_resource", "--wait", "--timeout=180s"], { timeoutMs: 200_000 });
+  try {
+    await lab.host("alpha").run(["crm_resource", "--wait", "--timeout=180s"], { timeoutMs: 200_000 });
+  } catch (cause) {
+    throw new Error(`Pacemaker did not settle.\n${await clusterEvidence(lab)}`, { cause });
+  }
 }
 
 /** Waits until DRBD and the console agree that every replicated disk has two complete copies. */

@@ -1,7 +1,8 @@
 import type { Lab, LabHost } from "@/lab/lab";
 
 /** Lines of Pacemaker's log that explain how a cluster got into its state. */
-const TELLING = /error: |Actions: |State transition|is now (member|lost)|wants to fence|was terminated/;
+const TELLING =
+  /error: |Unexpected result|Actions: |State transition|is now (member|lost)|wants to fence|was terminated/;
 const LINES = 40;
 
 /** Status and logs of all nodes, for a failed test. The hosts are gone when somebody reads its result. */
