@@ -5,24 +5,29 @@ import { createLog } from "@/server/log";
 
 afterEach(() => void vi.useRealTimers());
 
-/** Watches healthy clusters for a time. Returns the ids of the stored alerts. */
+/** Watches healthy clusters for a time. Returns the ids of the stored alerts, and the queued messages. */
 async function watch(
   ids: string[],
   ms: number,
   readIncidents: (id: string) => Promise<object[]>,
-  { operations = {}, drills = [] as PlannedFailure[] } = {},
+  { operations = {}, drills = [] as PlannedFailure[], channels = [] as object[] } = {},
 ) {
   vi.useFakeTimers();
   const stored = new Set<string>();
+  const queued: { channelId: string; title: string }[] = [];
   const none: never[] = [];
-  const cluster = (id: string) => ({ id, state: "up", nodes: {}, groups: {}, resources: {}, attention: [] });
+  const nodes = { node1: { name: "node1", state: "up", agent: "connected" } };
+  const cluster = (id: string) => ({ id, state: "up", nodes, groups: {}, resources: {}, attention: [] });
   const prisma = {
     notificationAlert: {
       deleteMany: async () => {},
       findMany: async () => [],
       createMany: ({ data }: { data: { id: string }[] }) => data.map(({ id }) => stored.add(id)),
     },
-    notificationDelivery: { createMany: () => {} },
+    notificationDelivery: {
+      findMany: async () => queued,
+      createMany: ({ data }: { data: typeof queued }) => queued.push(...data),
+    },
     $transaction: async () => {},
   };
   const parts = {
@@ -38,16 +43,15 @@ async function watch(
     operations: { changeOf: () => null },
     clusters: { incidents: () => none, require: (id: string) => id, readIncidents },
   };
-  const channels = { enabled: async () => [] };
   const watching = new ClusterWatch(
     parts as never,
-    channels as never,
+    { enabled: async () => channels } as never,
     async () => drills,
     () => [],
   );
   await vi.advanceTimersByTimeAsync(ms);
   await watching.close();
-  return stored;
+  return { stored, queued };
 }
 
 function nodeFailure(id: number, at: number) {
@@ -68,7 +72,7 @@ it("keeps reading the incidents of other clusters while those of one cannot be r
 it("opens a limited number of alerts for a flood of incidents", async () => {
   let id = 0;
   const incident = () => nodeFailure(++id, Date.now() - 3_600_000);
-  const stored = await watch(["noisy"], 55_000, async () => Array.from({ length: 250 }, incident));
+  const { stored } = await watch(["noisy"], 55_000, async () => Array.from({ length: 250 }, incident));
   expect(stored.size).toBe(600);
 });
 
@@ -78,8 +82,24 @@ it.each([
 ])("a node's failure just after a drill %s", async (_, causedFailure, alerts) => {
   const at = Date.now() - 3_600_000;
   const drills = [{ id: "d", startedAt: at, endedAt: at, causedFailure, complaint: null }];
-  const stored = await watch(["shop"], 5000, async () => [nodeFailure(1, at + 5000)], { drills });
+  const { stored } = await watch(["shop"], 5000, async () => [nodeFailure(1, at + 5000)], { drills });
   expect(stored.size).toBe(alerts);
+});
+
+it("follows a failure with its recovery if the node is back before the failure is reported", async () => {
+  const rule = { clusters: null, level: "at-risk", quietHours: null, timeZone: "UTC", language: "en" };
+  const channels = [
+    { id: "both", rule: { ...rule, kinds: ["failover", "recovered"] } },
+    { id: "failures", rule: { ...rule, kinds: ["failover"] } },
+    { id: "outages", rule: { ...rule, kinds: ["service-down", "recovered"] } },
+  ];
+  const failure = { ...nodeFailure(1, Date.now()), rejoinedAt: Date.now() + 5000 };
+  const { queued } = await watch(["shop"], 20_000, async () => [failure], { channels });
+  expect(queued.map(({ channelId, title }) => `${channelId}: ${title}`)).toEqual([
+    expect.stringMatching(/^both: .* node1 failed/),
+    expect.stringMatching(/^failures: .* node1 failed/),
+    expect.stringMatching(/^both: .* node1 is back/),
+  ]);
 });
 
 it("reports an emergency once, also if it has destroyed its cluster", async () => {
@@ -91,6 +111,6 @@ it("reports an emergency once, also if it has destroyed its cluster", async () =
     requestedBy: "ann",
     requestedAt: Date.now(),
   };
-  const stored = await watch([], 5000, async () => [], { operations: { 1: { ...destroy, emergency } } });
+  const { stored } = await watch([], 5000, async () => [], { operations: { 1: { ...destroy, emergency } } });
   expect(stored.size).toBe(1);
 });

@@ -223,13 +223,16 @@ export class ClusterWatch {
             where: { alertId: { in: tellings.map(({ alert }) => alert.id) } },
             select: { alertId: true, channelId: true },
           });
-    const gotBegin = (alertId: string, channelId: string) =>
-      told.some((each) => each.alertId === alertId && each.channelId === channelId);
-    const deliveries = tellings.flatMap((telling) =>
-      channels
-        .filter((channel) => isFor(channel, telling, gotBegin(telling.alert.id, channel.id)))
-        .map((channel) => deliveryOf(channel, telling, cluster)),
-    );
+    const begun = new Set(told.map(({ alertId, channelId }) => `${alertId} ${channelId}`));
+    const deliveries: ReturnType<typeof deliveryOf>[] = [];
+    for (const telling of tellings)
+      for (const channel of channels) {
+        const key = `${telling.alert.id} ${channel.id}`;
+        if (!isFor(channel, telling, begun.has(key))) continue;
+        // Its end may be among these messages too: a node can be back before its failure is reported.
+        begun.add(key);
+        deliveries.push(deliveryOf(channel, telling, cluster));
+      }
     await prisma.$transaction([
       // Prisma takes milliseconds to prepare each upsert, and a failure can begin hundreds of alerts.
       prisma.notificationAlert.deleteMany({ where: { id: { in: alerts.map(({ id }) => id) } } }),
