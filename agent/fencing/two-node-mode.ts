@@ -1,9 +1,9 @@
 import { readFile } from "node:fs/promises";
 import { readCmap } from "@/agent/corosync/cmap";
-import { namesWitness } from "@/agent/corosync/corosync-conf";
 import { resetsWithoutQuorum } from "@/agent/fencing/sbd-service";
 import { paths } from "@/agent/paths";
 import { runCommand } from "@/agent/run-command";
+import { namesWitness } from "@/compiler/corosync-conf/names-witness";
 
 /**
  * Tells a running SBD that a cluster with a witness has no `two_node`. SBD notices a new value, but not that a reload

@@ -1,6 +1,5 @@
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
-import { namesWitness } from "@/agent/corosync/corosync-conf";
 import { startQdevice, stopQdevice } from "@/agent/corosync/qdevice";
 import { witnessVotes } from "@/agent/corosync/quorum-tool";
 import { resetsWithoutQuorum } from "@/agent/fencing/sbd-service";
@@ -14,6 +13,7 @@ import { readCrmMon } from "@/agent/pacemaker/live";
 import { paths } from "@/agent/paths";
 import { runCommand } from "@/agent/run-command";
 import { type Executor, type TaskContext, waitUntil } from "@/agent/tasks/task-context";
+import { namesWitness } from "@/compiler/corosync-conf/names-witness";
 import { problemError } from "@/protocol/phrase";
 import { ProblemError } from "@/protocol/problem";
 

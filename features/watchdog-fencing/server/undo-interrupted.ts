@@ -13,8 +13,8 @@ import type { StoredDefinition } from "@/server/operations/engine/definition-boo
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
 import { startEngines } from "@/server/operations/executors/cluster-service";
 import { applyGuarded } from "@/server/operations/steps/apply-guarded";
-import { disconnect } from "@/server/operations/steps/detach-witness";
 import { distributeConf } from "@/server/operations/steps/link-steps";
+import { disconnect } from "@/server/operations/steps/release-witness";
 
 const SECONDS = 60;
 

@@ -5,7 +5,7 @@ import { phrase, problemError } from "@/protocol/phrase";
 import { prepareApplications } from "@/server/applications/lifecycle-steps";
 import { type ClusterParts, participantsOf } from "@/server/operations/engine/commander";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
-import { retire } from "@/server/operations/steps/detach-witness";
+import { retire } from "@/server/operations/steps/release-witness";
 import { stopPacemakerFirst } from "@/server/operations/steps/stop-pacemaker-first";
 import { stopWriters } from "@/server/operations/steps/stop-writers";
 

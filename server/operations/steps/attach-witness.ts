@@ -10,12 +10,21 @@ import type { ClusterParts } from "@/server/operations/engine/commander";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
 import { Rollback } from "@/server/operations/engine/rollback";
 import { settleAll } from "@/server/operations/engine/settle-all";
-import { disconnect, type OnCluster, retire } from "@/server/operations/steps/detach-witness";
 import { installOnServer } from "@/server/operations/steps/install-on-server";
 import { distributeConf } from "@/server/operations/steps/link-steps";
+import { disconnect, retire } from "@/server/operations/steps/release-witness";
 
 /** How long the witness may take to start, and a node to have its vote. */
 const SECONDS = 30;
+
+/** Where a cluster's witness changes: its nodes, as far as they take part, and the one to command it through. */
+export interface OnCluster {
+  clusterId: string;
+  nodes: Participant[];
+  on: Participant;
+  /** The name in the nodes' corosync.conf so far, where it changes too. */
+  replaces: string;
+}
 
 type Parts = Pick<ClusterParts, "participant" | "namesAtWitness">;
 
