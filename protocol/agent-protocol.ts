@@ -32,6 +32,8 @@ export const WATCHDOG_SINCE = 22;
 export const ENDS_TWO_NODE_SINCE = 23;
 /** `cluster.stop` takes `staysEnabled`. */
 export const STAYS_ENABLED_SINCE = 23;
+/** Older agents may fence another node while they have no quorum. */
+export const FENCE_CHECKS_QUORUM_SINCE = 26;
 /** Messages that are only taken of an agent that is understood: the others say nothing of its server or cluster. */
 export const messagesOfVersion = ["report", "events", "task-step"] as const;
 

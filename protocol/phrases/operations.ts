@@ -222,12 +222,17 @@ export const operations = {
     "Its agent is not connected, or a node is still connected to the witness. The service does no harm and no longer votes in this cluster.",
   "witness.not-retired.remedy":
     "When that server is back, stop corosync-qnetd there unless something else uses it.",
-  "witness.left-out": "The witness has no vote now: {reason}",
-  "witness.left-out.why":
-    "The membership changed, and the cluster now runs with the votes of its nodes only.",
+  "witness.left-running": "The witness service keeps running, and connected nodes stay connected",
+  "witness.left-running.why":
+    "The change could not be rolled back on all nodes. They may need the witness's vote for quorum.",
+  "witness.left-out": "The witness could not be set up again: {reason}",
+  "witness.left-out.why": "The membership changed, and the cluster's configuration has no witness now.",
   "witness.left-out.remedy": "Repair the cause, then add the witness again with Configure Quorum.",
   "witness.not-restored.remedy":
-    "When all nodes are up, choose Take Over on the cluster's page. Then add the witness again with Configure Quorum.",
+    "When all nodes are up, choose Restore Configuration if the cluster's page offers it. Otherwise remove the witness with Configure Quorum, and add it again.",
+  "evict.without-witness": "The witness was removed for this eviction and has no vote now",
+  "evict.without-witness.remedy":
+    "If {node} is down, evict it again. Otherwise choose Restore Configuration on the cluster's page.",
   "section.witness": "Witness",
   "step.write-key": "Write the new key on {node}",
   "step.take-key": "Activate the new key on all nodes at the same time",

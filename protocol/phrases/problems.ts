@@ -237,6 +237,8 @@ export const problems = {
     "The agents on {servers} are not connected. To set up the witness, all nodes and the witness must be connected. Nothing was changed. Reconnect these agents first.",
   "witness.agent-old":
     "With the old agent on {node}, its watchdog could reset it when another node fails. Update the agent first.",
+  "witness.not-restored":
+    "The witness could not be set up again, so do not rely on its vote. Try again when all nodes and the witness are up. If a node is lost for good, evict it.",
   "witness.needed":
     "Only {there} nodes of {cluster} are up. Without the witness, they have too few votes for quorum, so all services would stop. Nothing was changed. Bring more nodes online first.",
   "server.is-witness":
@@ -410,6 +412,8 @@ export const problems = {
   "fence.no-device": "No fence device of this cluster can fence {node} now. Nothing was done.",
   "fence.no-quorum":
     "{through} has no quorum, so it must not fence {node}, which may be serving. Nothing was done. Check the networks between the nodes.",
+  "fence.agent-old":
+    "{through} may have no quorum, and its agent is too old to check that before it fences {node}. Nothing was done. Update the agent, or use the server's own power switch.",
   "fence.nobody-else":
     "No other node of the cluster is connected and has quorum, so {node} cannot be fenced. Nothing was done. Use the server's own power switch.",
   "cluster.not-all-connected":

@@ -4,10 +4,10 @@ import { driftOf } from "@/compiler/live-configuration";
 import type { ConfigurationChange } from "@/protocol/configuration-change";
 import type { Definition } from "@/protocol/definition";
 import { problemError } from "@/protocol/phrase";
-import { toProblem } from "@/protocol/problem";
-import { participantsOf } from "@/server/operations/engine/commander";
+import { connectedNodes } from "@/server/operations/engine/commander";
 import type { StoredDefinition } from "@/server/operations/engine/definition-book";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
+import { readConf } from "@/server/operations/steps/read-conf";
 
 /**
  * What others changed would be overwritten without a word. Answers the epoch at which nothing differed.
@@ -27,27 +27,17 @@ export async function requireNoDrift(
   return epoch;
 }
 
-/**
- * What differs in corosync.conf of the nodes that are there. One without such a file, or gone while it was asked, has
- * nothing to be overwritten; one that cannot read it may have anything.
- */
+/** What differs in corosync.conf of the connected nodes. A node without the file has nothing to be overwritten. */
 async function confDrift(run: OperationRun, definition: Definition): Promise<ConfigurationChange[]> {
   const { corosyncConf } = compile(definition, "masked");
   const changes = await Promise.all(
-    participantsOf(definition)
-      .filter((node) => run.isConnected(node))
-      .map(async (node) => {
-        const found = await run.task(node, "cluster.read-configuration", {}).catch((thrown) => {
-          if (nothingToLose.includes(toProblem(thrown).code)) return null;
-          throw thrown;
-        });
-        return found ? confChanges(`${node.name}: corosync.conf`, corosyncConf, found.corosyncConf) : [];
-      }),
+    connectedNodes(run, definition).map(async (node) => {
+      const found = await readConf(run, node);
+      return found === null ? [] : confChanges(`${node.name}: corosync.conf`, corosyncConf, found);
+    }),
   );
   return changes.flat();
 }
-
-const nothingToLose = ["corosync-conf.missing", "agent.lost", "agent.not-connected", "agent.not-understood"];
 
 /** admin_epoch.epoch of admin_epoch.epoch.num_updates: status updates do not count as a change. */
 export const guardOf = (epoch: string) => epoch.split(".").slice(0, 2).join(".");

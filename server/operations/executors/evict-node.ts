@@ -5,12 +5,14 @@ import type { ClusterState } from "@/protocol/console-state";
 import type { RequestOf } from "@/protocol/operation";
 import { phrase, problemError } from "@/protocol/phrase";
 import { revisionReason, withUserReason } from "@/protocol/revision-summary";
+import { isVoting } from "@/protocol/voting";
 import { nameDataLeftBehind } from "@/server/applications/data-left-behind";
 import { prepareForNode } from "@/server/applications/lifecycle-steps";
 import { waitForSuccessors } from "@/server/applications/wait-for-successors";
 import { definitionWithout, requireNoneAwayToEvict } from "@/server/operations/checks/membership-checks";
 import { requireNoDrift } from "@/server/operations/checks/require-no-drift";
 import { requireQuorumToEvict } from "@/server/operations/checks/require-quorum";
+import { isWitnessDetached } from "@/server/operations/checks/witness-detached";
 import { type ClusterParts, commander, participantsOf } from "@/server/operations/engine/commander";
 import type { StoredDefinition } from "@/server/operations/engine/definition-book";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
@@ -37,12 +39,17 @@ export async function evictNode(
   let on = await requireReady(run, parts, stored, evicted);
   // The witness cannot be removed while a node is lost, so that node may leave at the witness's cost.
   if (run.isConnected(evicted) || fencesByWatchdog(definition)) requireWitnessAgent(run, definition, parts);
-  await requireNoDrift(run, stored, on);
+  // An earlier attempt may have stopped the node and failed. The witness then cannot return until the node is evicted.
+  const isRepeated =
+    !isVoting(parts.nodeState(stored.clusterId, evicted.name)) &&
+    (await isWitnessDetached(run, parts, stored));
+  const current = isRepeated ? withoutWitness(stored.definition) : stored.definition;
+  await requireNoDrift(run, { ...stored, definition: current }, on);
   const change = { clusterId: stored.clusterId, before: stored.definition, after: definition };
   const follow = await prepareForNode(run, parts, "evictNode", { ...change, node: evicted });
   const present = [evicted, ...rest].filter((node) => run.isConnected(node));
   const cluster = { clusterId: stored.clusterId, replaces: engineNameOf(definition) };
-  const aside = await detachWitness(run, stored.definition, { ...cluster, on, nodes: present }, parts);
+  const aside = await detachWitness(run, current, { ...cluster, on, nodes: present }, parts);
   const rollback = new Rollback();
   rollback.add(() => restoreWitness(run, stored.definition, { ...cluster, on, nodes: present }, parts));
   const isCleanedNow = run.isConnected(evicted);
@@ -55,10 +62,16 @@ export async function evictNode(
   } catch (thrown) {
     throw await rollback.after(thrown);
   }
-  if (isCleanedNow) await removeFromServers(run, stored.definition, [evicted], "clean-up");
-  const missing = away(run, rest);
-  const without = withoutWitness(definition);
-  await dismiss(run, { ...stored, definition: without }, rest, on, evicted.name);
+  let missing: Participant[];
+  try {
+    if (isCleanedNow) await removeFromServers(run, stored.definition, [evicted], "clean-up");
+    missing = away(run, rest);
+    await dismiss(run, { ...stored, definition: withoutWitness(definition) }, rest, on, evicted.name);
+  } catch (thrown) {
+    // The node may still be stopping. Without its vote, attaching the witness could cost the others their quorum.
+    if (stored.definition.witness) await warnWithoutWitness(run, evicted.name);
+    throw thrown;
+  }
   const whole = await attachAgain(run, definition, { ...cluster, on, nodes: rest }, parts);
   for (const { applyWhereConnected } of parts.nodeSettings)
     await applyWhereConnected?.(run, stored.definition, whole);
@@ -129,6 +142,13 @@ async function drain(
       waitForSuccessors(before, node, () => parts.stateOf(clusterId)),
     );
 }
+
+const warnWithoutWitness = (run: OperationRun, node: string) =>
+  run.check(phrase("step.witness-again"), { section: phrase("section.witness") }, async () => ({
+    state: "warning",
+    finding: phrase("evict.without-witness"),
+    remedy: phrase("evict.without-witness.remedy", { node }),
+  }));
 
 /** Evicting what may still run would let others take over what it owns. */
 const notKnownDown = (node: string) =>

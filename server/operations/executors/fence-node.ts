@@ -1,5 +1,6 @@
 import { fenceDevicesOf } from "@/compiler/editing/cluster-objects";
 import { watchdogWaitOf } from "@/compiler/editing/watchdog-option";
+import { FENCE_CHECKS_QUORUM_SINCE } from "@/protocol/agent-protocol";
 import { hostingOf } from "@/protocol/hosting-of";
 import type { RequestOf } from "@/protocol/operation";
 import { phrase, problemError } from "@/protocol/phrase";
@@ -22,12 +23,17 @@ export async function fenceNode(
   const commanding = await parts.commandNode(clusterId, run);
   // Switching a node on is safe, and may bring quorum back.
   if (commanding === null && action !== "on") throw nobodyElse(node);
-  // The last choice has quorum too when two nodes are split. Its agent refuses otherwise.
+  // The last choice has quorum too when two nodes are split. Only its agent can tell.
   const on =
     others().find(({ name }) => name === commanding) ??
     others().find(({ name }) => isVoting(parts.nodeState(clusterId, name))) ??
-    others()[0];
-  if (!on) throw nobodyElse(node);
+    others().find((other) => action === "on" || !run.isOlderThan(other, FENCE_CHECKS_QUORUM_SINCE));
+  if (!on) {
+    const [old] = others();
+    throw old
+      ? problemError({ code: "fence.agent-old", params: { node, through: old.name } })
+      : nobodyElse(node);
+  }
   const wait = watchdogWaitOf(definition) ?? 0;
   // A device that hangs leaves a fifth of this time for the watchdog.
   const seconds = Math.max(

@@ -40,6 +40,7 @@ function eviction({ state = "up", witness = false, failing = "alpha", at = "node
   let gone = "";
   const runTask = async (server: string, type: string, { on }: { on?: boolean }) => {
     if (type === at) [gone, nodes[failing]] = [failing, { state: shown }];
+    if (type === at && at === "cluster.remove") throw new Error("the agent is lost");
     if (type === "cib.read") return { xml: `<cib>${configuration}</cib>` };
     if (type === "cluster.read-configuration") return { corosyncConf };
     return done.push(`${nameOf(server)}: ${type} ${on}`);
@@ -71,6 +72,12 @@ it("a witness that cannot return after such a refusal is named in a warning", as
   const { ended, run } = eviction({ witness: true });
   await expect(ended).rejects.toThrow(/have no quorum/);
   expect(run.steps.at(-1)).toMatchObject({ state: "warning", finding: { code: "witness.left-out" } });
+});
+
+it("an eviction that fails while it cleans the server says that the witness has no vote", async () => {
+  const { ended, run } = eviction({ witness: true, failing: "beta", at: "cluster.remove" });
+  await expect(ended).rejects.toMatchObject({ problem: { code: "cluster.not-removed" } });
+  expect(run.steps.at(-1)).toMatchObject({ state: "warning", finding: { code: "evict.without-witness" } });
 });
 
 it("a running node whose agent goes away after the first check is not evicted (L3)", async () => {

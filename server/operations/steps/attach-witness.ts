@@ -46,7 +46,7 @@ export async function attachWitness(
   requireThere(run, [witness, ...nodes]);
   // Until the witness votes, the nodes alone must have the majority of all votes.
   await run.step(phrase("step.wait-online"), { section }, () =>
-    run.task(on, "cluster.wait-online", { nodes: nodes.map(({ name }) => name), seconds: 5 }, 15),
+    run.task(on, "cluster.wait-online", { nodes: definition.nodes.map(({ name }) => name), seconds: 5 }, 15),
   );
   const install = (server: Participant, name: (typeof witnessPackageNames)["node" | "witness"]) =>
     run.step(phrase("step.install-packages", { node: server.name }), { node: server.name, section }, () =>
@@ -58,16 +58,18 @@ export async function attachWitness(
   ]);
   const undo = phrase("section.undo");
   const rollback = new Rollback();
+  // While Corosync may count the witness's vote, a node that has lost its partner needs it for quorum.
+  let mayVote = mayStillVote;
   try {
-    rollback.add(() => retire(run, { clusterId, definition }, parts, undo));
+    rollback.add(() =>
+      mayVote ? warnLeftRunning(run, witness, undo) : retire(run, { clusterId, definition }, parts, undo),
+    );
     const { authority } = await run.step(
       phrase("step.witness-serve", { node: witness.name }),
       { node: witness.name, section },
       () => run.task(witness, "witness.serve", { seconds: SECONDS }),
     );
-    // Nodes that may depend on its vote are disconnected only after corosync.conf has been rolled back.
-    let mayDisconnect = !mayStillVote;
-    rollback.add(async () => mayDisconnect && disconnect(run, nodes, undo));
+    rollback.add(async () => mayVote || disconnect(run, nodes, undo));
     const clusterName = engineNameOf(definition);
     const certificates = new Map<string, string>();
     // One after the other: the witness's tool keeps the last certificate it signed under the cluster's name.
@@ -78,8 +80,11 @@ export async function attachWitness(
           keyFor(run, clusterName, authority, node, witness),
         ),
       );
-    mayDisconnect = true;
-    rollback.add(() => distributeConf(run, nodes, withoutWitness(definition), clusterName, on, undo));
+    mayVote = true;
+    rollback.add(async () => {
+      await distributeConf(run, nodes, withoutWitness(definition), clusterName, on, undo);
+      mayVote = false;
+    });
     await distributeConf(run, nodes, definition, replaces, on, section);
     await settleAll(
       nodes.map((node) =>
@@ -92,6 +97,14 @@ export async function attachWitness(
     throw await rollback.after(thrown);
   }
 }
+
+const warnLeftRunning = (run: OperationRun, { name: node }: Participant, section: Phrase) =>
+  run.check(phrase("step.witness-retire", { node }), { node, section }, async () => ({
+    state: "warning",
+    finding: phrase("witness.left-running"),
+    why: phrase("witness.left-running.why"),
+    remedy: phrase("witness.not-restored.remedy"),
+  }));
 
 /** Connects a new node, whose corosync.conf already names the witness. */
 export async function connectToWitness(

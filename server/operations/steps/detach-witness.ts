@@ -8,7 +8,8 @@ import { phrase, problemError } from "@/protocol/phrase";
 import { isVoting, votesNeeded } from "@/protocol/voting";
 import type { ClusterParts } from "@/server/operations/engine/commander";
 import type { OperationRun } from "@/server/operations/engine/operation-run";
-import type { OnCluster } from "@/server/operations/steps/attach-witness";
+import { Rollback } from "@/server/operations/engine/rollback";
+import { type OnCluster, restoreWitness } from "@/server/operations/steps/attach-witness";
 import { distributeConf } from "@/server/operations/steps/link-steps";
 import { disconnect, retire } from "@/server/operations/steps/release-witness";
 
@@ -35,13 +36,18 @@ export async function detachWitness(
     .filter((node) => isVoting(parts.nodeState(clusterId, node)));
   if (!hasQuorum(without, voting)) throw stillNeeded(definition, voting.length);
   const engineName = engineNameOf(definition);
+  const rollback = new Rollback();
   try {
+    rollback.add(() => distributeConf(run, nodes, definition, engineName, on, phrase("section.undo")));
     await distributeConf(run, nodes, without, engineName, on, section);
+    // From here on the keys may be gone. The file alone would make the nodes wait for a vote that never comes.
+    rollback.clear();
+    rollback.add(() =>
+      restoreWitness(run, definition, { clusterId, nodes, on, replaces: engineName }, parts),
+    );
     await disconnect(run, nodes, section);
   } catch (thrown) {
-    const undo = phrase("section.undo");
-    await distributeConf(run, nodes, definition, engineName, on, undo).catch(() => {});
-    throw thrown;
+    throw await rollback.after(thrown);
   }
   await retire(run, { clusterId, definition }, parts, section);
   return without;

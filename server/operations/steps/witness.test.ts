@@ -4,7 +4,7 @@ import { withWitness } from "@/compiler/editing/edit-witness";
 import type { TaskType } from "@/protocol/agent-task";
 import { ProblemError } from "@/protocol/problem";
 import type { AgentHub } from "@/server/agents/agent-hub";
-import { ALPHA, sampleDefinition } from "@/server/clusters/sample-reports";
+import { ALPHA, BETA, sampleDefinition } from "@/server/clusters/sample-reports";
 import { OperationRun } from "@/server/operations/engine/operation-run";
 import { attachWitness, restoreWitness } from "@/server/operations/steps/attach-witness";
 import { detachWitness } from "@/server/operations/steps/detach-witness";
@@ -15,15 +15,26 @@ const without = compile(sampleDefinition, "masked").corosyncConf;
 const definition = withWitness(sampleDefinition, { serverId: WITNESS, address: "203.0.113.7" });
 const withIt = compile(definition, "masked").corosyncConf;
 
-/** Servers that do as they are told, and note it, but for the tasks named in `refuse`. */
-function scene(
-  options: { refuse?: TaskType; away?: string; up?: string[]; conf?: string; others?: string[] } = {},
-) {
+interface Faults {
+  /** Fails on every server; with `times`, only that often. */
+  refuse?: TaskType;
+  times?: number;
+  /** The second node crashes during this task. */
+  crashAt?: TaskType;
+  away?: string;
+}
+
+/** Servers that record their tasks and carry them out, except for the given faults. */
+function scene(options: Faults & { up?: string[]; conf?: string; others?: string[] } = {}) {
+  let { away, times = Number.POSITIVE_INFINITY } = options;
   const done: string[] = [];
   const files = new Map(nodes.map(({ serverId }) => [serverId, options.conf ?? without]));
   const runTask = async (server: string, type: TaskType, input: { corosyncConf?: string }) => {
     const name = nodes.find(({ serverId }) => serverId === server)?.name ?? "witness";
-    if (type === options.refuse) throw new ProblemError({ code: "refused", message: `${type} refused` });
+    if (type === options.crashAt && server === BETA) away = BETA;
+    if (server === away) throw new ProblemError({ code: "lost", message: `${name} is lost` });
+    if (type === options.refuse && times-- > 0)
+      throw new ProblemError({ code: "refused", message: `${type} refused` });
     done.push(`${name}: ${type}`);
     if (type === "cluster.write-configuration") files.set(server, input.corosyncConf ?? "");
     if (type === "witness.serve") return { authority: "authority" };
@@ -31,7 +42,7 @@ function scene(
     if (type === "witness.sign-certificate") return { certificate: "signed" };
     return {};
   };
-  const hub = { isConnected: (server: string) => server !== options.away, runTask } as unknown as AgentHub;
+  const hub = { isConnected: (server: string) => server !== away, runTask } as unknown as AgentHub;
   const run = new OperationRun(ALPHA, "root", hub, () => {});
   const parts = {
     participant: (serverId: string) => ({ name: "witness", serverId }),
@@ -105,12 +116,21 @@ describe("a witness that is added", () => {
     expect(done.filter((each) => each.endsWith("witness.disconnect"))).toHaveLength(nodes.length);
     expect(done.at(-1)).toBe("witness: witness.retire");
   });
+
+  it("stays connected if a node crashes while connecting, because the other needs its vote", async () => {
+    const { run, done, attach } = scene({ crashAt: "witness.connect" });
+    await expect(attach()).rejects.toEqual(refusal("lost"));
+    expect(done.slice(done.indexOf("alpha: witness.connect") + 1)).toEqual([
+      "alpha: cluster.write-configuration",
+    ]);
+    expect(run.steps.at(-1)).toMatchObject({ state: "warning", finding: { code: "witness.left-running" } });
+  });
 });
 
 it("a witness that may still vote after a failed change stays connected if its new keys fail", async () => {
   const { run, done, restore } = scene({ conf: withIt, refuse: "witness.sign-certificate" });
   await restore();
-  expect(done.filter((each) => each.endsWith("witness.disconnect"))).toEqual([]);
+  expect(done.filter((each) => /witness\.(disconnect|retire)/.test(each))).toEqual([]);
   expect(run.steps.at(-1)).toMatchObject({ state: "warning", finding: { code: "witness.left-out" } });
 });
 
@@ -150,5 +170,20 @@ describe("a witness that is removed", () => {
     const { files, detach } = scene({ conf: withIt, refuse: "cluster.reload-corosync" });
     await expect(detach()).rejects.toEqual(refusal("refused"));
     expect(files()).toEqual(everywhere(withIt));
+  });
+
+  it("gets new keys and its vote again if a node fails to disconnect", async () => {
+    const { done, files, detach } = scene({ conf: withIt, refuse: "witness.disconnect", times: 1 });
+    await expect(detach()).rejects.toEqual(refusal("refused"));
+    expect(files()).toEqual(everywhere(withIt));
+    expect(done).toContain("beta: witness.request-certificate");
+    expect(done.slice(-2)).toEqual(nodes.map(({ name }) => `${name}: witness.connect`));
+  });
+
+  it("stays out of corosync.conf if a node crashes while disconnecting, and a warning says so", async () => {
+    const { run, files, detach } = scene({ conf: withIt, crashAt: "witness.disconnect" });
+    await expect(detach()).rejects.toEqual(refusal("lost"));
+    expect(files()).toEqual(everywhere(without));
+    expect(run.steps.at(-1)).toMatchObject({ state: "warning", finding: { code: "witness.left-out" } });
   });
 });

@@ -1,0 +1,112 @@
+// Long test: it lets nodes fail in the middle of changes of the witness.
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { joinServers } from "@/lab/stand/join-servers";
+import { nginxPid } from "@/lab/stand/nginx";
+import { makeWebCluster, openStand, type Stand } from "@/lab/stand/stand";
+import { until } from "@/lab/stand/until";
+
+const WITH_WITNESS = /Total votes:\s+3\s+Quorum:\s+2[\s\S]*A,V,NMW \S+ \(local\)/;
+let stand: Stand;
+let clusterId: string;
+let witness: { serverId: string; address: string };
+
+beforeAll(async () => {
+  stand = await openStand({ name: `unwit-${process.pid}`, servers: 3 });
+  clusterId = (await makeWebCluster(stand, { name: "pair", hosts: ["alpha", "bravo"] })).id;
+  const charlie = stand.lab.host("charlie");
+  const servers = await joinServers(stand.client, [charlie]);
+  witness = { serverId: servers.get("charlie") ?? "", address: charlie.addresses.public };
+});
+afterAll(() => stand?.close());
+
+const host = (name: string) => stand.lab.host(name);
+const quorumOf = async (name: string) => (await host(name).exec(["corosync-quorumtool", "-s"])).stdout;
+const cluster = async () => (await stand.client.state()).clusters[clusterId];
+const restoreConfiguration = () =>
+  stand.client.operate({ type: "cluster.put-back", clusterId }, { seconds: 200 });
+const evictBravo = () =>
+  stand.client.operate(
+    { type: "node.evict", clusterId, node: "bravo", confirmName: "bravo", reason: "A test" },
+    { seconds: 200 },
+  );
+const shown = (state: string, agent: boolean) =>
+  stand.client.waitForState(`bravo is ${state}`, 90, ({ clusters }) => {
+    const found = clusters[clusterId]?.nodes.bravo;
+    return found?.state === state && (found.agent === "connected") === agent;
+  });
+
+async function setWitness(wanted: typeof witness | null) {
+  const expectedRevision = (await cluster())?.revision ?? 0;
+  const edits = [{ type: "set-witness" as const, witness: wanted }];
+  await stand.client.operate(
+    { type: "configuration.change", clusterId, expectedRevision, edits },
+    { seconds: 200 },
+  );
+}
+
+/** Settings for a unit on bravo, until the returned function is called or bravo restarts. */
+async function override(unit: string, settings: string) {
+  const folder = `/run/systemd/system/${unit}.service.d`;
+  await host("bravo").run(["mkdir", "-p", folder]);
+  await host("bravo").writeFile(`${folder}/fault.conf`, settings);
+  await host("bravo").run(["systemctl", "daemon-reload"]);
+  return async () => {
+    await host("bravo").run(["rm", `${folder}/fault.conf`]);
+    await host("bravo").run(["systemctl", "daemon-reload"]);
+  };
+}
+
+const BOOT_UNITS = ["corosync", "pacemaker", "understudy-agent"];
+
+/** Fencing restarts the server, so its services must not start at boot. */
+async function loseBravo() {
+  await host("bravo").run(["systemctl", "disable", "--no-reload", "corosync-qdevice", ...BOOT_UNITS]);
+  await host("bravo").crash();
+}
+
+it("a node keeps quorum and its service if its partner crashes while they connect to the witness", async () => {
+  await stand.client.operate({ type: "group.move", clusterId, group: "Web", node: "alpha" });
+  const server = await nginxPid(host("alpha"));
+  await override("corosync-qdevice", "[Service]\nExecStartPre=/bin/sleep infinity\n");
+  const failed = expect(setWitness(witness)).rejects.toThrow();
+  await until("alpha has the witness's vote", 90, async () => WITH_WITNESS.test(await quorumOf("alpha")));
+  await loseBravo();
+  await failed;
+  expect(await quorumOf("alpha")).toMatch(/Quorate:\s+Yes[\s\S]*A,V,NMW \S+ \(local\)/);
+  expect(await nginxPid(host("alpha"))).toBe(server);
+
+  await until("fencing has restarted bravo", 90, () =>
+    host("bravo")
+      .run(["systemctl", "enable", "--now", ...BOOT_UNITS], { timeoutMs: 60_000 })
+      .then(() => true),
+  );
+  await shown("up", true);
+  await restoreConfiguration();
+  for (const node of ["alpha", "bravo"]) expect(await quorumOf(node)).toMatch(/Flags:\s+2Node Quorate/);
+  expect(await nginxPid(host("alpha"))).toBe(server);
+}, 600_000);
+
+it("a failed removal of the witness leaves no node waiting for a vote that it cannot get", async () => {
+  await setWitness(witness);
+  const repair = await override("corosync-qdevice", "[Unit]\nRefuseManualStop=yes\n");
+  await expect(setWitness(null)).rejects.toThrow();
+  for (const node of ["alpha", "bravo"]) expect(await quorumOf(node)).toMatch(/Flags:\s+2Node Quorate/);
+
+  await repair();
+  await restoreConfiguration();
+  for (const node of ["alpha", "bravo"]) expect(await quorumOf(node)).toMatch(WITH_WITNESS);
+}, 600_000);
+
+it("an eviction that fails halfway can be repeated, even if the node is then lost", async () => {
+  await override("corosync", "[Unit]\nRefuseManualStop=yes\n");
+  await expect(evictBravo()).rejects.toMatchObject({ problem: { code: "cluster.not-removed" } });
+  const server = await nginxPid(host("alpha"));
+  await loseBravo();
+  await shown("down", false);
+
+  await expect(restoreConfiguration()).rejects.toMatchObject({ problem: { code: "witness.not-restored" } });
+  expect(await quorumOf("alpha")).toMatch(/Quorate:\s+Yes/);
+  await evictBravo();
+  expect(await quorumOf("alpha")).toMatch(/Quorate:\s+Yes[\s\S]*Expected votes:\s+1/);
+  expect(await nginxPid(host("alpha"))).toBe(server);
+}, 600_000);
