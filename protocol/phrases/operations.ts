@@ -225,11 +225,13 @@ export const operations = {
   "witness.left-running": "The witness service keeps running, and connected nodes stay connected",
   "witness.left-running.why":
     "The change could not be rolled back on all nodes. They may need the witness's vote for quorum.",
+  "witness.left-running.remedy":
+    "When all nodes are up, choose Restore Configuration if the cluster's page offers it. If no cluster uses this witness then, stop corosync-qnetd on {node}.",
   "witness.left-out": "The witness could not be set up again: {reason}",
   "witness.left-out.why": "The membership changed, and the cluster's configuration has no witness now.",
   "witness.left-out.remedy": "Repair the cause, then add the witness again with Configure Quorum.",
   "witness.not-restored.remedy":
-    "When all nodes are up, choose Restore Configuration if the cluster's page offers it. Otherwise remove the witness with Configure Quorum, and add it again.",
+    "When all nodes are up, choose Restore Configuration on the cluster's page, or Take Over to go on without the witness. If the page offers neither, remove the witness with Configure Quorum, and add it again.",
   "evict.without-witness": "The witness was removed for this eviction and has no vote now",
   "evict.without-witness.remedy":
     "If {node} is down, evict it again. Otherwise choose Restore Configuration on the cluster's page.",

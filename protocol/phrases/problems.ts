@@ -237,8 +237,8 @@ export const problems = {
     "The agents on {servers} are not connected. To set up the witness, all nodes and the witness must be connected. Nothing was changed. Reconnect these agents first.",
   "witness.agent-old":
     "With the old agent on {node}, its watchdog could reset it when another node fails. Update the agent first.",
-  "witness.not-restored":
-    "The witness could not be set up again, so do not rely on its vote. Try again when all nodes and the witness are up. If a node is lost for good, evict it.",
+  "witness.not-restorable":
+    "The witness is missing from corosync.conf, and can return only while all nodes and the witness are up. Nothing was changed. If a node is lost for good, evict it. If the witness is lost for good, choose Take Over.",
   "witness.needed":
     "Only {there} nodes of {cluster} are up. Without the witness, they have too few votes for quorum, so all services would stop. Nothing was changed. Bring more nodes online first.",
   "server.is-witness":

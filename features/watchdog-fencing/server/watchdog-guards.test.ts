@@ -1,5 +1,8 @@
 import { describe, expect, it } from "vitest";
+import { compile } from "@/compiler/compile";
+import { confChanges } from "@/compiler/corosync-conf/conf-changes";
 import { applyEdit } from "@/compiler/editing/apply-edit";
+import { withoutWitness } from "@/compiler/editing/edit-witness";
 import { withMaintenance } from "@/compiler/editing/maintenance";
 import { featureConclusions } from "@/features/server";
 import { consoleServerId } from "@/features/watchdog-fencing/server/choose-witness";
@@ -83,6 +86,23 @@ describe("a cluster with watchdog fencing", () => {
       ).toEqual([null, "watchdog.needs-vote", "watchdog.needs-vote"]);
     },
   );
+
+  it("evicts a node without the witness's vote only if it is down and the witness has left corosync.conf", () => {
+    const [ours, theirs] = [armed, withoutWitness(armed)].map((each) => compile(each, "masked").corosyncConf);
+    const drift = {
+      changes: confChanges("corosync.conf", ours ?? "", theirs ?? ""),
+    } as ClusterState["drift"];
+    const silent = stateWith(runs, false);
+    const nodes = { ...silent.nodes, beta: { ...silent.nodes.beta, state: "down" } as NodeState };
+    const states = [
+      { ...silent, nodes, drift },
+      { ...silent, nodes },
+      { ...silent, drift },
+    ];
+    expect(
+      states.map((state) => ask({ type: "node.evict", node: "beta", confirmName: "beta" }, state)),
+    ).toEqual([null, "watchdog.witness-silent", "watchdog.witness-silent"]);
+  });
 
   it("does not pretend to switch a node off", () => {
     expect(ask({ type: "node.fence", action: "off", node: "beta", confirmName: "beta" }, well)).toBe(

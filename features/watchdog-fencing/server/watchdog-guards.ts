@@ -47,7 +47,9 @@ export function checkRequest(request: OperationRequest, definition: Definition, 
     case "node.evict":
       requireManaged(state, request.node);
       if (hasMaintenance(state)) requireNoneAstray(definition, state);
-      requireWitnessVotes(state);
+      // After an eviction that failed halfway, the witness can return only when the stopped node has left.
+      if (state?.nodes[request.node]?.state !== "down" || !hasLostWitnessSection(state))
+        requireWitnessVotes(state);
       if (definition.witness) requireMembers(definition, state, request.node);
       else requireQuorumWithout(state, request.node);
       break;
@@ -88,6 +90,9 @@ const hasMaintenance = (state: State): boolean =>
   [...Object.values(state.groups), ...Object.values(state.resources)].some(
     (each) => each.maintenance || each.state === "unmanaged",
   );
+
+const hasLostWitnessSection = ({ drift }: ClusterState): boolean =>
+  drift?.changes.some(({ field, theirs }) => field === "quorum.device.model" && theirs === null) ?? false;
 
 export function requireWitnessVotes(state: State): void {
   if (state?.witness && state.witness.state !== "up") throw problemError({ code: "watchdog.witness-silent" });

@@ -11,16 +11,18 @@ import { readConf } from "@/server/operations/steps/read-conf";
 
 /**
  * What others changed would be overwritten without a word. Answers the epoch at which nothing differed.
+ * @param stages other definitions whose corosync.conf a node may have
  * @throws ProblemError `cluster.drifted`
  */
 export async function requireNoDrift(
   run: OperationRun,
   { definition, secrets }: StoredDefinition,
   on: Participant,
+  stages: Definition[] = [],
 ): Promise<string> {
   const [{ xml, epoch }, inConfs] = await Promise.all([
     run.task(on, "cib.read", {}),
-    confDrift(run, definition),
+    confDrift(run, definition, stages),
   ]);
   const drift = [...inConfs, ...driftOf(definition, secrets, xml)];
   if (drift.length > 0) throw drifted(definition.name, drift);
@@ -28,12 +30,18 @@ export async function requireNoDrift(
 }
 
 /** What differs in corosync.conf of the connected nodes. A node without the file has nothing to be overwritten. */
-async function confDrift(run: OperationRun, definition: Definition): Promise<ConfigurationChange[]> {
-  const { corosyncConf } = compile(definition, "masked");
+async function confDrift(
+  run: OperationRun,
+  definition: Definition,
+  stages: Definition[],
+): Promise<ConfigurationChange[]> {
+  const accepted = [definition, ...stages].map((each) => compile(each, "masked").corosyncConf);
   const changes = await Promise.all(
     connectedNodes(run, definition).map(async (node) => {
       const found = await readConf(run, node);
-      return found === null ? [] : confChanges(`${node.name}: corosync.conf`, corosyncConf, found);
+      if (found === null) return [];
+      const drifts = accepted.map((conf) => confChanges(`${node.name}: corosync.conf`, conf, found));
+      return drifts.some((drift) => drift.length === 0) ? [] : (drifts[0] ?? []);
     }),
   );
   return changes.flat();

@@ -9,10 +9,10 @@ import { isVoting } from "@/protocol/voting";
 import { nameDataLeftBehind } from "@/server/applications/data-left-behind";
 import { prepareForNode } from "@/server/applications/lifecycle-steps";
 import { waitForSuccessors } from "@/server/applications/wait-for-successors";
+import { NO_EARLIER_EVICTION, readEarlierEviction } from "@/server/operations/checks/earlier-eviction";
 import { definitionWithout, requireNoneAwayToEvict } from "@/server/operations/checks/membership-checks";
 import { requireNoDrift } from "@/server/operations/checks/require-no-drift";
 import { requireQuorumToEvict } from "@/server/operations/checks/require-quorum";
-import { isWitnessDetached } from "@/server/operations/checks/witness-detached";
 import { type ClusterParts, commander, participantsOf } from "@/server/operations/engine/commander";
 import type { StoredDefinition } from "@/server/operations/engine/definition-book";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
@@ -39,22 +39,23 @@ export async function evictNode(
   let on = await requireReady(run, parts, stored, evicted);
   // The witness cannot be removed while a node is lost, so that node may leave at the witness's cost.
   if (run.isConnected(evicted) || fencesByWatchdog(definition)) requireWitnessAgent(run, definition, parts);
-  // An earlier attempt may have stopped the node and failed. The witness then cannot return until the node is evicted.
-  const isRepeated =
-    !isVoting(parts.nodeState(stored.clusterId, evicted.name)) &&
-    (await isWitnessDetached(run, parts, stored));
-  const current = isRepeated ? withoutWitness(stored.definition) : stored.definition;
-  await requireNoDrift(run, { ...stored, definition: current }, on);
+  const { stages, isCleaned, isDismissed } = isVoting(parts.nodeState(stored.clusterId, evicted.name))
+    ? NO_EARLIER_EVICTION
+    : await readEarlierEviction(run, stored.definition, definition, evicted.name);
+  await requireNoDrift(run, stored, on, stages);
   const change = { clusterId: stored.clusterId, before: stored.definition, after: definition };
   const follow = await prepareForNode(run, parts, "evictNode", { ...change, node: evicted });
-  const present = [evicted, ...rest].filter((node) => run.isConnected(node));
+  const present = (isCleaned ? rest : [evicted, ...rest]).filter((node) => run.isConnected(node));
   const cluster = { clusterId: stored.clusterId, replaces: engineNameOf(definition) };
-  const aside = await detachWitness(run, current, { ...cluster, on, nodes: present }, parts);
+  const aside = isDismissed
+    ? withoutWitness(stored.definition)
+    : await detachWitness(run, stored.definition, { ...cluster, on, nodes: present }, parts);
   const rollback = new Rollback();
   rollback.add(() => restoreWitness(run, stored.definition, { ...cluster, on, nodes: present }, parts));
   const isCleanedNow = run.isConnected(evicted);
   try {
-    if (isCleanedNow) await drain(run, parts, stored, { on, node: evicted.name, before: state }, rollback);
+    if (isCleanedNow && !isDismissed)
+      await drain(run, parts, stored, { on, node: evicted.name, before: state }, rollback);
     // Minutes may have passed.
     on = await requireReady(run, parts, { ...stored, definition: aside }, evicted);
     if (!isCleanedNow && parts.nodeState(stored.clusterId, evicted.name) !== "down")

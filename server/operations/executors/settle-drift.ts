@@ -1,8 +1,6 @@
 import { takeOverConf } from "@/compiler/adopt/take-over-conf";
 import { compile } from "@/compiler/compile";
-import { engineNameOf } from "@/compiler/corosync-conf/engine-name";
 import { sameConf } from "@/compiler/corosync-conf/sections";
-import { withoutWitness } from "@/compiler/editing/edit-witness";
 import { withLiveConfiguration } from "@/compiler/live-configuration";
 import { dangersOf } from "@/compiler/safety/check-safety";
 import { requireSafePutBack } from "@/compiler/safety/put-back";
@@ -10,19 +8,15 @@ import { requireValid } from "@/compiler/validate-definition";
 import type { Definition } from "@/protocol/definition";
 import type { RequestOf } from "@/protocol/operation";
 import { phrase, problemError } from "@/protocol/phrase";
-import { toProblem } from "@/protocol/problem";
 import { revisionReason } from "@/protocol/revision-summary";
 import { requireConfWritable } from "@/server/operations/checks/require-supported";
 import { tellDangers } from "@/server/operations/checks/tell-dangers";
-import { isWitnessDetached } from "@/server/operations/checks/witness-detached";
 import { type ClusterParts, commander, participantsOf } from "@/server/operations/engine/commander";
-import type { StoredDefinition } from "@/server/operations/engine/definition-book";
-import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
+import type { OperationRun } from "@/server/operations/engine/operation-run";
 import { applyGuarded } from "@/server/operations/steps/apply-guarded";
 import { askServer } from "@/server/operations/steps/ask-server";
-import { attachWitness } from "@/server/operations/steps/attach-witness";
 import { requireAgents } from "@/server/operations/steps/change-links";
-import { putConfBack } from "@/server/operations/steps/put-conf-back";
+import { planConfRestore } from "@/server/operations/steps/plan-conf-restore";
 
 /** cluster.take-over-changes: what the cluster has now becomes what was decided. Nothing on it is changed. */
 export async function takeOverChanges(
@@ -61,6 +55,7 @@ export async function putBack(
   const on = await commander(run, parts, stored);
   const state = parts.stateOf(request.clusterId);
   if (state?.drift?.changes.some(({ element }) => element === "corosync.conf")) requireConfWritable(state);
+  const restoreConf = await planConfRestore(run, parts, stored, on);
   const { configuration } = compile(stored.definition, stored.secrets);
   const check = async (): Promise<string> => {
     const { xml, epoch } = await run.task(on, "cib.read", {});
@@ -70,26 +65,8 @@ export async function putBack(
   await run.step(phrase("step.apply-configuration"), { node: on.name }, async () =>
     applyGuarded(run, on, configuration, await check(), check),
   );
-  await restoreConf(run, parts, stored, on);
+  await restoreConf();
   for (const { restore } of parts.nodeSettings) await restore?.(run, stored.definition);
-}
-
-/** A detached witness needs new keys and all nodes. Its lines in corosync.conf alone could cost the cluster its quorum. */
-async function restoreConf(
-  run: OperationRun,
-  parts: ClusterParts,
-  stored: StoredDefinition,
-  on: Participant,
-): Promise<void> {
-  const { clusterId, definition } = stored;
-  if (!(await isWitnessDetached(run, parts, stored))) return putConfBack(run, definition, on);
-  await putConfBack(run, withoutWitness(definition), on);
-  const cluster = { clusterId, nodes: participantsOf(definition), on, replaces: engineNameOf(definition) };
-  await attachWitness(run, definition, cluster, parts).catch((thrown) => {
-    const { message, detail } = toProblem(thrown);
-    const text = [message, detail.text].filter(Boolean).join("\n");
-    throw problemError({ code: "witness.not-restored", detail: { text } }, { cause: thrown });
-  });
 }
 
 /** With the corosync.conf that all nodes have now, where it is not the decided one. */

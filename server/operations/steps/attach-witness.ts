@@ -1,5 +1,6 @@
 import { afterCompiling } from "@/compiler/compile";
 import { engineNameOf } from "@/compiler/corosync-conf/engine-name";
+import { hasQuorum } from "@/compiler/corosync-conf/has-quorum";
 import { withoutWitness } from "@/compiler/editing/edit-witness";
 import { UNIT_RELOAD_SECONDS } from "@/protocol/agent-task";
 import type { Definition } from "@/protocol/definition";
@@ -45,8 +46,10 @@ export async function attachWitness(
   const witness = parts.participant(definition.witness.serverId);
   requireThere(run, [witness, ...nodes]);
   // Until the witness votes, the nodes alone must have the majority of all votes.
+  const present = nodes.map(({ name }) => name);
+  const needed = hasQuorum(definition, present) ? present : definition.nodes.map(({ name }) => name);
   await run.step(phrase("step.wait-online"), { section }, () =>
-    run.task(on, "cluster.wait-online", { nodes: definition.nodes.map(({ name }) => name), seconds: 5 }, 15),
+    run.task(on, "cluster.wait-online", { nodes: needed, seconds: 5 }, 15),
   );
   const install = (server: Participant, name: (typeof witnessPackageNames)["node" | "witness"]) =>
     run.step(phrase("step.install-packages", { node: server.name }), { node: server.name, section }, () =>
@@ -103,7 +106,7 @@ const warnLeftRunning = (run: OperationRun, { name: node }: Participant, section
     state: "warning",
     finding: phrase("witness.left-running"),
     why: phrase("witness.left-running.why"),
-    remedy: phrase("witness.not-restored.remedy"),
+    remedy: phrase("witness.left-running.remedy", { node }),
   }));
 
 /** Connects a new node, whose corosync.conf already names the witness. */

@@ -82,7 +82,13 @@ it("a node keeps quorum and its service if its partner crashes while they connec
   );
   await shown("up", true);
   await restoreConfiguration();
-  for (const node of ["alpha", "bravo"]) expect(await quorumOf(node)).toMatch(/Flags:\s+2Node Quorate/);
+  for (const node of ["alpha", "bravo"]) {
+    expect(await quorumOf(node)).toMatch(/Flags:\s+2Node Quorate/);
+    expect((await host(node).exec(["systemctl", "is-active", "corosync-qdevice"])).code).not.toBe(0);
+  }
+  await stand.client.waitForState("the cluster is up without a witness", 30, ({ clusters }) => {
+    return clusters[clusterId]?.state === "up" && clusters[clusterId]?.witness === null;
+  });
   expect(await nginxPid(host("alpha"))).toBe(server);
 }, 600_000);
 
@@ -104,9 +110,15 @@ it("an eviction that fails halfway can be repeated, even if the node is then los
   await loseBravo();
   await shown("down", false);
 
-  await expect(restoreConfiguration()).rejects.toMatchObject({ problem: { code: "witness.not-restored" } });
+  await expect(restoreConfiguration()).rejects.toMatchObject({ problem: { code: "witness.not-restorable" } });
   expect(await quorumOf("alpha")).toMatch(/Quorate:\s+Yes/);
+
+  // The second attempt fails later, when the node has left corosync.conf.
+  await host("alpha").run(["mount", "--bind", "/bin/false", "/usr/sbin/crm_node"]);
+  await expect(evictBravo()).rejects.toThrow(/crm_node/);
+  await host("alpha").run(["umount", "--lazy", "/usr/sbin/crm_node"]);
   await evictBravo();
+  expect(await host("alpha").run(["crm_node", "--list"])).not.toContain("bravo");
   expect(await quorumOf("alpha")).toMatch(/Quorate:\s+Yes[\s\S]*Expected votes:\s+1/);
   expect(await nginxPid(host("alpha"))).toBe(server);
 }, 600_000);

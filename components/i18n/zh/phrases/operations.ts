@@ -209,11 +209,13 @@ export const operations: Record<keyof typeof english, string> = {
   "witness.not-retired.remedy": "该服务器恢复后，如无其他用途，请在其上停止 `corosync-qnetd`。",
   "witness.left-running": "见证服务继续运行，已连接的节点保持连接",
   "witness.left-running.why": "此更改未能在所有节点上回滚。节点可能需要见证的投票才能保持仲裁。",
+  "witness.left-running.remedy":
+    "待所有节点正常运行后，如果群集页面提供“还原配置”，请选择它。此后如果没有群集使用该见证，请在 {node} 上停止 `corosync-qnetd`。",
   "witness.left-out": "未能重新设置见证：{reason}",
   "witness.left-out.why": "成员已变更，群集配置中目前没有见证。",
   "witness.left-out.remedy": "请先排除原因，再通过“配置仲裁”重新添加见证。",
   "witness.not-restored.remedy":
-    "待所有节点正常运行后，如果群集页面提供“还原配置”，请选择它；否则请通过“配置仲裁”移除见证，再重新添加。",
+    "待所有节点正常运行后，请在群集页面上选择“还原配置”；如果不再使用见证，请选择“采纳”。如果页面上没有这两个选项，请通过“配置仲裁”移除见证，再重新添加。",
   "evict.without-witness": "为执行此次逐出，见证已被移除，目前没有投票权",
   "evict.without-witness.remedy": "如果 {node} 已停机，请再次逐出该节点；否则请在群集页面上选择“还原配置”。",
   "section.witness": "见证",

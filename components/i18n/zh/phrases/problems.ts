@@ -185,8 +185,8 @@ export const problems: Record<keyof typeof english, string> = {
   "witness.agents-missing":
     "{servers} 上的代理未连接。设置见证时，所有节点和见证都必须已连接。未做任何更改。请先使这些代理恢复连接。",
   "witness.agent-old": "{node} 上的代理版本过旧，其他节点故障时，看门狗可能重启该节点。请先更新代理。",
-  "witness.not-restored":
-    "未能重新设置见证，请勿依赖其投票。请在所有节点和见证都正常运行后重试。如果某个节点已无法恢复，请将其逐出。",
+  "witness.not-restorable":
+    "`corosync.conf` 中缺少见证，只有所有节点和见证都正常运行时才能还原。未做任何更改。如果某个节点已无法恢复，请将其逐出；如果见证已无法恢复，请选择“采纳”。",
   "witness.needed":
     "{cluster} 只有 {there} 个节点正常运行。没有见证时，它们的票数达不到仲裁要求，所有服务都会停止。未做任何更改。请先使更多节点恢复联机。",
   "server.is-witness": "此服务器是群集 {cluster} 的见证。移除它之前，请选择其他见证或不使用见证。",

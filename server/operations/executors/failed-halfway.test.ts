@@ -1,0 +1,143 @@
+import { describe, expect, it } from "vitest";
+import { compile } from "@/compiler/compile";
+import { withWitness } from "@/compiler/editing/edit-witness";
+import type { Definition } from "@/protocol/definition";
+import { ProblemError } from "@/protocol/problem";
+import { ALPHA, sampleDefinition } from "@/server/clusters/sample-reports";
+import { OperationRun } from "@/server/operations/engine/operation-run";
+import { evictNode } from "@/server/operations/executors/evict-node";
+import { putBack } from "@/server/operations/executors/settle-drift";
+
+const witness = { name: "witness", serverId: ALPHA.replace(/..$/, "77") };
+const witnessed = withWitness(sampleDefinition, { serverId: witness.serverId, address: "203.0.113.7" });
+const withIt = compile(witnessed, "masked").corosyncConf;
+const without = compile(sampleDefinition, "masked").corosyncConf;
+
+interface Situation {
+  definition?: Definition;
+  files: Record<string, string>;
+  /** A server that is off. */
+  away?: string;
+  failsOnce?: string;
+}
+
+/** Servers that keep their corosync.conf from one operation to the next. */
+function cluster({ definition = witnessed, files, away, failsOnce }: Situation) {
+  const nameOf = (id: string) => definition.nodes.find(({ serverId }) => serverId === id)?.name ?? "witness";
+  const nodes: Record<string, { state: string }> = {
+    alpha: { state: "up" },
+    beta: { state: away === "beta" ? "down" : "up" },
+  };
+  const changes: string[] = [];
+  const runTask = async (server: string, type: string, input: { corosyncConf: string }) => {
+    const name = nameOf(server);
+    if (type === failsOnce) {
+      failsOnce = undefined;
+      throw new ProblemError({ code: "refused", message: `${type} refused` });
+    }
+    if (type === "cib.read")
+      return { xml: `<cib>${compile(definition, "masked").configuration}</cib>`, epoch: "0.1.0" };
+    if (type === "cluster.read-links") return { links: null };
+    if (type.endsWith("-configuration") && !files[name])
+      throw new ProblemError({ code: "corosync-conf.missing", message: "The server is clean" });
+    if (type === "cluster.read-configuration") return { corosyncConf: files[name] };
+    if (type === "cluster.write-configuration") files[name] = input.corosyncConf;
+    if (type === "cluster.remove") [files[name], nodes[name]] = ["", { state: "down" }];
+    changes.push(`${name}: ${type}`);
+    return {};
+  };
+  const hub = { isConnected: (id: string) => nameOf(id) !== away, runTask, greetingOf: () => null };
+  const parts = {
+    definitions: {
+      load: async () => ({ clusterId: ALPHA, definition, secrets: "masked" }),
+      save: async () => changes.push("saved"),
+    },
+    lifecycles: {},
+    nodeSettings: [],
+    namesAtWitness: () => [],
+    participant: () => witness,
+    commandNode: async () => "alpha",
+    stateOf: () => ({ nodes, applications: {}, groups: {} }),
+    nodeState: (_cluster: string, node: string) => nodes[node]?.state,
+  };
+  const request = { clusterId: ALPHA, node: "beta", confirmName: "beta", reason: "" };
+  const start = (operation: typeof evictNode | typeof putBack) => () => {
+    changes.length = 0;
+    const run = new OperationRun(ALPHA, "root", hub as never, () => {});
+    return operation(run, request as never, parts as never);
+  };
+  return { changes, files, evict: start(evictNode), restore: start(putBack) };
+}
+
+const refusal = (code: string) => ({ problem: { code } });
+
+describe("Restore Configuration", () => {
+  it("gives the nodes new keys for a witness that has left their files", async () => {
+    const { changes, files, restore } = cluster({ files: { alpha: without, beta: withIt } });
+    await restore();
+    expect(files).toEqual({ alpha: withIt, beta: withIt });
+    expect(changes).toContain("alpha: witness.request-certificate");
+  });
+
+  it.each(["beta", "witness"])("changes nothing for such a witness while %s is off", async (away) => {
+    const { changes, restore } = cluster({ files: { alpha: without, beta: withIt }, away });
+    await expect(restore()).rejects.toMatchObject(refusal("witness.not-restorable"));
+    expect(changes).toEqual([]);
+  });
+
+  it("disconnects the nodes from a surplus witness after the reload (L5)", async () => {
+    const { changes, restore } = cluster({
+      definition: sampleDefinition,
+      files: { alpha: without, beta: withIt },
+    });
+    await restore();
+    expect(changes.slice(-3)).toEqual([
+      "alpha: cluster.reload-corosync",
+      "alpha: witness.disconnect",
+      "beta: witness.disconnect",
+    ]);
+  });
+
+  it("leaves them connected while a node is off", async () => {
+    const { changes, restore } = cluster({
+      definition: sampleDefinition,
+      files: { alpha: withIt },
+      away: "beta",
+    });
+    await restore();
+    expect(changes).not.toContain("alpha: witness.disconnect");
+  });
+});
+
+describe("an eviction", () => {
+  it("takes a lost node although the witness has left the other's file", async () => {
+    const { changes, evict } = cluster({ files: { alpha: without }, away: "beta" });
+    await evict();
+    expect(changes).toContain("saved");
+  });
+
+  it("is refused for that difference while the node runs", async () => {
+    const { evict } = cluster({ files: { alpha: without, beta: without } });
+    await expect(evict()).rejects.toMatchObject(refusal("cluster.drifted"));
+  });
+
+  it("is refused for any other difference", async () => {
+    const { evict } = cluster({ files: { alpha: `${without}system {\n  priority: max\n}\n` }, away: "beta" });
+    await expect(evict()).rejects.toMatchObject(refusal("cluster.drifted"));
+  });
+
+  it.each([
+    ["with", witnessed, withIt],
+    ["without", sampleDefinition, without],
+  ])("%s a witness can be repeated after the node has left the list", async (_, definition, conf) => {
+    const { changes, evict } = cluster({
+      definition,
+      files: { alpha: conf, beta: conf },
+      failsOnce: "cib.apply",
+    });
+    await expect(evict()).rejects.toMatchObject(refusal("refused"));
+    await evict();
+    expect(changes).toContain("saved");
+    expect(changes).not.toContain("alpha: node.standby");
+  });
+});
