@@ -1,5 +1,6 @@
 import { compile } from "@/compiler/compile";
 import { confChanges } from "@/compiler/corosync-conf/conf-changes";
+import { namesWitness } from "@/compiler/corosync-conf/names-witness";
 import { withoutWitness } from "@/compiler/editing/edit-witness";
 import type { Definition } from "@/protocol/definition";
 import { connectedNodes } from "@/server/operations/engine/commander";
@@ -10,29 +11,27 @@ import { readConf } from "@/server/operations/steps/read-conf";
 export interface EarlierEviction {
   /** An eviction writes the corosync.conf of these definitions on its way, so they are no drift. */
   stages: Definition[];
-  /** The node's server has no corosync.conf any more. */
-  isCleaned: boolean;
+  /** The witness has left the file of another node, so the keys may be gone. */
+  isDetached: boolean;
   /** Another node already has the list of nodes without it. */
   isDismissed: boolean;
 }
 
-export const NO_EARLIER_EVICTION: EarlierEviction = { stages: [], isCleaned: false, isDismissed: false };
+export const NO_EARLIER_EVICTION: EarlierEviction = { stages: [], isDetached: false, isDismissed: false };
 
 /** For a node that no longer runs. Without it, neither Restore Configuration nor Take Over can settle these differences. */
 export async function readEarlierEviction(
   run: OperationRun,
   before: Definition,
   after: Definition,
-  evicted: string,
 ): Promise<EarlierEviction> {
   const dismissed = withoutWitness(after);
   const { corosyncConf } = compile(dismissed, "masked");
-  const found = await Promise.all(
-    connectedNodes(run, before).map(async (node) => ({ name: node.name, conf: await readConf(run, node) })),
-  );
+  const found = await Promise.all(connectedNodes(run, after).map((node) => readConf(run, node)));
+  const confs = found.flatMap((conf) => conf ?? []);
   return {
     stages: [withoutWitness(before), dismissed],
-    isCleaned: found.some(({ name, conf }) => name === evicted && conf === null),
-    isDismissed: found.some(({ conf }) => conf !== null && confChanges("", corosyncConf, conf).length === 0),
+    isDetached: before.witness !== null && !confs.every(namesWitness),
+    isDismissed: confs.some((conf) => confChanges("", corosyncConf, conf).length === 0),
   };
 }

@@ -21,6 +21,7 @@ import { removeFromServers, requireConfirmed } from "@/server/operations/executo
 import { attachAgain, requireWitnessAgent, restoreWitness } from "@/server/operations/steps/attach-witness";
 import { detachWitness } from "@/server/operations/steps/detach-witness";
 import { away, dismiss } from "@/server/operations/steps/membership-steps";
+import { disconnect } from "@/server/operations/steps/release-witness";
 import { waitSeconds } from "@/server/operations/steps/wait-seconds";
 
 /** node.evict: its groups move away, it leaves the membership, and its server forgets the cluster. */
@@ -39,19 +40,18 @@ export async function evictNode(
   let on = await requireReady(run, parts, stored, evicted);
   // The witness cannot be removed while a node is lost, so that node may leave at the witness's cost.
   if (run.isConnected(evicted) || fencesByWatchdog(definition)) requireWitnessAgent(run, definition, parts);
-  const { stages, isCleaned, isDismissed } = isVoting(parts.nodeState(stored.clusterId, evicted.name))
+  const { stages, isDetached, isDismissed } = isVoting(parts.nodeState(stored.clusterId, evicted.name))
     ? NO_EARLIER_EVICTION
-    : await readEarlierEviction(run, stored.definition, definition, evicted.name);
+    : await readEarlierEviction(run, stored.definition, definition);
   await requireNoDrift(run, stored, on, stages);
   const change = { clusterId: stored.clusterId, before: stored.definition, after: definition };
   const follow = await prepareForNode(run, parts, "evictNode", { ...change, node: evicted });
-  const present = (isCleaned ? rest : [evicted, ...rest]).filter((node) => run.isConnected(node));
+  const present = [evicted, ...rest].filter((node) => run.isConnected(node));
   const cluster = { clusterId: stored.clusterId, replaces: engineNameOf(definition) };
-  const aside = isDismissed
-    ? withoutWitness(stored.definition)
-    : await detachWitness(run, stored.definition, { ...cluster, on, nodes: present }, parts);
+  const current = isDetached ? withoutWitness(stored.definition) : stored.definition;
+  const aside = await detachWitness(run, current, { ...cluster, on, nodes: present }, parts);
   const rollback = new Rollback();
-  rollback.add(() => restoreWitness(run, stored.definition, { ...cluster, on, nodes: present }, parts));
+  rollback.add(() => restoreWitness(run, current, { ...cluster, on, nodes: present }, parts));
   const isCleanedNow = run.isConnected(evicted);
   try {
     if (isCleanedNow && !isDismissed)
@@ -68,6 +68,8 @@ export async function evictNode(
     if (isCleanedNow) await removeFromServers(run, stored.definition, [evicted], "clean-up");
     missing = away(run, rest);
     await dismiss(run, { ...stored, definition: withoutWitness(definition) }, rest, on, evicted.name);
+    // A failed attach may have left them connected.
+    if (isDetached) await disconnect(run, rest, phrase("section.witness"));
   } catch (thrown) {
     // The node may still be stopping. Without its vote, attaching the witness could cost the others their quorum.
     if (stored.definition.witness) await warnWithoutWitness(run, evicted.name);

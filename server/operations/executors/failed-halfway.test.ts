@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { compile } from "@/compiler/compile";
+import { namesWitness } from "@/compiler/corosync-conf/names-witness";
 import { withWitness } from "@/compiler/editing/edit-witness";
 import type { Definition } from "@/protocol/definition";
 import { ProblemError } from "@/protocol/problem";
@@ -19,14 +20,16 @@ interface Situation {
   /** A server that is off. */
   away?: string;
   failsOnce?: string;
+  betaStopped?: boolean;
+  witnessVotes?: boolean;
 }
 
 /** Servers that keep their corosync.conf from one operation to the next. */
-function cluster({ definition = witnessed, files, away, failsOnce }: Situation) {
+function cluster({ definition = witnessed, files, away, failsOnce, betaStopped, witnessVotes }: Situation) {
   const nameOf = (id: string) => definition.nodes.find(({ serverId }) => serverId === id)?.name ?? "witness";
   const nodes: Record<string, { state: string }> = {
     alpha: { state: "up" },
-    beta: { state: away === "beta" ? "down" : "up" },
+    beta: { state: away === "beta" || betaStopped ? "down" : "up" },
   };
   const changes: string[] = [];
   const runTask = async (server: string, type: string, input: { corosyncConf: string }) => {
@@ -57,7 +60,12 @@ function cluster({ definition = witnessed, files, away, failsOnce }: Situation) 
     namesAtWitness: () => [],
     participant: () => witness,
     commandNode: async () => "alpha",
-    stateOf: () => ({ nodes, applications: {}, groups: {} }),
+    stateOf: () => ({
+      nodes,
+      applications: {},
+      groups: {},
+      witness: { state: witnessVotes ? "up" : "unreachable" },
+    }),
     nodeState: (_cluster: string, node: string) => nodes[node]?.state,
   };
   const request = { clusterId: ALPHA, node: "beta", confirmName: "beta", reason: "" };
@@ -80,9 +88,50 @@ describe("Restore Configuration", () => {
   });
 
   it.each(["beta", "witness"])("changes nothing for such a witness while %s is off", async (away) => {
-    const { changes, restore } = cluster({ files: { alpha: without, beta: withIt }, away });
+    const { changes, restore } = cluster({ files: { alpha: without, beta: without }, away });
     await expect(restore()).rejects.toMatchObject(refusal("witness.not-restorable"));
     expect(changes).toEqual([]);
+  });
+
+  it.each([
+    ["the witness votes", { witnessVotes: true }],
+    ["that node is stopped", { betaStopped: true }],
+    ["the witness's agent is away", { away: "witness" }],
+  ])("keeps the keys if one node's file lacks the witness and %s", async (_, situation) => {
+    const { changes, files, restore } = cluster({ files: { alpha: withIt, beta: without }, ...situation });
+    await restore();
+    expect(files).toEqual({ alpha: withIt, beta: withIt });
+    expect(changes).not.toContain("alpha: witness.request-certificate");
+  });
+
+  it("does not interrupt the witness's vote on a node that runs alone", async () => {
+    const edited = withIt.replace("to_syslog: yes", "to_syslog: no");
+    const { changes, files, restore } = cluster({
+      files: { alpha: edited },
+      away: "beta",
+      witnessVotes: true,
+    });
+    await restore();
+    expect(files.alpha).toBe(withIt);
+    expect(changes).not.toContain("alpha: witness.connect");
+  });
+
+  it("reconnects a node whose file named another witness", async () => {
+    const edited = withIt.replace("203.0.113.7", "203.0.113.8");
+    const { changes, restore } = cluster({ files: { alpha: withIt, beta: edited }, witnessVotes: true });
+    await restore();
+    expect(changes.filter((each) => each.endsWith("witness.connect"))).toEqual(["beta: witness.connect"]);
+  });
+
+  it("keeps the keys of a quorum device that other tools added (L4)", async () => {
+    const foreign = withIt.replace(/ *tls: required\n/, "");
+    const { changes, files, restore } = cluster({
+      definition: sampleDefinition,
+      files: { alpha: foreign, beta: foreign },
+    });
+    await restore();
+    expect(files).toEqual({ alpha: without, beta: without });
+    expect(changes).not.toContain("alpha: witness.disconnect");
   });
 
   it("disconnects the nodes from a surplus witness after the reload (L5)", async () => {
@@ -114,6 +163,16 @@ describe("an eviction", () => {
     const { changes, evict } = cluster({ files: { alpha: without }, away: "beta" });
     await evict();
     expect(changes).toContain("saved");
+  });
+
+  it("does not bring that witness back without its keys when it fails", async () => {
+    const { files, evict } = cluster({
+      files: { alpha: without },
+      away: "beta",
+      failsOnce: "cluster.reload-corosync",
+    });
+    await expect(evict()).rejects.toMatchObject(refusal("refused"));
+    expect(namesWitness(files.alpha ?? "")).toBe(false);
   });
 
   it("is refused for that difference while the node runs", async () => {

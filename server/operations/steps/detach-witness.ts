@@ -7,7 +7,7 @@ import type { Definition } from "@/protocol/definition";
 import { phrase, problemError } from "@/protocol/phrase";
 import { isVoting, votesNeeded } from "@/protocol/voting";
 import type { ClusterParts } from "@/server/operations/engine/commander";
-import type { OperationRun } from "@/server/operations/engine/operation-run";
+import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
 import { Rollback } from "@/server/operations/engine/rollback";
 import { type OnCluster, restoreWitness } from "@/server/operations/steps/attach-witness";
 import { distributeConf } from "@/server/operations/steps/link-steps";
@@ -26,9 +26,7 @@ export async function detachWitness(
 ): Promise<Definition> {
   const { witness } = definition;
   if (!witness) return definition;
-  const old =
-    fencesByWatchdog(definition) && nodes.find((node) => run.isOlderThan(node, ENDS_TWO_NODE_SINCE));
-  if (old) throw problemError({ code: "witness.agent-old", params: { node: old.name } });
+  requireTwoNodeModeEnds(run, definition, nodes);
   const section = phrase("section.witness");
   const without = withoutWitness(definition);
   const voting = definition.nodes
@@ -51,6 +49,17 @@ export async function detachWitness(
   }
   await retire(run, { clusterId, definition }, parts, section);
   return without;
+}
+
+/** While the witness is out, a pair has `two_node`. Old agents would leave SBD in that mode afterwards. */
+export function requireTwoNodeModeEnds(
+  run: OperationRun,
+  definition: Definition,
+  nodes: Participant[],
+): void {
+  const old =
+    fencesByWatchdog(definition) && nodes.find((node) => run.isOlderThan(node, ENDS_TWO_NODE_SINCE));
+  if (old) throw problemError({ code: "witness.agent-old", params: { node: old.name } });
 }
 
 const stillNeeded = ({ name, nodes }: Definition, there: number) =>

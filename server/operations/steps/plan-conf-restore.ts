@@ -1,23 +1,25 @@
 import { engineNameOf } from "@/compiler/corosync-conf/engine-name";
 import { hasForeignWitness } from "@/compiler/corosync-conf/foreign-witness";
 import { namesWitness } from "@/compiler/corosync-conf/names-witness";
+import { addsOwnWitness } from "@/compiler/corosync-conf/own-witness";
 import { withoutWitness } from "@/compiler/editing/edit-witness";
 import { phrase, problemError } from "@/protocol/phrase";
 import { isVoting } from "@/protocol/voting";
-import { type ClusterParts, connectedNodes, participantsOf } from "@/server/operations/engine/commander";
+import { type ClusterParts, participantsOf } from "@/server/operations/engine/commander";
 import type { StoredDefinition } from "@/server/operations/engine/definition-book";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
 import { attachWitness } from "@/server/operations/steps/attach-witness";
+import { requireTwoNodeModeEnds } from "@/server/operations/steps/detach-witness";
 import { putConfBack } from "@/server/operations/steps/put-conf-back";
 import { readConf } from "@/server/operations/steps/read-conf";
 import { disconnect } from "@/server/operations/steps/release-witness";
 
-type Parts = Pick<ClusterParts, "nodeState" | "participant" | "namesAtWitness">;
+type Parts = Pick<ClusterParts, "stateOf" | "nodeState" | "participant" | "namesAtWitness">;
 
 /**
  * Plans how corosync.conf is restored together with the witness, and returns the work. The file alone is not enough where
  * the witness has come or gone, as after a change that failed halfway.
- * @throws ProblemError `witness.not-restorable`
+ * @throws ProblemError `witness.not-restorable` | `witness.agent-old`
  */
 export async function planConfRestore(
   run: OperationRun,
@@ -26,29 +28,38 @@ export async function planConfRestore(
   on: Participant,
 ): Promise<() => Promise<void>> {
   const nodes = participantsOf(definition);
-  const confs = await Promise.all(connectedNodes(run, definition).map((node) => readConf(run, node)));
-  const named = confs.flatMap((conf) => (conf === null ? [] : [namesWitness(conf)]));
-  const areAllUp = nodes.every(
+  // The file of a stopped node says nothing about the witness's vote, and may be the reason for the stop.
+  const running = nodes.filter(
     (node) => run.isConnected(node) && isVoting(parts.nodeState(clusterId, node.name)),
   );
-  if (definition.witness && named.includes(false)) {
-    // The keys may be gone. Until the witness votes again, the nodes alone must have the majority of all votes.
-    if (!areAllUp || !run.isConnected(parts.participant(definition.witness.serverId)))
-      throw problemError({ code: "witness.not-restorable" });
+  const areAllUp = running.length === nodes.length;
+  const isWitnessUp = parts.stateOf(clusterId)?.witness?.state === "up";
+  const putBack = () => putConfBack(run, definition, on, isWitnessUp ? running : []);
+  const confs = (await Promise.all(running.map((node) => readConf(run, node)))).flatMap((conf) => conf ?? []);
+  if (!definition.witness) {
+    // A missing node may still have the witness in its file, and would get the vote once the others disconnect.
+    if (!areAllUp || hasForeignWitness(definition) || !confs.some((conf) => addsOwnWitness(definition, conf)))
+      return putBack;
     return async () => {
-      await putConfBack(run, withoutWitness(definition), on);
-      await attachWitness(
-        run,
-        definition,
-        { clusterId, nodes, on, replaces: engineNameOf(definition) },
-        parts,
-      );
+      await putBack();
+      await disconnect(run, nodes, phrase("section.witness"));
     };
   }
-  const isSurplus = !definition.witness && !hasForeignWitness(definition) && named.includes(true);
+  if (confs.every(namesWitness)) return putBack;
+  // Until the witness votes again, the nodes alone must have the majority of all votes.
+  if (!areAllUp) throw notRestorable();
+  if (isWitnessUp) return putBack;
+  if (!run.isConnected(parts.participant(definition.witness.serverId))) {
+    // Take Over needs equal files. Where they differ, the nodes can only try the keys that they have.
+    if (confs.some(namesWitness)) return putBack;
+    throw notRestorable();
+  }
+  requireTwoNodeModeEnds(run, definition, nodes);
+  // The keys may be gone.
   return async () => {
-    await putConfBack(run, definition, on);
-    // A missing node may still have the witness in its file, and would get the vote once the others disconnect.
-    if (isSurplus && areAllUp) await disconnect(run, nodes, phrase("section.witness"));
+    await putConfBack(run, withoutWitness(definition), on);
+    await attachWitness(run, definition, { clusterId, nodes, on, replaces: engineNameOf(definition) }, parts);
   };
 }
+
+const notRestorable = () => problemError({ code: "witness.not-restorable" });

@@ -25,9 +25,15 @@ import { missedEvictions } from "@/server/operations/steps/missed-evictions";
 /**
  * corosync.conf as it was decided, on every connected node that has another one, and reread by all. Nodes that are not
  * connected keep theirs: it is told as drift when they are back.
+ * @param withVote the nodes that have the witness's vote now
  * @throws ProblemError `conf.addresses-in-use` | what changing links throws
  */
-export async function putConfBack(run: OperationRun, definition: Definition, on: Participant): Promise<void> {
+export async function putConfBack(
+  run: OperationRun,
+  definition: Definition,
+  on: Participant,
+  withVote: Participant[] = [],
+): Promise<void> {
   const { corosyncConf } = compile(definition, "masked");
   const nodes = definition.nodes
     .map(({ name, serverId }) => ({ name, serverId }))
@@ -54,12 +60,18 @@ export async function putConfBack(run: OperationRun, definition: Definition, on:
   }
   for (const node of missedEvictions(definition, confs, speakers)) await forgetNode(run, nodes, node);
   if (!definition.witness) return;
+  // Connecting restarts the client. That interrupts the vote, on which a node's quorum may depend.
+  const keepsVote = ({ name }: Participant, index: number) =>
+    withVote.some((node) => node.name === name) &&
+    isSame(confs[index] ?? "", corosyncConf, /^(quorum|nodelist)\./);
   await settleAll(
-    nodes.map((node) =>
-      run.step(phrase("step.witness-connect", { node: node.name }), { node: node.name }, () =>
-        connect(run, node),
+    nodes
+      .filter((node, index) => !keepsVote(node, index))
+      .map((node) =>
+        run.step(phrase("step.witness-connect", { node: node.name }), { node: node.name }, () =>
+          connect(run, node),
+        ),
       ),
-    ),
   );
 }
 
@@ -79,10 +91,10 @@ const longestOf = (found: string[]) =>
     .sort((a, b) => b.tokenMs - a.tokenMs)
     .at(0);
 
-/** What cannot be read is not the same. */
-function isSame(found: string, ours: string): boolean {
+/** Compares the matching fields. A file that cannot be read is not the same. */
+function isSame(found: string, ours: string, fields = /^/): boolean {
   try {
-    return confChanges("", ours, found).length === 0;
+    return !confChanges("", ours, found).some(({ field }) => fields.test(field ?? ""));
   } catch {
     return false;
   }

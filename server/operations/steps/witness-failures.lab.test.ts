@@ -5,6 +5,7 @@ import { nginxPid } from "@/lab/stand/nginx";
 import { makeWebCluster, openStand, type Stand } from "@/lab/stand/stand";
 import { until } from "@/lab/stand/until";
 
+const CONF = "/etc/corosync/corosync.conf";
 const WITH_WITNESS = /Total votes:\s+3\s+Quorum:\s+2[\s\S]*A,V,NMW \S+ \(local\)/;
 let stand: Stand;
 let clusterId: string;
@@ -102,6 +103,25 @@ it("a failed removal of the witness leaves no node waiting for a vote that it ca
   await restoreConfiguration();
   for (const node of ["alpha", "bravo"]) expect(await quorumOf(node)).toMatch(WITH_WITNESS);
 }, 600_000);
+
+it("Restore Configuration does not interrupt the vote on which a lone node depends", async () => {
+  const client = () => host("alpha").run(["systemctl", "show", "--property=MainPID", "corosync-qdevice"]);
+  const conf = await host("alpha").run(["cat", CONF]);
+  await stand.client.operate({ type: "node.stop-service", clusterId, node: "bravo" });
+  await stand.client.waitForState("alpha runs alone, with the witness's vote", 30, ({ clusters }) => {
+    const found = clusters[clusterId];
+    return found?.nodes.bravo?.state === "down" && found.witness?.state === "up";
+  });
+  const before = await client();
+  await host("alpha").writeFile(CONF, conf.replace("timestamp: off", "timestamp: on"));
+  await restoreConfiguration();
+  expect(await host("alpha").run(["cat", CONF])).toBe(conf);
+  expect(await client()).toBe(before);
+
+  await stand.client.operate({ type: "node.start-service", clusterId, node: "bravo" });
+  await shown("up", true);
+  await until("bravo has the witness's vote", 30, async () => WITH_WITNESS.test(await quorumOf("bravo")));
+}, 300_000);
 
 it("an eviction that fails halfway can be repeated, even if the node is then lost", async () => {
   await override("corosync", "[Unit]\nRefuseManualStop=yes\n");
