@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { optionsFileOf } from "@/agent/distribution/system-paths";
 import { switchAtBoot } from "@/agent/host/boot-units";
+import { propertyIn, showUnits } from "@/agent/host/units";
 import { paths } from "@/agent/paths";
 import { runCommand } from "@/agent/run-command";
 import { writeAtomically } from "@/agent/write-atomically";
@@ -67,6 +68,13 @@ export function requiringTls(options: string): string {
 export async function stopQnetd(timeoutMs: number): Promise<void> {
   await switchAtBoot("disable", [unit], timeoutMs);
   await runCommand("systemctl", ["stop", unit], { timeoutMs });
+}
+
+/** Whether it neither runs nor starts at boot. */
+export async function isQnetdStopped(): Promise<boolean> {
+  const shown = await showUnits([unit]);
+  const isOff = ["inactive", "failed"].includes(propertyIn(shown, "ActiveState"));
+  return isOff && propertyIn(shown, "UnitFileState") === "disabled";
 }
 
 /** Clusters that are connected now (corosync-qnetd-tool -l). */

@@ -10,6 +10,7 @@ import {
 } from "@/agent/corosync/qdevice";
 import {
   connectedClusters,
+  isQnetdStopped,
   readAuthority,
   signCertificate,
   startQnetd,
@@ -77,6 +78,7 @@ export const disconnectFromWitness: Executor<"witness.disconnect"> = async (_, c
 
 /** Its connections end a moment after the nodes' programs did. Others' are never cut. */
 export const retireWitness: Executor<"witness.retire"> = async ({ clusterName, seconds }, context) => {
+  if (await isQnetdStopped()) return { stopped: true };
   const left = await waitUntil(
     context,
     seconds,

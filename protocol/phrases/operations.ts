@@ -222,6 +222,11 @@ export const operations = {
     "Its agent is not connected, or a node is still connected to the witness. The service does no harm and no longer votes in this cluster.",
   "witness.not-retired.remedy":
     "When that server is back, stop corosync-qnetd there unless something else uses it.",
+  "witness.may-vote-for": "The witness service may still be running, and {node} keeps its key for it",
+  "witness.may-vote-for.why":
+    "If that server starts with its old configuration, it can get the witness's vote, fence the other nodes and start the applications a second time.",
+  "witness.may-vote-for.remedy":
+    "Stop and disable corosync-qnetd on the witness, unless a cluster uses it. Otherwise start {node} without a network first, and disable pacemaker, corosync and corosync-qdevice there.",
   "witness.left-running": "The witness service keeps running, and connected nodes stay connected",
   "witness.left-running.why":
     "The change could not be rolled back on all nodes. They may need the witness's vote for quorum.",

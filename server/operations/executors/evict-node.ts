@@ -1,7 +1,9 @@
 import { engineNameOf } from "@/compiler/corosync-conf/engine-name";
+import { hasForeignWitness } from "@/compiler/corosync-conf/foreign-witness";
 import { withoutWitness } from "@/compiler/editing/edit-witness";
 import { fencesByWatchdog } from "@/compiler/editing/watchdog-option";
 import type { ClusterState } from "@/protocol/console-state";
+import type { Definition } from "@/protocol/definition";
 import type { RequestOf } from "@/protocol/operation";
 import { phrase, problemError } from "@/protocol/phrase";
 import { revisionReason, withUserReason } from "@/protocol/revision-summary";
@@ -19,9 +21,9 @@ import type { OperationRun, Participant } from "@/server/operations/engine/opera
 import { Rollback } from "@/server/operations/engine/rollback";
 import { removeFromServers, requireConfirmed } from "@/server/operations/executors/remove-cluster";
 import { attachAgain, requireWitnessAgent, restoreWitness } from "@/server/operations/steps/attach-witness";
-import { detachWitness } from "@/server/operations/steps/detach-witness";
+import { detachWitness, finishDetach, requireDetachable } from "@/server/operations/steps/detach-witness";
 import { away, dismiss } from "@/server/operations/steps/membership-steps";
-import { disconnect } from "@/server/operations/steps/release-witness";
+import { mayVoteFor } from "@/server/operations/steps/release-witness";
 import { waitSeconds } from "@/server/operations/steps/wait-seconds";
 
 /** node.evict: its groups move away, it leaves the membership, and its server forgets the cluster. */
@@ -44,14 +46,16 @@ export async function evictNode(
     ? NO_EARLIER_EVICTION
     : await readEarlierEviction(run, stored.definition, definition);
   await requireNoDrift(run, stored, on, stages);
+  const present = [evicted, ...rest].filter((node) => run.isConnected(node));
+  const cluster = { clusterId: stored.clusterId, replaces: engineNameOf(definition), nodes: present };
+  // The witness may have left only the file of a stopped node, and still vote.
+  if (isDetached) requireDetachable(run, stored.definition, cluster, parts);
   const change = { clusterId: stored.clusterId, before: stored.definition, after: definition };
   const follow = await prepareForNode(run, parts, "evictNode", { ...change, node: evicted });
-  const present = [evicted, ...rest].filter((node) => run.isConnected(node));
-  const cluster = { clusterId: stored.clusterId, replaces: engineNameOf(definition) };
   const current = isDetached ? withoutWitness(stored.definition) : stored.definition;
-  const aside = await detachWitness(run, current, { ...cluster, on, nodes: present }, parts);
+  const aside = await detachWitness(run, current, { ...cluster, on }, parts);
   const rollback = new Rollback();
-  rollback.add(() => restoreWitness(run, current, { ...cluster, on, nodes: present }, parts));
+  rollback.add(() => restoreWitness(run, current, { ...cluster, on }, parts));
   const isCleanedNow = run.isConnected(evicted);
   try {
     if (isCleanedNow && !isDismissed)
@@ -68,13 +72,12 @@ export async function evictNode(
     if (isCleanedNow) await removeFromServers(run, stored.definition, [evicted], "clean-up");
     missing = away(run, rest);
     await dismiss(run, { ...stored, definition: withoutWitness(definition) }, rest, on, evicted.name);
-    // A failed attach may have left them connected.
-    if (isDetached) await disconnect(run, rest, phrase("section.witness"));
   } catch (thrown) {
     // The node may still be stopping. Without its vote, attaching the witness could cost the others their quorum.
     if (stored.definition.witness) await warnWithoutWitness(run, evicted.name);
     throw thrown;
   }
+  if (isDetached) await finishDetach(run, stored.definition, cluster, parts);
   const whole = await attachAgain(run, definition, { ...cluster, on, nodes: rest }, parts);
   for (const { applyWhereConnected } of parts.nodeSettings)
     await applyWhereConnected?.(run, stored.definition, whole);
@@ -91,6 +94,8 @@ export async function evictNode(
       state: "warning",
       finding: phrase("application.cleaned-later", { node: evicted.name }),
     }));
+  if (!isCleanedNow && hasLeftoverWitness(stored.definition, state))
+    await run.check(phrase("section.witness"), { node: evicted.name }, async () => mayVoteFor(evicted.name));
   for (const { name: node } of missing)
     await run.check(phrase("step.write-configuration", { node }), { node }, async () => ({
       state: "warning",
@@ -145,6 +150,10 @@ async function drain(
       waitForSuccessors(before, node, () => parts.stateOf(clusterId)),
     );
 }
+
+/** After a failed attach, Corosync still has a witness whose server the definition does not name. */
+const hasLeftoverWitness = (definition: Definition, state: ClusterState | null): boolean =>
+  !!state?.witness && !definition.witness && !hasForeignWitness(definition);
 
 const warnWithoutWitness = (run: OperationRun, node: string) =>
   run.check(phrase("step.witness-again"), { section: phrase("section.witness") }, async () => ({

@@ -1,7 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { compile } from "@/compiler/compile";
 import { namesWitness } from "@/compiler/corosync-conf/names-witness";
-import { withWitness } from "@/compiler/editing/edit-witness";
+import { withNode } from "@/compiler/editing/edit-nodes";
+import { withoutWitness, withWitness } from "@/compiler/editing/edit-witness";
 import type { Definition } from "@/protocol/definition";
 import { ProblemError } from "@/protocol/problem";
 import { ALPHA, sampleDefinition } from "@/server/clusters/sample-reports";
@@ -21,17 +22,22 @@ interface Situation {
   away?: string;
   failsOnce?: string;
   betaStopped?: boolean;
-  witnessVotes?: boolean;
+  /** The nodes that have the witness's vote. */
+  withVote?: string[];
+  isShared?: boolean;
 }
 
 /** Servers that keep their corosync.conf from one operation to the next. */
-function cluster({ definition = witnessed, files, away, failsOnce, betaStopped, witnessVotes }: Situation) {
+function cluster({ definition = witnessed, files, away, failsOnce, betaStopped, ...about }: Situation) {
   const nameOf = (id: string) => definition.nodes.find(({ serverId }) => serverId === id)?.name ?? "witness";
-  const nodes: Record<string, { state: string }> = {
+  const nodes: Record<string, { state: string; agent?: string }> = {
     alpha: { state: "up" },
     beta: { state: away === "beta" || betaStopped ? "down" : "up" },
   };
+  const lacking = Object.keys(files).filter((name) => !about.withVote?.includes(name));
+  const vote = { state: lacking.length === 0 ? "up" : "unreachable", without: lacking };
   const changes: string[] = [];
+  const warnings: (string | undefined)[] = [];
   const runTask = async (server: string, type: string, input: { corosyncConf: string }) => {
     const name = nameOf(server);
     if (type === failsOnce) {
@@ -47,7 +53,7 @@ function cluster({ definition = witnessed, files, away, failsOnce, betaStopped, 
     if (type === "cluster.write-configuration") files[name] = input.corosyncConf;
     if (type === "cluster.remove") [files[name], nodes[name]] = ["", { state: "down" }];
     changes.push(`${name}: ${type}`);
-    return {};
+    return type === "witness.retire" ? { stopped: true } : {};
   };
   const hub = { isConnected: (id: string) => nameOf(id) !== away, runTask, greetingOf: () => null };
   const parts = {
@@ -57,24 +63,27 @@ function cluster({ definition = witnessed, files, away, failsOnce, betaStopped, 
     },
     lifecycles: {},
     nodeSettings: [],
-    namesAtWitness: () => [],
+    namesAtWitness: () => (about.isShared ? ["other"] : []),
     participant: () => witness,
     commandNode: async () => "alpha",
     stateOf: () => ({
       nodes,
       applications: {},
       groups: {},
-      witness: { state: witnessVotes ? "up" : "unreachable" },
+      witness: definition.witness || about.withVote ? vote : null,
     }),
     nodeState: (_cluster: string, node: string) => nodes[node]?.state,
   };
   const request = { clusterId: ALPHA, node: "beta", confirmName: "beta", reason: "" };
-  const start = (operation: typeof evictNode | typeof putBack) => () => {
+  const start = (operation: typeof evictNode | typeof putBack) => async () => {
     changes.length = 0;
     const run = new OperationRun(ALPHA, "root", hub as never, () => {});
-    return operation(run, request as never, parts as never);
+    await operation(run, request as never, parts as never);
+    warnings.push(
+      ...run.steps.filter(({ state }) => state === "warning").map(({ finding }) => finding?.code),
+    );
   };
-  return { changes, files, evict: start(evictNode), restore: start(putBack) };
+  return { changes, warnings, files, nodes, evict: start(evictNode), restore: start(putBack) };
 }
 
 const refusal = (code: string) => ({ problem: { code } });
@@ -94,7 +103,7 @@ describe("Restore Configuration", () => {
   });
 
   it.each([
-    ["the witness votes", { witnessVotes: true }],
+    ["the witness votes", { withVote: ["alpha", "beta"] }],
     ["that node is stopped", { betaStopped: true }],
     ["the witness's agent is away", { away: "witness" }],
   ])("keeps the keys if one node's file lacks the witness and %s", async (_, situation) => {
@@ -109,16 +118,39 @@ describe("Restore Configuration", () => {
     const { changes, files, restore } = cluster({
       files: { alpha: edited },
       away: "beta",
-      witnessVotes: true,
+      withVote: ["alpha"],
     });
     await restore();
     expect(files.alpha).toBe(withIt);
     expect(changes).not.toContain("alpha: witness.connect");
   });
 
+  it("does not interrupt that vote if the partner is cut off but still reports", async () => {
+    const edited = withIt.replace("to_syslog: yes", "to_syslog: no");
+    const { changes, restore } = cluster({
+      files: { alpha: edited, beta: withIt },
+      betaStopped: true,
+      withVote: ["alpha"],
+    });
+    await restore();
+    expect(changes).not.toContain("alpha: witness.connect");
+  });
+
+  it("keeps the witness running if making new keys fails", async () => {
+    const { changes, restore } = cluster({
+      files: { alpha: without, beta: without },
+      failsOnce: "witness.sign-certificate",
+    });
+    await expect(restore()).rejects.toMatchObject(refusal("refused"));
+    expect(changes).not.toContain("witness: witness.retire");
+  });
+
   it("reconnects a node whose file named another witness", async () => {
     const edited = withIt.replace("203.0.113.7", "203.0.113.8");
-    const { changes, restore } = cluster({ files: { alpha: withIt, beta: edited }, witnessVotes: true });
+    const { changes, restore } = cluster({
+      files: { alpha: withIt, beta: edited },
+      withVote: ["alpha", "beta"],
+    });
     await restore();
     expect(changes.filter((each) => each.endsWith("witness.connect"))).toEqual(["beta: witness.connect"]);
   });
@@ -163,6 +195,60 @@ describe("an eviction", () => {
     const { changes, evict } = cluster({ files: { alpha: without }, away: "beta" });
     await evict();
     expect(changes).toContain("saved");
+  });
+
+  it("stops that witness, so that it cannot vote for the lost node", async () => {
+    const { changes, warnings, evict } = cluster({ files: { alpha: without }, away: "beta" });
+    await evict();
+    expect(changes.slice(-3)).toEqual(["alpha: witness.disconnect", "witness: witness.retire", "saved"]);
+    expect(warnings).not.toContain("witness.may-vote-for");
+  });
+
+  it("is completed even if the other node fails to disconnect again", async () => {
+    const { changes, evict } = cluster({
+      files: { alpha: without },
+      away: "beta",
+      failsOnce: "witness.disconnect",
+    });
+    await evict();
+    expect(changes).toContain("saved");
+  });
+
+  it.each<[string, Situation]>([
+    ["is shared", { files: { alpha: withIt }, isShared: true }],
+    ["cannot be stopped", { files: { alpha: without }, failsOnce: "witness.retire" }],
+    [
+      "is left from a failed attach",
+      { files: { alpha: without }, definition: sampleDefinition, withVote: ["alpha"] },
+    ],
+  ])("warns that a witness which %s may vote for the lost node", async (_, situation) => {
+    const { warnings, evict } = cluster({ ...situation, away: "beta" });
+    await evict();
+    expect(warnings).toContain("witness.may-vote-for");
+  });
+
+  it("does not warn of a shared witness if the node was cleaned", async () => {
+    const { warnings, evict } = cluster({ files: { alpha: withIt, beta: withIt }, isShared: true });
+    await evict();
+    expect(warnings).toEqual([]);
+  });
+
+  it("is refused if the running nodes need a witness that has left only a stopped node's file", async () => {
+    const definition = withNode(witnessed, {
+      node: { name: "gamma", nodeId: 3, serverId: ALPHA.replace(/..$/, "99"), description: "", paused: null },
+      interfaces: {
+        Public: { adapter: "pub0", address: "192.0.2.13" },
+        Private: { adapter: "priv0", address: "198.51.100.13" },
+      },
+      plugs: { Power: "3" },
+    });
+    const conf = (each: Definition) => compile(each, "masked").corosyncConf;
+    const files = { alpha: conf(definition), gamma: conf(withoutWitness(definition)) };
+    const { changes, nodes, evict } = cluster({ definition, files, away: "beta", withVote: ["alpha"] });
+    nodes.gamma = { state: "down" };
+    nodes.beta = { state: "down", agent: "silent" };
+    await expect(evict()).rejects.toMatchObject(refusal("witness.needed"));
+    expect(changes).toEqual([]);
   });
 
   it("does not bring that witness back without its keys when it fails", async () => {

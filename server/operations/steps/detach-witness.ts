@@ -13,6 +13,9 @@ import { type OnCluster, restoreWitness } from "@/server/operations/steps/attach
 import { distributeConf } from "@/server/operations/steps/link-steps";
 import { disconnect, retire } from "@/server/operations/steps/release-witness";
 
+type Parts = Pick<ClusterParts, "nodeState" | "participant" | "namesAtWitness">;
+type Present = Pick<OnCluster, "clusterId" | "nodes">;
+
 /**
  * The witness of a definition has no vote any more; the nodes that are there must have a majority without it. Answers
  * the definition as it is then.
@@ -22,17 +25,13 @@ export async function detachWitness(
   run: OperationRun,
   definition: Definition,
   { clusterId, nodes, on }: Omit<OnCluster, "replaces">,
-  parts: Pick<ClusterParts, "nodeState" | "participant" | "namesAtWitness">,
+  parts: Parts,
 ): Promise<Definition> {
   const { witness } = definition;
   if (!witness) return definition;
-  requireTwoNodeModeEnds(run, definition, nodes);
+  requireDetachable(run, definition, { clusterId, nodes }, parts);
   const section = phrase("section.witness");
   const without = withoutWitness(definition);
-  const voting = definition.nodes
-    .map(({ name }) => name)
-    .filter((node) => isVoting(parts.nodeState(clusterId, node)));
-  if (!hasQuorum(without, voting)) throw stillNeeded(definition, voting.length);
   const engineName = engineNameOf(definition);
   const rollback = new Rollback();
   try {
@@ -47,8 +46,39 @@ export async function detachWitness(
   } catch (thrown) {
     throw await rollback.after(thrown);
   }
-  await retire(run, { clusterId, definition }, parts, section);
+  await retire(run, { clusterId, definition }, parts, section, lostNode(definition, nodes));
   return without;
+}
+
+/** Completes a detach that failed halfway. Call it when the witness has left the nodes' Corosync. */
+export async function finishDetach(
+  run: OperationRun,
+  definition: Definition,
+  { clusterId, nodes }: Present,
+  parts: Parts,
+): Promise<void> {
+  const section = phrase("section.witness");
+  // The earlier fault may recur. Its step shows it, and a client without a vote must not block the change.
+  await disconnect(run, nodes, section).catch(() => {});
+  await retire(run, { clusterId, definition }, parts, section, lostNode(definition, nodes));
+}
+
+/** Only an eviction goes on without a node, and then without one at most. */
+const lostNode = (definition: Definition, present: Participant[]): string | undefined =>
+  definition.nodes.find(({ name }) => !present.some((node) => node.name === name))?.name;
+
+/** @throws ProblemError `witness.needed` | `witness.agent-old` */
+export function requireDetachable(
+  run: OperationRun,
+  definition: Definition,
+  { clusterId, nodes }: Present,
+  parts: Parts,
+): void {
+  requireTwoNodeModeEnds(run, definition, nodes);
+  const voting = definition.nodes
+    .map(({ name }) => name)
+    .filter((node) => isVoting(parts.nodeState(clusterId, node)));
+  if (!hasQuorum(withoutWitness(definition), voting)) throw stillNeeded(definition, voting.length);
 }
 
 /** While the witness is out, a pair has `two_node`. Old agents would leave SBD in that mode afterwards. */

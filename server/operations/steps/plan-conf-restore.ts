@@ -33,8 +33,14 @@ export async function planConfRestore(
     (node) => run.isConnected(node) && isVoting(parts.nodeState(clusterId, node.name)),
   );
   const areAllUp = running.length === nodes.length;
-  const isWitnessUp = parts.stateOf(clusterId)?.witness?.state === "up";
-  const putBack = () => putConfBack(run, definition, on, isWitnessUp ? running : []);
+  const witness = parts.stateOf(clusterId)?.witness;
+  const isWitnessUp = witness?.state === "up";
+  // A partner that is cut off lacks the vote, and makes the witness count as unreachable.
+  const withVote =
+    witness && witness.state !== "unknown"
+      ? running.filter(({ name }) => !witness.without.includes(name))
+      : [];
+  const putBack = () => putConfBack(run, definition, on, withVote);
   const confs = (await Promise.all(running.map((node) => readConf(run, node)))).flatMap((conf) => conf ?? []);
   if (!definition.witness) {
     // A missing node may still have the witness in its file, and would get the vote once the others disconnect.
@@ -58,7 +64,9 @@ export async function planConfRestore(
   // The keys may be gone.
   return async () => {
     await putConfBack(run, withoutWitness(definition), on);
-    await attachWitness(run, definition, { clusterId, nodes, on, replaces: engineNameOf(definition) }, parts);
+    // Equal files cause no reload, so Corosync may still expect the vote.
+    const cluster = { clusterId, nodes, on, replaces: engineNameOf(definition) };
+    await attachWitness(run, definition, cluster, parts, { mayStillVote: true });
   };
 }
 

@@ -4,7 +4,7 @@ import { phrase } from "@/protocol/phrase";
 import type { Phrase } from "@/protocol/problem";
 import type { ClusterParts } from "@/server/operations/engine/commander";
 import type { StoredDefinition } from "@/server/operations/engine/definition-book";
-import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
+import type { Finding, OperationRun, Participant } from "@/server/operations/engine/operation-run";
 import { settleAll } from "@/server/operations/engine/settle-all";
 
 /** How long the nodes' connections to the witness may take to end. */
@@ -22,12 +22,16 @@ export const disconnect = (run: OperationRun, nodes: Participant[], section: Phr
       ),
   );
 
-/** Stops the witness's service, unless another cluster uses it. An unreachable witness is only a warning. */
+/**
+ * Stops the witness's service, unless another cluster uses it. An unreachable witness is only a warning.
+ * @param lost a node that keeps its keys and its corosync.conf with the witness
+ */
 export async function retire(
   run: OperationRun,
   { clusterId, definition }: Pick<StoredDefinition, "clusterId" | "definition">,
   parts: Pick<ClusterParts, "participant" | "namesAtWitness">,
   section: Phrase,
+  lost?: string,
 ): Promise<void> {
   if (!definition.witness) return;
   const witness = parts.participant(definition.witness.serverId);
@@ -35,11 +39,13 @@ export async function retire(
   const title = phrase("step.witness-retire", { node: witness.name });
   await run.check(title, { node: witness.name, section }, async () => {
     // The witness itself knows only the clusters that are connected now.
-    if (parts.namesAtWitness(witness.serverId, clusterId).length > 0)
-      return { state: "succeeded", finding: phrase("witness.serves-others") };
-    const ended = await run
-      .task(witness, "witness.retire", { clusterName, seconds: SECONDS }, SECONDS + 30)
-      .catch(() => null);
+    const isShared = parts.namesAtWitness(witness.serverId, clusterId).length > 0;
+    const ended = isShared
+      ? { stopped: false }
+      : await run
+          .task(witness, "witness.retire", { clusterName, seconds: SECONDS }, SECONDS + 30)
+          .catch(() => null);
+    if (lost && !ended?.stopped) return mayVoteFor(lost);
     if (!ended)
       return {
         state: "warning",
@@ -53,3 +59,11 @@ export async function retire(
     };
   });
 }
+
+/** The witness cannot revoke a key, and votes for a cluster's only client. */
+export const mayVoteFor = (node: string): Finding => ({
+  state: "warning",
+  finding: phrase("witness.may-vote-for", { node }),
+  why: phrase("witness.may-vote-for.why"),
+  remedy: phrase("witness.may-vote-for.remedy", { node }),
+});
