@@ -224,7 +224,7 @@ export const operations = {
     "When that server is back, stop corosync-qnetd there unless something else uses it.",
   "witness.may-vote-for": "The witness service may still be running, and {node} keeps its key for it",
   "witness.may-vote-for.why":
-    "If that server starts with its old configuration, it can get the witness's vote, fence the other nodes and start the applications a second time.",
+    "If {node} starts with its old configuration, it can get the witness's vote, fence the other nodes and start the applications a second time.",
   "witness.may-vote-for.remedy":
     "Stop and disable corosync-qnetd on the witness, unless a cluster uses it. Otherwise start {node} without a network first, and disable pacemaker, corosync and corosync-qdevice there.",
   "witness.left-running": "The witness service keeps running, and connected nodes stay connected",

@@ -1,9 +1,7 @@
 import { engineNameOf } from "@/compiler/corosync-conf/engine-name";
-import { hasForeignWitness } from "@/compiler/corosync-conf/foreign-witness";
 import { withoutWitness } from "@/compiler/editing/edit-witness";
 import { fencesByWatchdog } from "@/compiler/editing/watchdog-option";
 import type { ClusterState } from "@/protocol/console-state";
-import type { Definition } from "@/protocol/definition";
 import type { RequestOf } from "@/protocol/operation";
 import { phrase, problemError } from "@/protocol/phrase";
 import { revisionReason, withUserReason } from "@/protocol/revision-summary";
@@ -23,7 +21,7 @@ import { removeFromServers, requireConfirmed } from "@/server/operations/executo
 import { attachAgain, requireWitnessAgent, restoreWitness } from "@/server/operations/steps/attach-witness";
 import { detachWitness, finishDetach, requireDetachable } from "@/server/operations/steps/detach-witness";
 import { away, dismiss } from "@/server/operations/steps/membership-steps";
-import { mayVoteFor } from "@/server/operations/steps/release-witness";
+import { warnMayVoteFor } from "@/server/operations/steps/release-witness";
 import { waitSeconds } from "@/server/operations/steps/wait-seconds";
 
 /** node.evict: its groups move away, it leaves the membership, and its server forgets the cluster. */
@@ -49,7 +47,7 @@ export async function evictNode(
   const present = [evicted, ...rest].filter((node) => run.isConnected(node));
   const cluster = { clusterId: stored.clusterId, replaces: engineNameOf(definition), nodes: present };
   // The witness may have left only the file of a stopped node, and still vote.
-  if (isDetached) requireDetachable(run, stored.definition, cluster, parts);
+  if (isDetached) requireDetachable(run, isDismissed ? definition : stored.definition, cluster, parts);
   const change = { clusterId: stored.clusterId, before: stored.definition, after: definition };
   const follow = await prepareForNode(run, parts, "evictNode", { ...change, node: evicted });
   const current = isDetached ? withoutWitness(stored.definition) : stored.definition;
@@ -75,6 +73,7 @@ export async function evictNode(
   } catch (thrown) {
     // The node may still be stopping. Without its vote, attaching the witness could cost the others their quorum.
     if (stored.definition.witness) await warnWithoutWitness(run, evicted.name);
+    if (isDetached && !isCleanedNow) await warnMayVoteFor(run, evicted.name);
     throw thrown;
   }
   if (isDetached) await finishDetach(run, stored.definition, cluster, parts);
@@ -94,8 +93,9 @@ export async function evictNode(
       state: "warning",
       finding: phrase("application.cleaned-later", { node: evicted.name }),
     }));
-  if (!isCleanedNow && hasLeftoverWitness(stored.definition, state))
-    await run.check(phrase("section.witness"), { node: evicted.name }, async () => mayVoteFor(evicted.name));
+  // A witness outside the definition comes from other tools, or from a failed attach.
+  const witnessStays = definition.witness || (state?.witness && !stored.definition.witness);
+  if (!isCleanedNow && witnessStays) await warnMayVoteFor(run, evicted.name);
   for (const { name: node } of missing)
     await run.check(phrase("step.write-configuration", { node }), { node }, async () => ({
       state: "warning",
@@ -150,10 +150,6 @@ async function drain(
       waitForSuccessors(before, node, () => parts.stateOf(clusterId)),
     );
 }
-
-/** After a failed attach, Corosync still has a witness whose server the definition does not name. */
-const hasLeftoverWitness = (definition: Definition, state: ClusterState | null): boolean =>
-  !!state?.witness && !definition.witness && !hasForeignWitness(definition);
 
 const warnWithoutWitness = (run: OperationRun, node: string) =>
   run.check(phrase("step.witness-again"), { section: phrase("section.witness") }, async () => ({

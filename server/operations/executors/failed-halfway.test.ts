@@ -14,6 +14,15 @@ const witness = { name: "witness", serverId: ALPHA.replace(/..$/, "77") };
 const witnessed = withWitness(sampleDefinition, { serverId: witness.serverId, address: "203.0.113.7" });
 const withIt = compile(witnessed, "masked").corosyncConf;
 const without = compile(sampleDefinition, "masked").corosyncConf;
+const trio = withNode(witnessed, {
+  node: { name: "gamma", nodeId: 3, serverId: ALPHA.replace(/..$/, "99"), description: "", paused: null },
+  interfaces: {
+    Public: { adapter: "pub0", address: "192.0.2.13" },
+    Private: { adapter: "priv0", address: "198.51.100.13" },
+  },
+  plugs: { Power: "3" },
+});
+const conf = (each: Definition) => compile(each, "masked").corosyncConf;
 
 interface Situation {
   definition?: Definition;
@@ -32,6 +41,7 @@ function cluster({ definition = witnessed, files, away, failsOnce, betaStopped, 
   const nameOf = (id: string) => definition.nodes.find(({ serverId }) => serverId === id)?.name ?? "witness";
   const nodes: Record<string, { state: string; agent?: string }> = {
     alpha: { state: "up" },
+    ...(files.gamma && { gamma: { state: "up" } }),
     beta: { state: away === "beta" || betaStopped ? "down" : "up" },
   };
   const lacking = Object.keys(files).filter((name) => !about.withVote?.includes(name));
@@ -78,9 +88,10 @@ function cluster({ definition = witnessed, files, away, failsOnce, betaStopped, 
   const start = (operation: typeof evictNode | typeof putBack) => async () => {
     changes.length = 0;
     const run = new OperationRun(ALPHA, "root", hub as never, () => {});
-    await operation(run, request as never, parts as never);
-    warnings.push(
-      ...run.steps.filter(({ state }) => state === "warning").map(({ finding }) => finding?.code),
+    await operation(run, request as never, parts as never).finally(() =>
+      warnings.push(
+        ...run.steps.filter(({ state }) => state === "warning").map(({ finding }) => finding?.code),
+      ),
     );
   };
   return { changes, warnings, files, nodes, evict: start(evictNode), restore: start(putBack) };
@@ -125,15 +136,14 @@ describe("Restore Configuration", () => {
     expect(changes).not.toContain("alpha: witness.connect");
   });
 
-  it("does not interrupt that vote if the partner is cut off but still reports", async () => {
+  it("reconnects only the node that lacks the vote", async () => {
     const edited = withIt.replace("to_syslog: yes", "to_syslog: no");
     const { changes, restore } = cluster({
       files: { alpha: edited, beta: withIt },
-      betaStopped: true,
       withVote: ["alpha"],
     });
     await restore();
-    expect(changes).not.toContain("alpha: witness.connect");
+    expect(changes.filter((each) => each.endsWith("witness.connect"))).toEqual(["beta: witness.connect"]);
   });
 
   it("keeps the witness running if making new keys fails", async () => {
@@ -216,6 +226,11 @@ describe("an eviction", () => {
 
   it.each<[string, Situation]>([
     ["is shared", { files: { alpha: withIt }, isShared: true }],
+    ["returns for the other nodes", { definition: trio, files: { alpha: conf(trio), gamma: conf(trio) } }],
+    [
+      "is shared and returns",
+      { definition: trio, files: { alpha: conf(trio), gamma: conf(trio) }, isShared: true },
+    ],
     ["cannot be stopped", { files: { alpha: without }, failsOnce: "witness.retire" }],
     [
       "is left from a failed attach",
@@ -224,7 +239,28 @@ describe("an eviction", () => {
   ])("warns that a witness which %s may vote for the lost node", async (_, situation) => {
     const { warnings, evict } = cluster({ ...situation, away: "beta" });
     await evict();
+    expect(warnings.filter((code) => code === "witness.may-vote-for")).toHaveLength(1);
+  });
+
+  it("warns of that too if it fails before it has stopped the witness", async () => {
+    const { warnings, evict } = cluster({ files: { alpha: without }, away: "beta", failsOnce: "cib.apply" });
+    await expect(evict()).rejects.toMatchObject(refusal("refused"));
     expect(warnings).toContain("witness.may-vote-for");
+  });
+
+  it("counts the shorter list of nodes when it is repeated after the node has left it", async () => {
+    const files = { alpha: conf(trio), gamma: conf(trio) };
+    const { changes, nodes, evict } = cluster({
+      definition: trio,
+      files,
+      away: "beta",
+      failsOnce: "cib.apply",
+    });
+    await expect(evict()).rejects.toMatchObject(refusal("refused"));
+    nodes.gamma = { state: "down" };
+    nodes.beta = { state: "down", agent: "silent" };
+    await evict();
+    expect(changes).toContain("saved");
   });
 
   it("does not warn of a shared witness if the node was cleaned", async () => {
@@ -234,17 +270,8 @@ describe("an eviction", () => {
   });
 
   it("is refused if the running nodes need a witness that has left only a stopped node's file", async () => {
-    const definition = withNode(witnessed, {
-      node: { name: "gamma", nodeId: 3, serverId: ALPHA.replace(/..$/, "99"), description: "", paused: null },
-      interfaces: {
-        Public: { adapter: "pub0", address: "192.0.2.13" },
-        Private: { adapter: "priv0", address: "198.51.100.13" },
-      },
-      plugs: { Power: "3" },
-    });
-    const conf = (each: Definition) => compile(each, "masked").corosyncConf;
-    const files = { alpha: conf(definition), gamma: conf(withoutWitness(definition)) };
-    const { changes, nodes, evict } = cluster({ definition, files, away: "beta", withVote: ["alpha"] });
+    const files = { alpha: conf(trio), gamma: conf(withoutWitness(trio)) };
+    const { changes, nodes, evict } = cluster({ definition: trio, files, away: "beta", withVote: ["alpha"] });
     nodes.gamma = { state: "down" };
     nodes.beta = { state: "down", agent: "silent" };
     await expect(evict()).rejects.toMatchObject(refusal("witness.needed"));

@@ -35,7 +35,7 @@ export async function planConfRestore(
   const areAllUp = running.length === nodes.length;
   const witness = parts.stateOf(clusterId)?.witness;
   const isWitnessUp = witness?.state === "up";
-  // A partner that is cut off lacks the vote, and makes the witness count as unreachable.
+  // The witness counts as unreachable as soon as one node lacks its vote.
   const withVote =
     witness && witness.state !== "unknown"
       ? running.filter(({ name }) => !witness.without.includes(name))

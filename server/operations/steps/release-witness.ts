@@ -61,9 +61,15 @@ export async function retire(
 }
 
 /** The witness cannot revoke a key, and votes for a cluster's only client. */
-export const mayVoteFor = (node: string): Finding => ({
+const mayVoteFor = (node: string): Finding => ({
   state: "warning",
   finding: phrase("witness.may-vote-for", { node }),
-  why: phrase("witness.may-vote-for.why"),
+  why: phrase("witness.may-vote-for.why", { node }),
   remedy: phrase("witness.may-vote-for.remedy", { node }),
 });
+
+/** For a lost node that has left the cluster. An operation warns only once. */
+export async function warnMayVoteFor(run: OperationRun, node: string): Promise<void> {
+  if (run.steps.some(({ finding }) => finding?.code === "witness.may-vote-for")) return;
+  await run.check(phrase("section.witness"), { node }, async () => mayVoteFor(node));
+}

@@ -139,7 +139,8 @@ it("an eviction that fails halfway can be repeated, even if the node is then los
   await host("alpha").run(["mount", "--bind", "/bin/false", "/usr/sbin/crm_node"]);
   await expect(evictBravo()).rejects.toThrow(/crm_node/);
   await host("alpha").run(["umount", "--lazy", "/usr/sbin/crm_node"]);
-  await evictBravo();
+  const { steps } = await evictBravo();
+  expect(steps.map(({ finding }) => finding?.code)).toContain("witness.stopped");
   expect(await host("alpha").run(["crm_node", "--list"])).not.toContain("bravo");
   expect(await quorumOf("alpha")).toMatch(/Quorate:\s+Yes[\s\S]*Expected votes:\s+1/);
   expect(await nginxPid(host("alpha"))).toBe(server);

@@ -209,7 +209,7 @@ export const operations: Record<keyof typeof english, string> = {
   "witness.not-retired.remedy": "该服务器恢复后，如无其他用途，请在其上停止 `corosync-qnetd`。",
   "witness.may-vote-for": "见证服务可能仍在运行，而 {node} 仍持有连接它的密钥",
   "witness.may-vote-for.why":
-    "如果该服务器以旧配置启动，它可能获得见证的投票，进而隔离其他节点并再次启动应用程序。",
+    "如果 {node} 以旧配置启动，它可能获得见证的投票，进而隔离其他节点并再次启动应用程序。",
   "witness.may-vote-for.remedy":
     "如果没有群集使用该见证，请在其上停止并禁用 `corosync-qnetd`。否则，请先在断开网络的情况下启动 {node}，并在其上禁用 `pacemaker`、`corosync` 和 `corosync-qdevice`。",
   "witness.left-running": "见证服务继续运行，已连接的节点保持连接",
