@@ -121,7 +121,10 @@ describe("watchdog fencing of a new pair", { timeout: 600_000 }, () => {
     const running = await webServers();
     await crashConsoleAt("step.find-again");
     await host("bravo").run(["systemctl", "stop", "corosync"], { timeoutMs: 60_000 });
-    await client.waitForState("the maintenance is seen", 60, ({ clusters }) => clusters[clusterId]?.drift);
+    await client.waitForState("the maintenance and the stop are seen", 60, ({ clusters }) => {
+      const found = clusters[clusterId];
+      return found?.drift && found.seenBy === "alpha" && found.nodes.bravo?.state === "down";
+    });
     await client.operate(enable(), LONG);
     await waitArmed(stand, clusterId);
     expect(await host("alpha").run(["cibadmin", "--query"])).not.toContain("maintenance-mode");
