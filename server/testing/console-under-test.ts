@@ -123,6 +123,14 @@ export class ConsoleUnderTest {
     return { id: String(body.id), ca: found[1] ?? "", secret: found[2] ?? "" };
   }
 
+  /** Ends a periodic job early, so that it leaves a test's rows alone. */
+  async endJob(name: string): Promise<void> {
+    const ending = this.endings.find(([candidate]) => candidate === name);
+    if (!ending) throw new Error(`no job named ${name}`);
+    this.endings.splice(this.endings.indexOf(ending), 1);
+    await ending[1]();
+  }
+
   async stop(): Promise<void> {
     for (const [, close] of this.endings) await close();
     await rm(this.dataDir, { recursive: true, force: true });

@@ -22,6 +22,9 @@ let servers: string[];
 
 beforeAll(async () => {
   tested = await ConsoleUnderTest.start();
+  // The scheduler would skip the old moves, and the job would delete rows before the tests count them.
+  await tested.endJob("scheduler");
+  await tested.endJob("retention");
   ({ prisma } = tested.parts.database);
   owner = await tested.signIn();
   ({ clusterId, servers } = await joinedCluster(tested, owner));
@@ -39,8 +42,6 @@ async function applied(limits: Partial<RetentionDays>) {
   const batches: Record<string, number[]> = {};
   for await (const { table, count } of deleteOld(tested.parts.database, 90, Date.now()))
     if (count > 0) batches[table] = [...(batches[table] ?? []), count];
-  // So that the console's own job leaves the next test's rows alone.
-  await prisma.retentionLimit.updateMany({ data: { days: null } });
   return { deleted, batches };
 }
 
