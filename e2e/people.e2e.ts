@@ -129,6 +129,8 @@ test("an owner invites a person, who sees and does what the role allows, on one 
     await factor.getByLabel("Code from the app").fill("000000");
     await factor.getByRole("button", { name: "Switch On" }).click();
     await expect(factor.getByText("not the code")).toBeVisible();
+    // The code replaces the session, and a request with the old one is refused. That must not end the dialog.
+    await page.evaluate(() => dispatchEvent(new Event("understudy:signed-out")));
     await factor.getByLabel("Code from the app").fill(totpOf(uri));
     await factor.getByRole("button", { name: "Switch On" }).click();
     await expect(factor.getByText("recovery codes")).toBeVisible();

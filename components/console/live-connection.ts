@@ -41,6 +41,7 @@ export function openLiveConnection(refused: () => void): () => void {
     await new Promise((resolve) => setTimeout(resolve, REPLACED_WITHIN_MS));
     if (await isStranger()) refused();
   };
+  addEventListener("understudy:signed-out", ask);
   let retry: ReturnType<typeof setTimeout> | undefined;
   socket.on("connect_error", () => {
     void ask();
@@ -67,6 +68,7 @@ export function openLiveConnection(refused: () => void): () => void {
     clearInterval(timer);
     clearTimeout(retry);
     removeEventListener("understudy:resync", refresh);
+    removeEventListener("understudy:signed-out", ask);
     for (const event of ["pointerdown", "keydown"]) removeEventListener(event, use);
     socket.close();
   };

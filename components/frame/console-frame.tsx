@@ -63,14 +63,7 @@ function Frame({ children }: { children: ReactNode }) {
   const address = place ? addressOf(place) : "";
   // biome-ignore lint/correctness/useExhaustiveDependencies: going elsewhere ends the selection
   useEffect(() => select(nothingSelected), [address]);
-  useEffect(() => {
-    addEventListener("understudy:signed-out", askToSignIn);
-    const close = openLiveConnection(askToSignIn);
-    return () => {
-      close();
-      removeEventListener("understudy:signed-out", askToSignIn);
-    };
-  }, []);
+  useEffect(() => openLiveConnection(askToSignIn), []);
   useEffect(watchPageFocus, []);
   const { go, destination } = useGoing();
   const targets = useTargets(place, selected, destination);
