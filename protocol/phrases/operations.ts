@@ -226,7 +226,7 @@ export const operations = {
   "witness.may-vote-for.why":
     "If {node} starts with its old configuration, it can get the witness's vote, fence the other nodes and start the applications a second time.",
   "witness.may-vote-for.remedy":
-    "Stop and disable corosync-qnetd on the witness, unless a cluster uses it. Otherwise start {node} without a network first, and disable pacemaker, corosync and corosync-qdevice there.",
+    "Start {node} without a network first, and run `systemctl disable --now pacemaker corosync corosync-qdevice` there.",
   "witness.left-running": "The witness service keeps running, and connected nodes stay connected",
   "witness.left-running.why":
     "The change could not be rolled back on all nodes. They may need the witness's vote for quorum.",

@@ -77,6 +77,9 @@ export async function evictNode(
     throw thrown;
   }
   if (isDetached) await finishDetach(run, stored.definition, cluster, parts);
+  // A witness outside the definition comes from other tools, or from a failed attach.
+  const witnessStays = definition.witness || (state?.witness && !stored.definition.witness);
+  if (!isCleanedNow && witnessStays) await warnMayVoteFor(run, evicted.name);
   const whole = await attachAgain(run, definition, { ...cluster, on, nodes: rest }, parts);
   for (const { applyWhereConnected } of parts.nodeSettings)
     await applyWhereConnected?.(run, stored.definition, whole);
@@ -93,9 +96,6 @@ export async function evictNode(
       state: "warning",
       finding: phrase("application.cleaned-later", { node: evicted.name }),
     }));
-  // A witness outside the definition comes from other tools, or from a failed attach.
-  const witnessStays = definition.witness || (state?.witness && !stored.definition.witness);
-  if (!isCleanedNow && witnessStays) await warnMayVoteFor(run, evicted.name);
   for (const { name: node } of missing)
     await run.check(phrase("step.write-configuration", { node }), { node }, async () => ({
       state: "warning",

@@ -34,6 +34,7 @@ interface Situation {
   /** The nodes that have the witness's vote. */
   withVote?: string[];
   isShared?: boolean;
+  cannotSave?: boolean;
 }
 
 /** Servers that keep their corosync.conf from one operation to the next. */
@@ -69,7 +70,10 @@ function cluster({ definition = witnessed, files, away, failsOnce, betaStopped, 
   const parts = {
     definitions: {
       load: async () => ({ clusterId: ALPHA, definition, secrets: "masked" }),
-      save: async () => changes.push("saved"),
+      save: async () => {
+        if (about.cannotSave) throw new ProblemError({ code: "refused", message: "The database is down" });
+        changes.push("saved");
+      },
     },
     lifecycles: {},
     nodeSettings: [],
@@ -245,6 +249,14 @@ describe("an eviction", () => {
   it("warns of that too if it fails before it has stopped the witness", async () => {
     const { warnings, evict } = cluster({ files: { alpha: without }, away: "beta", failsOnce: "cib.apply" });
     await expect(evict()).rejects.toMatchObject(refusal("refused"));
+    expect(warnings).toContain("witness.may-vote-for");
+  });
+
+  it("warns of that too if it fails after it has started the witness again", async () => {
+    const files = { alpha: conf(trio), gamma: conf(trio) };
+    const { changes, warnings, evict } = cluster({ definition: trio, files, away: "beta", cannotSave: true });
+    await expect(evict()).rejects.toMatchObject(refusal("refused"));
+    expect(changes).toContain("alpha: witness.connect");
     expect(warnings).toContain("witness.may-vote-for");
   });
 

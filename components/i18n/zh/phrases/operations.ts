@@ -211,7 +211,7 @@ export const operations: Record<keyof typeof english, string> = {
   "witness.may-vote-for.why":
     "如果 {node} 以旧配置启动，它可能获得见证的投票，进而隔离其他节点并再次启动应用程序。",
   "witness.may-vote-for.remedy":
-    "如果没有群集使用该见证，请在其上停止并禁用 `corosync-qnetd`。否则，请先在断开网络的情况下启动 {node}，并在其上禁用 `pacemaker`、`corosync` 和 `corosync-qdevice`。",
+    "请先在断开网络的情况下启动 {node}，并在其上运行 `systemctl disable --now pacemaker corosync corosync-qdevice`。",
   "witness.left-running": "见证服务继续运行，已连接的节点保持连接",
   "witness.left-running.why": "此更改未能在所有节点上回滚。节点可能需要见证的投票才能保持仲裁。",
   "witness.left-running.remedy":
