@@ -127,6 +127,7 @@ export const manualSteps: Record<string, readonly string[]> = {
     "agent.cannot-update",
     "backup.read-only",
     "snapshot.key-refused",
+    "witness.may-vote-for.remedy",
   ],
   "The console has tried it, and failed": [
     "disk-witness.not-stopped",
