@@ -187,6 +187,30 @@ END
     },
   );
 
+  it("a standby that the replay ends after its start says why at once", async () => {
+    const { primary, standby } = bench.roles();
+    await bench.stop(standby);
+    afterwards(standby, "rm -f $etc/conf.d/zz.conf; install -d -o postgres /srv/later");
+    onTestFinished(() => bench.stop(standby));
+    await bench.until(async () => (await bench.report(primary)).waitsFor?.length === 0);
+    await bench.sh(
+      primary,
+      `install -d -o postgres /srv/later; shop "create tablespace later location '/srv/later'" 'drop tablespace later'`,
+    );
+    // The wrong slot holds the stream back until the rejoin has seen the server start.
+    await bench.sh(standby, `echo "primary_slot_name = 'not_yet'" >$etc/conf.d/zz.conf`);
+    await bench.start(standby);
+    await bench.until(() =>
+      bench.sh(
+        standby,
+        "if grep -q not_yet /var/log/postgresql/* && ! pgrep pg_ctl >&2; then echo started; fi",
+      ),
+    );
+    await bench.sh(standby, "rm $etc/conf.d/zz.conf; kill -HUP $(head -1 $data/postmaster.pid)");
+    await bench.until(async () => (await bench.report(standby)).failures);
+    expect((await bench.report(standby)).error).toContain('directory "/srv/later" does not exist');
+  });
+
   it("an empty lock file of the socket does not prevent the start", async () => {
     const { standby } = bench.roles();
     await bench.stop(standby);

@@ -45,6 +45,7 @@ WAKE_REPLAY = """select pg_reload_conf() from pg_stat_activity
   where backend_type = 'startup' and wait_event = 'RecoveryRetrieveRetryInterval'"""
 ASLEEP_SAMPLES = 50
 TAIL_BYTES = 16384
+ENDING_SECONDS = 2
 # A line of Debian's file `environment`, in the syntax of postgresql.conf.
 VARIABLE = re.compile(r"(?am)^[ \t]*(\w+)[ \t=]+(?:'((?:[^'\\\n\0]|''|\\[^\n\0])*)'|([\w.:/+-]+))")
 
@@ -101,6 +102,8 @@ class PostgreSQL:
                     else RPM_HOME / f"{settings['units'][0]}-start.log")
         self.users = [AGENT_ACCOUNT, "postgres"] if "node" in settings else ["postgres"]
         self.session = Session(SESSION)
+        # The size of the log before this action started the server. None: it has not, or has stopped it since.
+        self.logged_at_launch: int | None = None
 
     @property
     def etc(self) -> Path:
@@ -265,16 +268,27 @@ class PostgreSQL:
                       timeout=None)
         except Failure as failure:
             self.await_start()
-            if self.is_ready():
-                return
-            if self.pid():
-                raise Failure("PostgreSQL is still recovering: raise the start timeout of the resource") from None
-            log = self.log
-            # An early failure comes before the logging collector.
-            if not (reason := last_failure(log, min(TAIL_BYTES, log.stat().st_size - logged))):
-                log = self.current_log()
-                reason = last_failure(log) if log != self.log else ""
-            raise Failure(f"PostgreSQL does not start: {reason or failure} ({log})") from None
+            if not self.is_ready():
+                if self.pid():
+                    raise Failure("PostgreSQL is still recovering: raise the start timeout of the resource") from None
+                raise self.start_failure(logged, failure) from None
+        self.logged_at_launch = logged
+
+    def start_failure(self, logged: int, failure: Exception) -> Failure:
+        """With the reason from the log, which had `logged` bytes before the start."""
+        log = self.log
+        # An early failure comes before the logging collector.
+        if not (reason := last_failure(log, min(TAIL_BYTES, log.stat().st_size - logged))):
+            log = self.current_log()
+            reason = last_failure(log) if log != self.log else ""
+        return Failure(f"PostgreSQL does not start: {reason or failure} ({log})")
+
+    def cause_of(self, failure: Exception) -> Exception:
+        """The replay can end a server just after its start. Then a query fails, and only the log says why."""
+        if self.logged_at_launch is not None and wait_until(lambda: not self.pid(), ENDING_SECONDS):
+            with suppress(Failure, OSError):
+                return self.start_failure(self.logged_at_launch, failure)
+        return failure
 
     def current_log(self) -> Path:
         """The logging collector names its files. The plain one comes first."""
@@ -375,6 +389,7 @@ class PostgreSQL:
         wait(0.3, HUNG_SECONDS)
 
     def stop(self) -> None:
+        self.logged_at_launch = None
         if self.pid():
             self.shut_down()
         if self.pid():
