@@ -262,6 +262,7 @@ class PostgreSQL:
             # A power cut can leave it empty.
             (self.data / "postmaster.pid").unlink(missing_ok=True)
         logged = self.log.stat().st_size if self.log.exists() else 0
+        self.logged_at_launch = None
         try:
             self.tool("pg_ctl", "start", "-D", self.data, "-t", min(HUNG_SECONDS, int(seconds_left())), "-l", self.log,
                       "-o", " ".join([f"--config_file={self.etc}/postgresql.conf", "--hot_standby=on", *options]),
@@ -271,24 +272,28 @@ class PostgreSQL:
             if not self.is_ready():
                 if self.pid():
                     raise Failure("PostgreSQL is still recovering: raise the start timeout of the resource") from None
-                raise self.start_failure(logged, failure) from None
+                reason, log = self.failure_since(logged)
+                raise Failure(f"PostgreSQL does not start: {reason or failure} ({log})") from None
         self.logged_at_launch = logged
 
-    def start_failure(self, logged: int, failure: Exception) -> Failure:
-        """With the reason from the log, which had `logged` bytes before the start."""
+    def failure_since(self, logged: int) -> tuple[str, Path]:
+        """The last fatal error, and its file. The log had `logged` bytes before the start."""
         log = self.log
         # An early failure comes before the logging collector.
         if not (reason := last_failure(log, min(TAIL_BYTES, log.stat().st_size - logged))):
             log = self.current_log()
             reason = last_failure(log) if log != self.log else ""
-        return Failure(f"PostgreSQL does not start: {reason or failure} ({log})")
+        return reason, log
 
-    def cause_of(self, failure: Exception) -> Exception:
+    def explain(self, failure: Exception) -> str:
         """The replay can end a server just after its start. Then a query fails, and only the log says why."""
         if self.logged_at_launch is not None and wait_until(lambda: not self.pid(), ENDING_SECONDS):
             with suppress(Failure, OSError):
-                return self.start_failure(self.logged_at_launch, failure)
-        return failure
+                reason, log = self.failure_since(self.logged_at_launch)
+                # A killed server logs no fatal error, so the last one may be unrelated.
+                if reason:
+                    return f"PostgreSQL ended after its start. Its last error: {reason} ({log}). {failure}"
+        return str(failure)
 
     def current_log(self) -> Path:
         """The logging collector names its files. The plain one comes first."""

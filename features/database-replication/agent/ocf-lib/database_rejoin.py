@@ -228,7 +228,7 @@ def rejoin(node: Node, wants_copy: bool = False, wants_restart: bool = False) ->
         note_lineage(node)
         node.survey.delete()
     except (Failure, OSError) as failure:
-        cause = node.engine.cause_of(failure) if isinstance(node.engine, PostgreSQL) else failure
-        node.history.save(error=str(cause), failures=node.history.get("failures", 0) + 1)
+        error = node.engine.explain(failure) if isinstance(node.engine, PostgreSQL) else str(failure)
+        node.history.save(error=error, failures=node.history.get("failures", 0) + 1)
     finally:
         node.progress.delete()
