@@ -121,7 +121,7 @@ export async function authorizePcs(first: LabHost, hosts: LabHost[]): Promise<vo
   const password = randomBytes(12).toString("hex");
   for (const host of hosts) {
     await host.run(["chpasswd"], { input: `hacluster:${password}\n` });
-    await host.run(["systemctl", "restart", "pcsd"], { timeoutMs: 60_000 });
+    await host.run(["systemctl", "start", "pcsd"], { timeoutMs: 60_000 });
   }
   const known = hosts.flatMap(({ name, addresses }) => [name, `addr=${addresses.public}`]);
   await until("pcs knows the hosts", 60, () =>
