@@ -33,6 +33,7 @@ import { writeHandler, writeOwnFile } from "@/features/storage/replicated-disks/
 import { readMemory } from "@/features/storage/replicated-disks/agent/read-memory";
 import { switchRefill } from "@/features/storage/replicated-disks/agent/space/disk-files";
 import { hasSnapshots, removeSpace } from "@/features/storage/replicated-disks/agent/space/remove-space";
+import { stopDrbd } from "@/features/storage/replicated-disks/agent/stop-drbd";
 import { isConnected, volumesOf } from "@/features/storage/replicated-disks/agent/volumes";
 import { drbdFile } from "@/features/storage/replicated-disks/compiler/drbd-file";
 import {
@@ -104,7 +105,7 @@ const format: Executor<"drbd.format"> = async ({ drbd, seconds, fileSystem, hasD
 };
 
 const handOver: Executor<"drbd.hand-over"> = async ({ drbd, mountPoint }) => {
-  await drbdadm(["down", drbd], SLOW);
+  await stopDrbd(drbd);
   const record = await readUnfinished(drbd);
   if (record?.kind === "copy")
     await recordUnfinished({ ...record, fingerprint: await fingerprintOf(record.device) });

@@ -6,9 +6,11 @@ import { noteNetwork } from "@/features/storage/replicated-disks/agent/noted-net
 import { fileOf, ownDisks, readOwnFile, setupIn } from "@/features/storage/replicated-disks/agent/own-file";
 import { isDrbdLoaded } from "@/features/storage/replicated-disks/agent/read-drbd";
 import { switchRefill } from "@/features/storage/replicated-disks/agent/space/disk-files";
+import { stopDrbd } from "@/features/storage/replicated-disks/agent/stop-drbd";
 import { volumesIfUp } from "@/features/storage/replicated-disks/agent/volumes";
 import { FENCE_PEER_FILE } from "@/features/storage/replicated-disks/compiler/fence-peer";
 import { problemError } from "@/protocol/phrase";
+import { toProblem } from "@/protocol/problem";
 
 const SLOW = { timeoutMs: 60_000 };
 
@@ -19,7 +21,9 @@ export const isUp = async (drbd: string): Promise<boolean> =>
 export async function stopOwnDisk(drbd: string): Promise<string | null> {
   const file = await readOwnFile(drbd);
   if (file === null) return null;
-  await drbdadm(["down", drbd], { ...SLOW, accept: "any" });
+  await stopDrbd(drbd).catch((thrown) => {
+    if (toProblem(thrown).code !== "command.failed") throw thrown;
+  });
   if (await isUp(drbd)) throw problemError({ code: "disk.in-use", params: { drbd } });
   await moveMetadataToEnd(drbd);
   return (await setupIn(file)).device;

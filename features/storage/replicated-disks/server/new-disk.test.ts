@@ -133,6 +133,11 @@ it("a set-up that fails is undone on both nodes", async () => {
   }
 });
 
+it("the second node stops DRBD only when the first has stopped it", async () => {
+  const { done } = await create({ fails: "drbd.hand-over" });
+  expect(done.filter((task) => task.startsWith("drbd.hand-over"))).toEqual(["drbd.hand-over alpha"]);
+});
+
 it("the second copy is begun only when the first is made", async () => {
   expect((await create({ fails: "drbd.make-copy" })).made).toHaveLength(1);
 });

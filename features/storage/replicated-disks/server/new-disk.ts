@@ -30,7 +30,6 @@ import type { FeatureOperationParts } from "@/server/feature-parts";
 import type { ExecutorParts, OperationKinds } from "@/server/operations/engine/operation-kind";
 import type { OperationRun } from "@/server/operations/engine/operation-run";
 import { Rollback } from "@/server/operations/engine/rollback";
-import { settleAll } from "@/server/operations/engine/settle-all";
 import { changeDefinition } from "@/server/operations/steps/change-definition";
 import { installOn } from "@/server/operations/steps/on-all-nodes";
 import { waitOnline } from "@/server/operations/steps/wait-resources";
@@ -175,7 +174,8 @@ async function createDisk(
             600,
           ),
       );
-    await onEach(copies, ({ node }) => run.task(node, "drbd.hand-over", { drbd: group, mountPoint }, 90));
+    // If both nodes disconnect at once, DRBD can mark a good copy as outdated.
+    for (const { node } of copies) await run.task(node, "drbd.hand-over", { drbd: group, mountPoint }, 90);
     const reason = revisionReason("revised.replicated-disk-created", { name: group });
     return await changeDefinition(run, parts, clusterId, reason, (before) =>
       withReplicatedDisk(before, disk),
@@ -188,5 +188,3 @@ async function createDisk(
 function firstFree(from: number, used: readonly number[]): number {
   return used.includes(from) ? firstFree(from + 1, used) : from;
 }
-
-const onEach = <T>(items: readonly T[], work: (item: T) => Promise<unknown>) => settleAll(items.map(work));
