@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { until } from "@/lab/stand/until";
 import { type AnswerOf, api, type BodyOf, type EndpointName } from "@/protocol/api";
-import type { ConsoleState } from "@/protocol/console-state";
+import type { ClusterState, ConsoleState } from "@/protocol/console-state";
 import type { Operation, OperationRequestInput } from "@/protocol/operation";
 import { ProblemError, problemSchema } from "@/protocol/problem";
 
@@ -69,13 +69,21 @@ export class ConsoleClient {
     return (await this.call("getState")).state;
   }
 
-  /** Waits until the console's state answers `look` with something other than undefined or false. */
+  /**
+   * Waits until the console's state answers `look` with something other than undefined or false. When time runs out, the
+   * error says how each cluster was last.
+   */
   waitForState<T>(
     what: string,
     seconds: number,
     look: (state: ConsoleState) => T | undefined | false | null,
   ): Promise<T> {
-    return until(what, seconds, async () => look(await this.state()));
+    let last: ConsoleState | undefined;
+    const awaited = () => [what, ...Object.values(last?.clusters ?? {}).map(describeCluster)].join(" ");
+    return until(awaited, seconds, async () => {
+      last = await this.state();
+      return look(last);
+    });
   }
 
   /** Requests an operation and waits for its end. Resolves only when it succeeded; throws its problem otherwise. */
@@ -114,3 +122,6 @@ const fileOf = ({ headers }: Response, text: string): unknown => ({
 });
 
 type DistributiveOmit<T, K extends PropertyKey> = T extends unknown ? Omit<T, K> : never;
+
+const describeCluster = ({ name, state, reason }: ClusterState): string =>
+  `(${name} is ${state}${reason ? `: ${reason.fallback}` : ""})`;
