@@ -11,7 +11,7 @@ const starters = [
   "server/database/embedded-postgres.ts",
   "server/database/install-postgres.ts",
   "server/database/npm-postgres.ts",
-  "server/database/postgres-place.ts",
+  "server/database/postgres-user.ts",
   "server/build/generate.mjs",
   "server/package/build.ts",
   "server/package/build-node.ts",

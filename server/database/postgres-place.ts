@@ -1,17 +1,11 @@
-import { execFile } from "node:child_process";
 import { createHash } from "node:crypto";
 import { chmod, chown, cp, mkdir, mkdtemp, rename, rm, stat } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { promisify } from "node:util";
 import { findPostgres, type PostgresPrograms, SYSTEM_HOME } from "@/server/database/postgres-programs";
+import { ensurePostgresUser } from "@/server/database/postgres-user";
 import type { Log } from "@/server/log";
-import { StartFault } from "@/server/start/start-fault";
-import { findUser } from "@/server/start/system-users";
 
-const run = promisify(execFile);
-/** Runs Postgres if the console runs as root. */
-export const POSTGRES_USER = "understudy";
 /** A unix socket's path may have 107 bytes; Postgres adds "/.s.PGSQL.5432.lock". */
 const SOCKET_PATH_MAX = 85;
 
@@ -41,7 +35,7 @@ export async function preparePostgresPlace(dataDir: string, log: Log): Promise<P
       identity: {},
     };
   }
-  const identity = await systemUser(log);
+  const identity = await ensurePostgresUser(log);
   const folder = (await open(programs.folder)) ? programs.folder : await copied(programs, log);
   const home = await databaseFolder(dataDir);
   if (home !== join(dataDir, "postgres")) {
@@ -60,24 +54,6 @@ export async function databaseFolder(dataDir: string): Promise<string> {
   if (process.getuid?.() !== 0 || (await open(dataDir))) return join(dataDir, "postgres");
   const name = createHash("sha256").update(dataDir).digest("hex").slice(0, 12);
   return join(SYSTEM_HOME, `database-${name}`);
-}
-
-async function systemUser(log: Log): Promise<{ uid: number; gid: number }> {
-  const found = await findUser(POSTGRES_USER);
-  if (found) return found;
-  log.info({ user: POSTGRES_USER }, "making the system user that Postgres runs as");
-  const options = ["--system", "--user-group", "--home-dir", SYSTEM_HOME, "--shell", "/usr/sbin/nologin"];
-  // Another console may create the user at the same moment, so only the result counts.
-  await run("/usr/sbin/useradd", [...options, "--no-create-home", POSTGRES_USER], {
-    timeout: 10_000,
-    env: { NODE_ENV: "production" },
-  }).catch((error) => log.warn({ error }, "useradd failed"));
-  const made = await findUser(POSTGRES_USER);
-  if (!made)
-    throw new StartFault(
-      `The system user ${POSTGRES_USER} could not be created. Create it, or set DATABASE_URL.`,
-    );
-  return made;
 }
 
 /** Whether others may pass through every existing directory down to this one. */

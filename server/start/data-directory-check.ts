@@ -1,7 +1,8 @@
 import { constants } from "node:fs";
 import { access, mkdir, stat, statfs } from "node:fs/promises";
 import { join } from "node:path";
-import { databaseFolder, POSTGRES_USER } from "@/server/database/postgres-place";
+import { databaseFolder } from "@/server/database/postgres-place";
+import { POSTGRES_USER } from "@/server/database/postgres-user";
 import { StartFault } from "@/server/start/start-fault";
 import { findUser, userName } from "@/server/start/system-users";
 
