@@ -8,13 +8,15 @@ const BELL = "a\u0007b";
 /** Fields that are typed into; boxes that narrow a list take anything. */
 const FIELDS =
   "input:not([type=checkbox], [type=radio], [type=search], [data-filter], [disabled], [readonly]), textarea";
+/** With a margin for a busy lab in the other worker. */
+const MS_PER_DIALOG = 30_000;
 
 test("every dialog is reached, walked and left by keyboard alone, and each of its fields refuses bad values", async ({
   signedIn: page,
   stand,
   webCluster,
 }) => {
-  test.setTimeout(300_000);
+  test.setTimeout(Object.keys(triedDialogs).length * MS_PER_DIALOG);
   const alpha = stand.lab.host("alpha");
   const home = `/clusters/${webCluster.id}/`;
   const decided = async () => ({
