@@ -1,4 +1,5 @@
 // Long test: it walks through dialogs whose rules unit tests cover.
+// Runs alone: beside a busy lab, it takes over twice as long and times out.
 import type { Locator, Page } from "@playwright/test";
 import { triedDialogs } from "@/e2e/dialogs";
 import { expect, test } from "@/e2e/stand";
@@ -8,15 +9,13 @@ const BELL = "a\u0007b";
 /** Fields that are typed into; boxes that narrow a list take anything. */
 const FIELDS =
   "input:not([type=checkbox], [type=radio], [type=search], [data-filter], [disabled], [readonly]), textarea";
-/** With a margin for a busy lab in the other worker. */
-const MS_PER_DIALOG = 30_000;
 
 test("every dialog is reached, walked and left by keyboard alone, and each of its fields refuses bad values", async ({
   signedIn: page,
   stand,
   webCluster,
 }) => {
-  test.setTimeout(Object.keys(triedDialogs).length * MS_PER_DIALOG);
+  test.setTimeout(300_000);
   const alpha = stand.lab.host("alpha");
   const home = `/clusters/${webCluster.id}/`;
   const decided = async () => ({
