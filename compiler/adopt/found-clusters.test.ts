@@ -160,7 +160,7 @@ describe("a CIB of others", () => {
   });
 
   it("lets a node be paused that runs a group with a dot in its name", () => {
-    const paused = withPause(adopted({}), "alpha", { keeps: ["web.shop"], bans: [] });
+    const paused = withPause(adopted({}), "alpha", ["web.shop"]);
     expect(definitionSchema.parse(paused).nodes[0]?.paused).toEqual({ keeps: ["web.shop"] });
   });
 

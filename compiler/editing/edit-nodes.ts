@@ -1,4 +1,4 @@
-import { fenceDevicesOf, parametersOf } from "@/compiler/editing/cluster-objects";
+import { fenceDevicesOf, groupsOf, parametersOf } from "@/compiler/editing/cluster-objects";
 import { unwrapped } from "@/compiler/editing/delay-wrapper";
 import { withTimingFollowing } from "@/compiler/editing/detection-timing";
 import { withoutWitness } from "@/compiler/editing/edit-witness";
@@ -26,21 +26,21 @@ export interface AddedNode {
   fenceDevices?: readonly FenceDeviceDefinition[];
 }
 
-/** Paused (null: no more): `groups` are banned from the node, those it keeps are not. */
-export function withPause(
-  definition: Definition,
-  node: string,
-  paused: { keeps: string[]; bans: string[] } | null,
-): Definition {
+/** Pauses a node: it keeps the groups in `there`, and all others are banned from it. null: resumes it. */
+export function withPause(definition: Definition, node: string, there: readonly string[] | null): Definition {
   const own = (id: string) => id.startsWith(PAUSE_PREFIX) && id.endsWith(`.${node}`);
+  const groups = there ? groupsOf(definition) : [];
+  const keeps = groups.map(({ name }) => name).filter((name) => there?.includes(name));
   const nodes = definition.nodes.map((entry) =>
-    entry.name === node ? { ...entry, paused: paused && { keeps: paused.keeps } } : entry,
+    entry.name === node ? { ...entry, paused: there && { keeps } } : entry,
   );
   return withConfiguration({ ...definition, nodes }, ({ resources, constraints }) => ({
     resources,
     constraints: [
       ...constraints.filter((constraint) => isNative(constraint) || !own(constraint.id)),
-      ...(paused?.bans ?? []).map((group) => makePause(group, node)),
+      ...groups
+        .filter(({ name, resources }) => resources.length > 0 && !keeps.includes(name))
+        .map(({ name, kind }) => makePause(name, node, kind === "promotable")),
     ],
   }));
 }

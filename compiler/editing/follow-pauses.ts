@@ -1,12 +1,12 @@
-import { type GroupObject, groupsOf } from "@/compiler/editing/cluster-objects";
+import { type GroupObject, groupsOf, objectsByName } from "@/compiler/editing/cluster-objects";
 import { locationsOf } from "@/compiler/editing/locations";
 import { makePause } from "@/compiler/editing/make-constraints";
 import { withConfiguration } from "@/compiler/editing/with-configuration";
 import type { Definition } from "@/protocol/definition";
 
-/** A clone does not move: its instance on a paused node may be a replica, and must be able to start again. */
+/** An instance of a clone does not move, and must be able to start again on a paused node. A primary role moves. */
 export const isMovable = ({ kind }: Pick<GroupObject, "kind">): boolean =>
-  kind === "group" || kind === "single";
+  kind !== "clone" && kind !== "bundle";
 
 const movableGroupsOf = (definition: Definition): string[] =>
   groupsOf(definition).flatMap((group) => (isMovable(group) && group.resources.length > 0 ? group.name : []));
@@ -24,7 +24,7 @@ export function withGroupsBanned(
       : each,
   );
   const bans = movableGroupsOf(definition).flatMap((group) => {
-    const ban = makePause(group, node);
+    const ban = makePause(group, node, objectsByName(definition).groups.get(group)?.kind === "promotable");
     return groups.includes(group) && !locationsOf(definition, group).some(({ id }) => id === ban.id)
       ? ban
       : [];

@@ -14,14 +14,16 @@ export const makePreferences = (group: string, owners: readonly string[]): Locat
     }),
   );
 
-/** A paused node takes the group in no more. */
-export const makePause = (group: string, node: string): Location =>
+/** A paused node does not take the group. A replica keeps running there, but is not promoted. */
+export const makePause = (group: string, node: string, isPromotable = false): Location =>
   locationSchema.parse({
     element: "rsc_location",
     id: `${PAUSE_PREFIX}${group}.${node}`,
     resource: group,
     node,
     score: "-INFINITY",
+    // Older schemas do not know "Promoted".
+    ...(isPromotable && { role: "Master" }),
   });
 
 export const preferencePrefix = (group: string) => `prefers.${group}.`;

@@ -123,7 +123,7 @@ describe("going back among the same nodes", () => {
   });
 
   it("leaves the pauses of today", () => {
-    const paused = withPause(three, "bravo", { keeps: [], bans: ["Web"] });
+    const paused = withPause(three, "bravo", []);
     const bans = (definition: Definition) =>
       (definition.configuration.constraints ?? []).flatMap((each) =>
         "id" in each && each.id?.startsWith("paused.") ? each.id : [],

@@ -1,9 +1,12 @@
 import type { ClusterState } from "@/protocol/console-state";
 
-type Placed = Pick<ClusterState["groups"][string], "name" | "nodes">;
+type Placed = Pick<ClusterState["groups"][string], "name" | "nodes" | "owner">;
 
-/** Groups that run on a node, also if they run on others too: clones and the unpromoted side of a promotable group. */
+/** A clone serves on each node that runs it. A replica does not serve while another node is its only primary. */
+export const servesOn = ({ nodes, owner }: Placed, node: string): boolean =>
+  owner === null ? nodes.includes(node) : owner === node;
+
 export const groupsOn = (groups: Record<string, Placed>, node: string): string[] =>
   Object.values(groups)
-    .filter(({ nodes }) => nodes.includes(node))
+    .filter((group) => servesOn(group, node))
     .map(({ name }) => name);

@@ -1,7 +1,6 @@
 import { compile } from "@/compiler/compile";
 import { settleLinks } from "@/compiler/corosync-conf/links";
 import { applyEdits } from "@/compiler/editing/apply-edit";
-import { groupsOf } from "@/compiler/editing/cluster-objects";
 import { withoutResource } from "@/compiler/editing/deletion";
 import { withGroup, withMember } from "@/compiler/editing/edit-groups";
 import { withPause } from "@/compiler/editing/edit-nodes";
@@ -51,13 +50,8 @@ export function definitionAfter(
       return withMaintenance(before, request.resource, request.on);
     case "node.resume":
       return withPause(before, request.node, null);
-    case "node.pause": {
-      const keeps = groupsOn(request.node);
-      const bans = groupsOf(before)
-        .filter(({ name, resources }) => resources.length > 0 && !keeps.includes(name))
-        .map(({ name }) => name);
-      return withPause(before, request.node, { keeps, bans });
-    }
+    case "node.pause":
+      return withPause(before, request.node, groupsOn(request.node));
     default:
       return null;
   }

@@ -1,4 +1,3 @@
-import { groupsOf } from "@/compiler/editing/cluster-objects";
 import { withPause } from "@/compiler/editing/edit-nodes";
 import { isMovable, withGroupsBanned } from "@/compiler/editing/follow-pauses";
 import type { ClusterState } from "@/protocol/console-state";
@@ -6,6 +5,7 @@ import type { Definition, NodeDefinition } from "@/protocol/definition";
 import type { RequestOf } from "@/protocol/operation";
 import { phrase, problemError } from "@/protocol/phrase";
 import { revisionReason } from "@/protocol/revision-summary";
+import { servesOn } from "@/server/clusters/groups-on";
 import { requireDataElsewhere } from "@/server/operations/checks/require-data";
 import { requireStoppable } from "@/server/operations/checks/require-quorum";
 import { type ClusterParts, commander, participantsOf } from "@/server/operations/engine/commander";
@@ -21,7 +21,7 @@ export const groupsThatLeft = (
 ): string[] =>
   (paused?.keeps ?? []).filter((kept) => {
     const group = cluster?.groups[kept];
-    return group?.state === "online" && isMovable(group) && !group.nodes.includes(name);
+    return group?.state === "online" && isMovable(group) && !servesOn(group, name);
   });
 
 /** node.pause: groups that are on the node stay, no other may come. For a paused node: nor may those that have left. */
@@ -40,13 +40,9 @@ export async function pauseNode(
     change(before) {
       requireNode(before, node);
       const paused = before.nodes.find((each) => each.name === node && each.paused);
-      if (paused) return withGroupsBanned(before, node, groupsThatLeft(paused, state));
-      const groups = groupsOf(before).map(({ name }) => name);
-      const keeps = groups.filter((name) => there.includes(name));
-      const bans = groupsOf(before)
-        .filter(({ name, resources }) => resources.length > 0 && !there.includes(name))
-        .map(({ name }) => name);
-      return withPause(before, node, { keeps, bans });
+      return paused
+        ? withGroupsBanned(before, node, groupsThatLeft(paused, state))
+        : withPause(before, node, there);
     },
   });
 }
