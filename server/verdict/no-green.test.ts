@@ -13,6 +13,7 @@ import { standbyUnchecked } from "@/features/standby-check/server/standby-unchec
 import { randomOf } from "@/lab/torture/plan";
 import { type DataCopy, type DataSet, dataCopy } from "@/protocol/application";
 import { attentionKindSchema } from "@/protocol/attention";
+import type { SectionName } from "@/protocol/configuration-element";
 import type { ClusterState } from "@/protocol/console-state";
 import { type Definition, groupDefinitionSchema } from "@/protocol/definition";
 import { phrase } from "@/protocol/phrase";
@@ -160,16 +161,12 @@ const resource = (name: string, facts: object) =>
   everywhere(({ pacemaker }) =>
     Object.assign(pacemaker.resources.find((each) => each.name === name) ?? {}, facts),
   );
-const constraint =
-  (xml: string): Fault =>
+const element =
+  (section: SectionName, xml: string, id: string | null = null): Fault =>
   (scene) => {
-    scene.definition = applyElementEdit(scene.definition, {
-      type: "set-element",
-      section: "constraints",
-      id: null,
-      xml,
-    });
+    scene.definition = applyElementEdit(scene.definition, { type: "set-element", section, id, xml });
   };
+const constraint = (xml: string) => element("constraints", xml);
 const witness = (casts: (server: string) => boolean) =>
   everywhere(({ membership, view }) => {
     const device = { alive: true, casts: casts(view.nodeName ?? ""), votes: 1 };
@@ -211,6 +208,10 @@ const bad: Record<string, Fault> = {
   "the standby is banned in a set": constraint(
     `<rsc_location id="set" node="alpha" score="-INFINITY"><resource_set id="s"><resource_ref id="Shop"/></resource_set></rsc_location>`,
   ),
+  "the standby is banned by a tag": (scene) => [
+    element("tags", `<tag id="All"><obj_ref id="Disk"/></tag>`)(scene),
+    constraint(`<rsc_location id="tagged" rsc="All" node="alpha" score="-INFINITY"/>`)(scene),
+  ],
   "the owner is in maintenance": node("beta", { maintenance: true }),
   "the cluster is in maintenance": everywhere(({ pacemaker }) =>
     Object.assign(pacemaker, { maintenance: true }),
@@ -243,16 +244,15 @@ const unknown: Record<string, Fault> = {
   "a rule depends on an attribute": constraint(
     `<rsc_location id="ping" rsc="Shop"><rule id="r" score="-INFINITY"><expression id="e" attribute="pingd" operation="lt" value="1"/></rule></rsc_location>`,
   ),
-  "it mounts a device that is none of its data sets": (scene) => {
-    const xml = `<group id="Shop"><primitive id="Disk" class="ocf" provider="heartbeat" type="Filesystem"><instance_attributes id="a">
-      <nvpair id="d" name="device" value="/dev/sdb1"/><nvpair id="m" name="directory" value="/srv"/></instance_attributes></primitive></group>`;
-    scene.definition = applyElementEdit(scene.definition, {
-      type: "set-element",
-      section: "resources",
-      id: "Shop",
-      xml,
-    });
-  },
+  "a set keeps it apart from another group": constraint(
+    `<rsc_colocation id="apart" score="-INFINITY"><resource_set id="s"><resource_ref id="Shop"/><resource_ref id="Mail"/></resource_set></rsc_colocation>`,
+  ),
+  "it mounts a device that is none of its data sets": element(
+    "resources",
+    `<group id="Shop"><primitive id="Disk" class="ocf" provider="heartbeat" type="Filesystem"><instance_attributes id="a">
+      <nvpair id="d" name="device" value="/dev/sdb1"/><nvpair id="m" name="directory" value="/srv"/></instance_attributes></primitive></group>`,
+    "Shop",
+  ),
   "the copy is unknown": ({ copy }) => Object.assign(copy, { standing: "unknown" }),
   "the copy is only remembered": ({ copy }) => Object.assign(copy, { isPresent: false }),
   "the replication is unknown": ({ data }) => Object.assign(data, { isProtected: null }),

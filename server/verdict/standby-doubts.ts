@@ -1,5 +1,5 @@
 import { perObject } from "@/common/remember";
-import { groupsOf } from "@/compiler/editing/cluster-objects";
+import { groupsOf, primitivesOf } from "@/compiler/editing/cluster-objects";
 import { groupRulesOf } from "@/compiler/editing/group-rules";
 import { locationsOf } from "@/compiler/editing/locations";
 import { isSameNodeName } from "@/compiler/editing/node-names";
@@ -93,12 +93,50 @@ function networkDoubts(node: string, network: string, { cluster }: Situation): D
     : [unknown(phrase("verdict.network-unknown", { node, network }), details)];
 }
 
+/** By group or resource: the tags and the template by which a rule can name it. */
+const aliasesOf = perObject((definition: Definition) =>
+  groupBy(
+    [
+      ...(definition.configuration.tags ?? []).flatMap((tag) =>
+        isNative(tag) ? [] : tag.objects.map((id) => ({ id, alias: tag.id })),
+      ),
+      ...primitivesOf(definition).flatMap(({ id, template }) => (template ? { id, alias: template } : [])),
+    ],
+    ({ id }) => id,
+  ),
+);
+
+/** Mandatory colocations that keep sets, tags or templates apart. Which pairs they separate is not worked out. */
+const unreadColocations = perObject((definition: Definition) => {
+  const read = new Set(groupRulesOf(definition).map(({ id }) => id));
+  return (definition.configuration.constraints ?? []).flatMap((each) => {
+    if (each.element !== "rsc_colocation" || scoreNumber(each.score) > -INFINITY || read.has(each.id))
+      return [];
+    const named = [
+      each.resource,
+      each.withResource,
+      ...each.sets.flatMap((set) => (isNative(set) ? [] : set.resources)),
+    ];
+    return { id: each.id, objects: named.filter((id) => typeof id === "string") };
+  });
+});
+
 /** By group and node: what the location rules say. */
 const ruleDoubts = perObject(
   (definition: Definition) =>
     new Map(
       groupsOf(definition).map(({ name: group, resources }) => {
-        const ids = new Set([group, ...resources.map(({ name }) => name)]);
+        const own = [group, ...resources.map(({ name }) => name)];
+        const ids = new Set([
+          ...own,
+          ...own.flatMap(
+            (id) =>
+              aliasesOf(definition)
+                .get(id)
+                ?.map(({ alias }) => alias) ?? [],
+          ),
+        ]);
+        const apart = unreadColocations(definition).find(({ objects }) => objects.some((id) => ids.has(id)));
         const locations = [
           ...[...ids].flatMap((id) => locationsOf(definition, id)),
           // These name a pattern or a set. The state has the facts behind our own.
@@ -107,12 +145,12 @@ const ruleDoubts = perObject(
           ),
         ];
         const doubtsOn = (node: string): Doubt[] => {
-          const about = ({ id }: Location) => ({ id, group, node });
+          const about = ({ id }: { id: string }) => ({ id, group, node });
           const ban = locations.find((each) => bans(each, node, definition));
           if (ban) return [barred(phrase("verdict.rule", about(ban)), showWhy(group))];
           if (isOptIn(definition) && !locations.some((each) => mayAllow(each, node, definition)))
             return [barred(phrase("verdict.not-allowed", { node }), showWhy(group))];
-          const open = locations.find((each) => isUndecided(each, node, definition));
+          const open = locations.find((each) => isUndecided(each, node, definition)) ?? apart;
           return open ? [unknown(phrase("verdict.rule-unknown", about(open)), showWhy(group))] : [];
         };
         return [group, new Map(definition.nodes.map(({ name }) => [name, doubtsOn(name)]))];
