@@ -1,3 +1,4 @@
+import { groupsOf } from "@/compiler/editing/cluster-objects";
 import { monitorSecondsOf } from "@/compiler/editing/monitor-seconds";
 import { fencesByWatchdog } from "@/compiler/editing/watchdog-option";
 import type { Definition } from "@/protocol/definition";
@@ -42,13 +43,18 @@ export function withNotice(
   heardAt: (node: string) => number | null,
   offsetMs: number,
 ): AgentEvent[] {
+  const groups = new Map(
+    groupsOf(definition).flatMap(({ name, resources }) => resources.map((each) => [each.name, name])),
+  );
   return events.map((event) => {
     const at = event.at - (event.clockOffsetMs ?? offsetMs);
     const heard = event.kind === "node-lost" || event.kind === "fenced" ? heardAt(event.node ?? "") : null;
     // A watchdog resets its node long before it counts as fenced, so a pulse does not show that the node still served.
     const isOfThen = heard !== null && !fencesByWatchdog(definition) && heard <= at + SAME_LIFE_MS;
+    const group = groups.get(event.resource ?? "");
     const params = {
       ...event.params,
+      ...(group !== undefined && { memberOf: group }),
       ...noticeOf(event, definition),
       ...(isOfThen ? { heardAt: Math.round(heard) } : {}),
     };

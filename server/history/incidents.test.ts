@@ -50,6 +50,18 @@ const phasesOf = (events: NumberedEvent[], index = 0) =>
   );
 
 describe("incidents", () => {
+  it("keep their length when a member is deleted, and later ones do not wait for it", () => {
+    const events = [...boot, ...crash].map((each) => ({
+      ...each,
+      params: { ...each.params, memberOf: "Web" },
+    }));
+    const later = [event(2 * T, "node-lost", "bravo"), started(2 * T + 900, "alpha", "Address")];
+    const smaller = { groups: [{ name: "Web", resources: ["Address"] }, ...cluster.groups.slice(1)] };
+    const [second, first] = incidentsOf([...events, ...later], smaller);
+    expect(first).toEqual(incidentsOf(events, cluster)[0]);
+    expect(second?.groups[0]).toMatchObject({ name: "Web", outageMs: 900 });
+  });
+
   it("say that the new owner was away too, as after a power cut", () => {
     const newOwner = (events: NumberedEvent[]) => incidentsOf([...boot, ...events], cluster)[0]?.groups[0];
     expect(newOwner([event(T + 1000, "node-up", "bravo"), ...crash])).toMatchObject({

@@ -44,7 +44,7 @@ const MOST_OPEN = 200;
  */
 export function incidentsOf(events: NumberedEvent[], cluster: IncidentCluster): Incident[] {
   const sorted = asClientsSee(events, cluster);
-  const teller = new IncidentTeller(cluster);
+  const teller = new IncidentTeller(cluster, sorted);
   for (const event of sorted) teller.take(event);
   const between = eventWindows(sorted);
   const mainGroups = new Map(
@@ -74,14 +74,29 @@ class IncidentTeller {
   readonly #lastStart = new Map<string, number>();
   /** Node → when its agent saw the cluster service stop. The server itself was still running. */
   readonly #serviceStops = new Map<string, number>();
+  /** The last start of each deleted resource. Until then it is a member, so that past outages keep their length. */
+  readonly #deleted = new Map<string, ServiceEvent>();
+  readonly #groups: IncidentCluster["groups"];
   readonly #groupOf: Map<string, IncidentCluster["groups"][number]>;
   /** By the main group of their application. */
   readonly #clonedParts: Map<string | undefined, IncidentCluster["groups"]>;
   #lostNetworks: { event: NumberedEvent; network: string }[] = [];
   #open: OpenIncident[] = [];
 
-  constructor(private readonly cluster: IncidentCluster) {
-    this.#groupOf = new Map(cluster.groups.flatMap((group) => group.resources.map((name) => [name, group])));
+  constructor(
+    private readonly cluster: IncidentCluster,
+    sorted: readonly ServiceEvent[],
+  ) {
+    const present = new Set(cluster.groups.flatMap(({ resources }) => resources));
+    for (const event of sorted)
+      if (event.kind === "resource-started" && event.resource && !present.has(event.resource))
+        this.#deleted.set(event.resource, event);
+    const deleted = groupBy([...this.#deleted], ([, { params }]) => params.memberOf);
+    this.#groups = cluster.groups.map((group) => ({
+      ...group,
+      resources: [...group.resources, ...(deleted.get(group.name) ?? []).map(([name]) => name)],
+    }));
+    this.#groupOf = new Map(this.#groups.flatMap((group) => group.resources.map((name) => [name, group])));
     this.#clonedParts = groupBy(
       cluster.groups.filter(({ cloning }) => cloning),
       ({ partOf }) => partOf,
@@ -99,6 +114,7 @@ class IncidentTeller {
     else if (kind === "resource-failed" && resource && node) this.#resourceFailed(event, resource, node);
     else if (kind === "resource-stopped" && resource) this.#stopped(event, resource);
     else if (kind === "resource-started" && resource && node) this.#started(event, resource, node);
+    if (resource && this.#deleted.get(resource) === event) this.#groupOf.delete(resource);
   }
 
   #begin(kind: Incident["kind"], subject: string, event: NumberedEvent): OpenIncident {
@@ -208,13 +224,15 @@ class IncidentTeller {
   #nodeFailed(event: ServiceEvent, node: string): void {
     const sign = event.kind === "node-lost" ? this.#signOfLoss(node, event.at) : undefined;
     const incident = sign ?? this.#ofNode(node) ?? this.#begin("node", node, event);
-    for (const { name, resources, cloning, waitsFor } of this.cluster.groups) {
+    for (const { name, resources, cloning, waitsFor } of this.#groups) {
       const owner = this.#owners.get(resources[0] ?? "");
       if (owner !== null && waitsFor?.some((data) => event.replicas?.get(data) ?? this.cluster.isPair))
         incident.waiting.set(name, owner ?? null);
-      const held = resources.filter((resource) =>
-        cloning ? event.lastServed?.includes(resource) : this.#owners.get(resource) === node,
-      );
+      const held = resources
+        .filter((resource) => this.#groupOf.has(resource))
+        .filter((resource) =>
+          cloning ? event.lastServed?.includes(resource) : this.#owners.get(resource) === node,
+        );
       if (held.length > 0) this.#affect(incident, name, node, held);
     }
     if (event.kind === "node-lost") incident.declaredAt ??= event.at;
