@@ -108,7 +108,7 @@ export const history = {
   movedUnmeasured: "{group}: {from} → {to}",
   notBack: "{group}: was on {from}, not restored",
   outage: "Outage",
-  atLeast: "at least {outage}; detection took up to {more} more",
+  atLeast: "at least {outage}; up to {more} more was not measured",
   outcomeLabel: "Outcome",
   rejoined: "{node} was a member again at {at}.",
   before: "Show the cluster just before",

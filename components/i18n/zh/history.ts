@@ -106,7 +106,7 @@ export const history: typeof en = {
   movedUnmeasured: "{group}：{from} → {to}",
   notBack: "{group}：原在 {from}，尚未恢复",
   outage: "中断时间",
-  atLeast: "至少 {outage}（发现故障前最多还有 {more}）",
+  atLeast: "至少 {outage}（另有最多 {more} 未测量）",
   outcomeLabel: "结果",
   rejoined: "{node} 于 {at} 重新成为成员。",
   before: "显示故障前一刻的群集",
