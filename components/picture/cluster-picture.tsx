@@ -31,10 +31,12 @@ export function ClusterPicture({ cluster, asAt = null }: { cluster: ClusterState
   const t = useTranslations("dashboard");
   const frame = useRef<HTMLDivElement>(null);
   const [width, setWidth] = useState(640);
+  const [textScale, setTextScale] = useState(1);
   // No transitions until the width is known: a group that slides into its place would look like a failover.
   const [isPlaced, setPlaced] = useState(false);
   useEffect(() => {
     if (!frame.current) return;
+    setTextScale(Math.max(1, Number.parseFloat(getComputedStyle(document.documentElement).fontSize) / 16));
     const observer = new ResizeObserver(
       ([entry]) => entry && setWidth(Math.max(240, entry.contentRect.width)),
     );
@@ -52,7 +54,7 @@ export function ClusterPicture({ cluster, asAt = null }: { cluster: ClusterState
     const index = nodes.findIndex(({ name }) => name === chip.node);
     return index < 0 ? null : index;
   });
-  const picture = layOut(nodes.length, networks.length, owners, width);
+  const picture = layOut(nodes.length, networks.length, owners, width, textScale);
   return (
     <section
       ref={frame}
@@ -117,7 +119,7 @@ export function ClusterPicture({ cluster, asAt = null }: { cluster: ClusterState
           key={network.name}
           href={addressOf({ kind: "network", clusterId: cluster.id, name: network.name })}
           className="absolute flex items-center justify-end gap-1 text-xs hover:underline"
-          style={{ top: (picture.rails[rail] ?? 0) - 9, ...picture.railLabel }}
+          style={{ top: (picture.rails[rail] ?? 0) - 9 * textScale, ...picture.railLabel }}
         >
           <StateDot kind="network" state={network.state} />
           <span className="truncate">{network.name}</span>

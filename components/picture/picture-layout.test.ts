@@ -14,12 +14,13 @@ test("with 1 to 16 nodes nothing overlaps, everything is inside, and chips stand
       nodes: fc.constant(nodes),
       rails: fc.integer({ min: 1, max: 6 }),
       width: fc.integer({ min: 240, max: 1800 }),
+      textScale: fc.constantFrom(1, 1.5, 2),
       owners: fc.array(fc.option(fc.integer({ min: 0, max: nodes - 1 })), { maxLength: 20 }),
     }),
   );
   fc.assert(
-    fc.property(picture, ({ nodes, rails, width, owners }) => {
-      const laid = layOut(nodes, rails, owners, width);
+    fc.property(picture, ({ nodes, rails, width, owners, textScale }) => {
+      const laid = layOut(nodes, rails, owners, width, textScale);
       for (const list of [laid.nodes, laid.chips]) {
         list.forEach((a, i) => {
           for (const b of list.slice(i + 1)) expect(overlap(a, b)).toBe(false);
