@@ -81,7 +81,7 @@ function useApplicationRows(cluster: ClusterState): ObjectRow[] {
               show: () => <StateBadge kind="application" state={state} since={main?.since} reason={reason} />,
             },
             owner: { value: main?.owner ?? (main?.nodes.toSorted().join(", ") || null) },
-            product: { value: kindText(application) },
+            product: { value: kindText(application, main) },
             protection: verdict
               ? { value: states(`verdict.${verdict.answer}`), show: () => <VerdictBadge verdict={verdict} /> }
               : { value: null },

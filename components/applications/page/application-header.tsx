@@ -39,7 +39,7 @@ export function ApplicationHeader({ cluster, application }: ApplicationProps) {
     <header className="flex flex-col gap-1">
       <div className="flex flex-wrap items-center gap-x-3 gap-y-2">
         <h1 className="break-all font-semibold text-lg">{name}</h1>
-        <span className="text-ink-soft empty:hidden">{kindText(application)}</span>
+        <span className="text-ink-soft empty:hidden">{kindText(application, main)}</span>
         <span className="inline-flex items-center gap-1.5">
           <StateBadge kind="application" state={applicationState(cluster, application)} since={main.since} />
           {nodes ? t("on", { nodes }) : null}

@@ -25,6 +25,7 @@ export const applicationData = {
     farm: "Web farm",
     promotable: "Replicated service",
     disk: "Disk",
+    onlyDisk: "Only a disk, no service",
   },
   page: {
     on: "on {nodes}",

@@ -27,6 +27,7 @@ export const applicationData: typeof en = {
     farm: "Web 服务器场",
     promotable: "主备复制服务",
     disk: "磁盘",
+    onlyDisk: "只有磁盘，没有服务",
   },
   page: {
     on: "位于 {nodes}",
