@@ -128,9 +128,13 @@ async function tortureMonth(month: Kind | true, options: Omit<MonthOptions, "kin
   say(`${Object.keys(coverage).length - excused} types of operations are played, ${excused} are excused`);
   for (const kind of month === true ? (Object.keys(subjects) as Kind[]) : [month]) {
     const tell = (line: string) => say(`${new Date().toISOString().slice(11, 19)} ${line}`);
-    const { played, acknowledged, lost, violations } = await playMonth({ ...options, kind, say: tell });
+    const { played, proofs, acknowledged, lost, violations } = await playMonth({
+      ...options,
+      kind,
+      say: tell,
+    });
     say(
-      `${kind}: ${played} steps, ${acknowledged} acknowledged writes, ${lost} lost, ${violations.length} violations`,
+      `${kind}: ${played} steps, ${proofs} crashes under a green verdict, ${acknowledged} acknowledged writes, ${lost} lost, ${violations.length} violations`,
     );
     if (options.withoutGuard ? lost === 0 : violations.length > 0) process.exitCode = 1;
   }

@@ -3,7 +3,7 @@
 import { expect, it } from "vitest";
 import { type MonthOptions, playMonth, subjects } from "@/lab/torture/month/play-month";
 
-const LONG_MS = 1_500_000;
+const LONG_MS = 2_400_000;
 const say = console.log;
 
 it.each(Object.keys(subjects) as MonthOptions["kind"][])(
@@ -11,6 +11,7 @@ it.each(Object.keys(subjects) as MonthOptions["kind"][])(
   async (kind) => {
     const result = await playMonth({ kind, seed: 1, steps: 8, say });
     expect(result).toMatchObject({ violations: [], played: 8 });
+    expect(result.proofs).toBeGreaterThan(0);
     expect(result.acknowledged).toBeGreaterThan(50);
   },
   LONG_MS,

@@ -10,5 +10,6 @@ it("a few commands and faults in random order lose no file of a synchronised fol
     say: console.log,
   });
   expect(result).toMatchObject({ violations: [], played: 5 });
+  expect(result.proofs).toBeGreaterThan(0);
   expect(result.acknowledged).toBeGreaterThan(50);
 }, 600_000);

@@ -7,12 +7,12 @@ import { bringBack, requireProtected } from "@/lab/torture/month/follow-advice";
 import { Scene } from "@/lab/torture/month/scene";
 import { commands } from "@/lab/torture/month/steps/commands";
 import { edits } from "@/lab/torture/month/steps/edits";
-import { faults } from "@/lab/torture/month/steps/faults";
+import { crashOwner, faults } from "@/lab/torture/month/steps/faults";
 import { membership } from "@/lab/torture/month/steps/membership";
 import { removals } from "@/lab/torture/month/steps/removals";
 import { settings } from "@/lab/torture/month/steps/settings";
 import { siteSteps } from "@/lab/torture/month/steps/site-steps";
-import type { Step, Turn } from "@/lab/torture/month/steps/step";
+import { isShownProtected, type Step, type Turn } from "@/lab/torture/month/steps/step";
 import { databaseSubject } from "@/lab/torture/month/subjects/database";
 import { folderSubject } from "@/lab/torture/month/subjects/folder";
 import { remoteSiteSubject } from "@/lab/torture/month/subjects/remote-site";
@@ -57,6 +57,8 @@ export interface MonthOptions {
 
 export interface MonthResult {
   played: number;
+  /** Crashes of the owner under a green verdict. */
+  proofs: number;
   acknowledged: number;
   /** Acknowledged writes that are gone without a warning. */
   lost: number;
@@ -78,13 +80,21 @@ export async function playMonth(options: MonthOptions): Promise<MonthResult> {
     await requireProtected(scene);
     watch = await watchConsole(scene);
     const deadline = performance.now() + minutes * 60_000;
-    let [played, lost] = [0, 0];
+    let [played, proofs, lost] = [0, 0, 0];
     while (played < options.steps && performance.now() < deadline && scene.violations.length === 0) {
-      lost += await playStep(scene, chosen, randomOf(seed, ++played), played);
+      const chance = randomOf(seed, ++played);
+      lost += await playStep(scene, chosen, chance, `${played}.`);
+      const owner = scene.violations.length === 0 && (await protectedOwner(scene));
+      if (owner) {
+        proofs++;
+        lost += await playStep(scene, [["crash of the owner", crashOwner]], chance, "  Proof:");
+        await scene.host(owner).start();
+        await until("protection", RETURN_SECONDS, () => protectedOwner(scene)).catch(() => null);
+      }
       for (const violation of watch.violations()) scene.violated(violation);
     }
     if (scene.violations.length > 0) await keepEvidence(scene, `test-results/month-${kind}-${seed}`);
-    return { played, acknowledged: scene.ledger.total, lost, violations: scene.violations };
+    return { played, proofs, acknowledged: scene.ledger.total, lost, violations: scene.violations };
   } finally {
     await watch?.stop();
     await scene?.ledger.stop();
@@ -116,13 +126,21 @@ async function setUp(stand: Stand, subject: Subject, say: Scene["say"]): Promise
 /** A loss that the console shows as unknown excuses no older writes. */
 const UNKNOWN_LOSS_MS = 120_000;
 
-/** A new node leaves the fence device untested. The verdict would stay unknown, and no later crash would be judged. */
-async function testFenceDevices(scene: Scene): Promise<void> {
+/** After a move, a new node or a change, the console needs some reports before it knows. */
+const VERDICT_SECONDS = 40;
+const RETURN_SECONDS = 120;
+
+/** The owner, if the verdict is green or soon becomes so. It tests the fence devices where the console asks for that. */
+async function protectedOwner(scene: Scene): Promise<string | false> {
   const { id: clusterId, attention, nodes } = await scene.cluster();
-  if (Object.values(nodes).some(({ state, agent }) => state !== "up" || agent !== "connected")) return;
-  for (const { kind, about } of attention)
+  const isWhole = Object.values(nodes).every(({ state, agent }) => state === "up" && agent === "connected");
+  for (const { kind, about } of isWhole ? attention : [])
     if (kind === "fence-device-untested")
       await scene.ask({ type: "fencing.test", clusterId, device: about.name });
+  return until("a green verdict", isWhole ? VERDICT_SECONDS : 2, async () => {
+    const now = await scene.now();
+    return isShownProtected(now) && now.cluster.groups[now.application.name]?.owner;
+  }).catch(() => false);
 }
 
 /** Returns the number of lost writes. */
@@ -130,10 +148,9 @@ async function playStep(
   scene: Scene,
   chosen: [name: string, step: Step][],
   chance: () => number,
-  number: number,
+  label: string,
 ): Promise<number> {
   const { subject, ledger } = scene;
-  await testFenceDevices(scene);
   const now = await scene.now();
   const { cluster, application, dataSet } = now;
   const pick = <T>(list: readonly T[]) => oneOf(list, chance);
@@ -147,7 +164,7 @@ async function playStep(
   const standings = dataSet.copies.map((copy) => `${copy.place} ${copy.standing}`).join(", ");
   const verdict = cluster.verdicts[now.application.name];
   scene.say(
-    `${number}. ${name} (${node}); ${standings}; verdict: ${verdict?.cause?.fallback ?? verdict?.answer}`,
+    `${label} ${name} (${node}); ${standings}; verdict: ${verdict?.cause?.fallback ?? verdict?.answer}`,
   );
 
   const began = performance.now();

@@ -13,6 +13,26 @@ async function cutPower({ scene, cluster, node }: Turn): Promise<void> {
   await scene.host(node).start();
 }
 
+async function crash(turn: Turn): Promise<void> {
+  const { scene, node } = turn;
+  await scene.host(node).crash();
+  if (isShownProtected(turn) && !(await scene.serves(FAILOVER_SECONDS)))
+    scene.violated(`the application was shown as protected, but did not survive the crash of ${node}`);
+  // The next step must not be judged by what the console showed before this one.
+  await until(
+    "the crash is seen",
+    NOTICE_SECONDS,
+    async () => (await scene.cluster()).nodes[node]?.state !== "up",
+  ).catch(() => null);
+}
+
+/** A green verdict is a promise about the owner's death (L9). */
+export const crashOwner: Step = {
+  weight: 1,
+  mayFailOver: true,
+  play: (turn) => crash({ ...turn, node: turn.owner }),
+};
+
 const isDamaged = ({ scene, cluster, dataSet }: Turn): boolean =>
   scene.evicted.size > 0 ||
   scene.otherSite !== null ||
@@ -22,24 +42,7 @@ const isDamaged = ({ scene, cluster, dataSet }: Turn): boolean =>
 
 /** Faults stay until the step `repair`, or until the service needs their repair. So commands meet a damaged cluster. */
 export const faults = {
-  crash: {
-    weight: 3,
-    mayFailOver: true,
-    async play(turn) {
-      const { scene } = turn;
-      // A green verdict is a promise about the owner's death.
-      const node = isShownProtected(turn) ? turn.owner : turn.node;
-      await scene.host(node).crash();
-      if (isShownProtected(turn) && !(await scene.serves(FAILOVER_SECONDS)))
-        scene.violated(`the application was shown as protected, but did not survive the crash of ${node}`);
-      // The next step must not be judged by what the console showed before this one.
-      await until(
-        "the crash is seen",
-        NOTICE_SECONDS,
-        async () => (await scene.cluster()).nodes[node]?.state !== "up",
-      ).catch(() => null);
-    },
-  },
+  crash: { weight: 3, mayFailOver: true, play: crash },
   "switch-off": {
     weight: 2,
     mayFailOver: true,

@@ -22,5 +22,5 @@ export interface Step {
 
 export const nodeCount = ({ cluster }: Pick<Turn, "cluster">): number => Object.keys(cluster.nodes).length;
 
-export const isShownProtected = ({ cluster, application }: Turn): boolean =>
+export const isShownProtected = ({ cluster, application }: Pick<Turn, "cluster" | "application">): boolean =>
   isProtected(verdictOf(cluster, application.name));
