@@ -1,4 +1,4 @@
-import type { LabHost } from "@/lab/lab";
+import type { Lab, LabHost } from "@/lab/lab";
 import { setUpShop, shopLedger } from "@/lab/plain-server/shop";
 import { addConsoleMachine } from "@/lab/stand/console-machine";
 import { joinServers } from "@/lab/stand/join-servers";
@@ -6,18 +6,23 @@ import type { Stand } from "@/lab/stand/stand";
 import { until } from "@/lab/stand/until";
 import { groupAddress } from "@/lab/stand/web-cluster";
 
-/** Protects a shop on two more hosts, with the defaults: a replicated disk, a witness and watchdog fencing. Returns the hosts. */
-export async function protectShop({ lab, client }: Pick<Stand, "lab" | "client">): Promise<LabHost[]> {
-  const [owner, standby] = [await lab.addHost(), await lab.addHost()];
+export const SHOP = "Store";
+export const shopAddress = (lab: Lab): string => groupAddress(lab, 12);
+
+/** Protects a shop with the defaults: a replicated disk, a witness and watchdog fencing. */
+export async function protectShop(
+  { lab, client }: Pick<Stand, "lab" | "client">,
+  [owner, standby]: readonly [LabHost, LabHost],
+): Promise<void> {
   await setUpShop(owner);
   const ids = await joinServers(client, [owner, standby, await addConsoleMachine(lab)]);
-  const address = groupAddress(lab, 12);
+  const address = shopAddress(lab);
   await client.operate(
     {
       type: "service.protect-on-new-pair",
       serverId: ids.get(owner.name) ?? "",
       standbyServerId: ids.get(standby.name) ?? "",
-      name: "Store",
+      name: SHOP,
       services: ["nginx.service", "php8.2-fpm.service", "mariadb.service"],
       folders: ["/var/lib/mysql", "/var/www/shop/uploads"],
       address,
@@ -26,5 +31,4 @@ export async function protectShop({ lab, client }: Pick<Stand, "lab" | "client">
     { seconds: 1200 },
   );
   await until("the shop takes a write", 240, () => shopLedger.write(address, 1));
-  return [owner, standby];
 }

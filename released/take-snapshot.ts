@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import type { Lab } from "@/lab/lab";
+import type { Lab, LabHost } from "@/lab/lab";
 import { openLab } from "@/lab/open-lab";
 import { command } from "@/lab/run-command";
 import { build } from "@/lab/stand/build";
@@ -33,7 +33,8 @@ async function record(lab: Lab, tested: ConsoleUnderTest, dataDir: string): Prom
   const secrets = [lab.powerSwitch.password, ...(await addPeopleAndTokens(client))];
   const closeReceivers = await addChannels(client);
   await addBackups(client);
-  const hosts = await step("protected service", () => protectShop({ lab, client }));
+  const hosts: [LabHost, LabHost] = [await lab.addHost(), await lab.addHost()];
+  await step("protected service", () => protectShop({ lab, client }, hosts));
   const pair = await recordNodes(hosts);
   for (const host of hosts) await host.crash(); // Frees the processors for the next cluster.
   await step("packages", async () => {

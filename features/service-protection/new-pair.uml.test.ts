@@ -166,6 +166,11 @@ describe("Protect This Service, on two servers without a cluster", { timeout: 1_
     const clusterId = Object.keys((await stand.client.state()).clusters)[0] ?? "";
     await waitProtected(stand, clusterId);
     await cutClientsCable(clusterId);
+    const verdicts = async () =>
+      Object.values((await stand.client.state()).clusters[clusterId]?.verdicts ?? {});
+    await expect
+      .poll(verdicts, { timeout: 180_000, interval: 1000 })
+      .toMatchObject([{ answer: "yes" }, { answer: "yes" }]);
     await bravo.crash();
     expect(await writer.lostAt(groupAddress(stand.lab))).toEqual([]);
   });

@@ -2,13 +2,13 @@ import { afterEach, beforeAll, describe, expect, it } from "vitest";
 import { Demo, endDemos, remains } from "@/lab/demo/testing/demo-process";
 import { command } from "@/lab/run-command";
 import { run } from "@/lab/stand/build";
-import { fetchPage } from "@/lab/stand/web-page";
+import { fetchPage, servedBy } from "@/lab/stand/web-page";
 
 beforeAll(() => run("npm", ["run", "--silent", "build"], () => {}), 240_000);
 afterEach(endDemos, 60_000);
 
 describe("npm run demo", () => {
-  it("makes a cluster that serves a page, refuses to run twice, and leaves nothing behind", async () => {
+  it("makes a cluster that serves a page also after a pulled cable, refuses to run twice, and leaves nothing behind", async () => {
     const demo = new Demo();
     await demo.says("Console ready: http://localhost:3000", 150);
     const address = /answers at http:\/\/([\d.]+)\//.exec(demo.output)?.[1] ?? "";
@@ -21,6 +21,11 @@ describe("npm run demo", () => {
     expect(await command([...lab, ...simulated])).toContain("Inst postgresql ");
     await command([...lab, "install", "charlie", "unison"], { timeoutMs: 60_000 });
     expect(await command([...lab, "exec", "charlie", "--", "unison", "-version"])).toContain("version");
+
+    const page = await fetchPage(address);
+    const [owner, standby] = page?.endsWith("alpha") ? ["alpha", "bravo"] : ["bravo", "alpha"];
+    await command([...lab, "unplug", owner, "public"]);
+    await servedBy(address, standby);
 
     const second = new Demo();
     await second.ended;
