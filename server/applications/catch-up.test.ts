@@ -1,8 +1,10 @@
 import { EventEmitter } from "node:events";
 import { afterEach, expect, it, vi } from "vitest";
+import { PROTOCOL_VERSION } from "@/protocol/agent-protocol";
 import type { Operation } from "@/protocol/operation";
 import { type OperationEnds, startCatchUp } from "@/server/applications/catch-up";
 import type { CatchUpParts } from "@/server/applications/evicted-servers";
+import { ALPHA, sampleDefinition } from "@/server/clusters/sample-reports";
 
 afterEach(() => vi.useRealTimers());
 
@@ -30,3 +32,31 @@ it("nodes that stay connected catch up after they failed to follow an eviction (
 
 it("they also follow changes of other tools that were taken over", () =>
   expect(dueAfter("cluster.take-over-changes", "succeeded")).toEqual(["a", "b"]));
+
+it("a server whose agent comes and goes gets one catch-up at a time", async () => {
+  vi.useFakeTimers();
+  let connect = (_serverId: string) => {};
+  const secrets = vi.fn(() => new Promise(() => {}));
+  const parts = {
+    hub: {
+      onConnection: (listener: typeof connect) => (connect = listener),
+      onPresence() {},
+      isConnected: () => true,
+      greetingOf: () => ({ protocol: PROTOCOL_VERSION }),
+    },
+    clusters: {
+      report: () => ({ host: {} }),
+      ofServer: () => ({ definition: sampleDefinition }),
+      state: () => ({ seenBy: "alpha" }),
+      secrets,
+    },
+    operations: { changeOf: () => null },
+  } as unknown as CatchUpParts;
+  const [, stop] = startCatchUp(parts, new EventEmitter());
+  for (const serverId of [ALPHA, ALPHA]) {
+    connect(serverId);
+    await vi.advanceTimersToNextTimerAsync();
+  }
+  stop();
+  expect(secrets).toHaveBeenCalledOnce();
+});

@@ -27,6 +27,8 @@ export function startCatchUp(parts: CatchUpParts, operationEnds: OperationEnds):
   const { hub, clusters, log } = parts;
   /** By server id. */
   const due = new Map<string, { at: number; failures: number }>();
+  /** The agent of a busy server comes and goes. Another task each time would slow it down further. */
+  const running = new Set<string>();
   const schedule = (serverId: string) => due.set(serverId, { at: 0, failures: 0 });
   hub.onConnection(schedule);
   // An agent can fall silent and come back on one connection.
@@ -40,14 +42,18 @@ export function startCatchUp(parts: CatchUpParts, operationEnds: OperationEnds):
     let started = 0;
     for (const [serverId, { at, failures }] of due) {
       if (started === SERVERS_PER_LOOK) break;
-      if (at > performance.now() || !isReady(parts, serverId)) continue;
+      if (at > performance.now() || running.has(serverId) || !isReady(parts, serverId)) continue;
       started += 1;
       due.delete(serverId);
-      catchUp(parts, serverId).catch((error) => {
-        log.warn({ error, server: serverId }, "a server could not catch up with its cluster");
-        const delay = Math.min(FIRST_RETRY_MS * 2 ** failures, LAST_RETRY_MS);
-        if (!due.has(serverId)) due.set(serverId, { at: performance.now() + delay, failures: failures + 1 });
-      });
+      running.add(serverId);
+      catchUp(parts, serverId)
+        .finally(() => running.delete(serverId))
+        .catch((error) => {
+          log.warn({ error, server: serverId }, "a server could not catch up with its cluster");
+          const delay = Math.min(FIRST_RETRY_MS * 2 ** failures, LAST_RETRY_MS);
+          if (!due.has(serverId))
+            due.set(serverId, { at: performance.now() + delay, failures: failures + 1 });
+        });
     }
   }, LOOK_EVERY_MS);
   return ["catch-up", () => clearInterval(timer)];
