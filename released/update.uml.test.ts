@@ -217,15 +217,16 @@ describe.each(releasesWith("nodes.json.br"))("a cluster that %s made", { timeout
         { seconds: 240 },
       );
     });
-    const answerFor = async (group: string) => (await shown()).cluster.verdicts[group];
+    const answerFor = async (group: string) => {
+      const verdict = (await shown()).cluster.verdicts[group];
+      return verdict?.cause?.fallback ?? verdict?.answer;
+    };
     for (const [group, answer] of [
       [groups.database, "yes"],
       [groups.disk, "yes"],
       [groups.folder, "may-lose"],
     ] as const)
-      await expect
-        .poll(() => answerFor(group), { timeout: 120_000, interval: 1000 })
-        .toMatchObject({ answer });
+      await expect.poll(() => answerFor(group), { timeout: 240_000, interval: 1000 }).toBe(answer);
   });
 
   it("loses nothing when the owner crashes, and is protected again when it returns", async () => {

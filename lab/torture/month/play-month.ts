@@ -87,7 +87,7 @@ export async function playMonth(options: MonthOptions): Promise<MonthResult> {
       const owner = scene.violations.length === 0 && (await protectedOwner(scene));
       if (owner) {
         proofs++;
-        lost += await playStep(scene, [["crash of the owner", crashOwner]], chance, "  Proof:");
+        lost += await playStep(scene, [["crash-owner", crashOwner]], chance, "  Proof:");
         await scene.host(owner).start();
         await until("protection", RETURN_SECONDS, () => protectedOwner(scene)).catch(() => null);
       }
@@ -164,7 +164,7 @@ async function playStep(
   const standings = dataSet.copies.map((copy) => `${copy.place} ${copy.standing}`).join(", ");
   const verdict = cluster.verdicts[now.application.name];
   scene.say(
-    `${label} ${name} (${node}); ${standings}; verdict: ${verdict?.cause?.fallback ?? verdict?.answer}`,
+    `${label} ${name} (${node}); owner ${owner}; ${standings}; verdict: ${verdict?.cause?.fallback ?? verdict?.answer}`,
   );
 
   const began = performance.now();
