@@ -33,30 +33,38 @@ it("nodes that stay connected catch up after they failed to follow an eviction (
 it("they also follow changes of other tools that were taken over", () =>
   expect(dueAfter("cluster.take-over-changes", "succeeded")).toEqual(["a", "b"]));
 
-it("a server whose agent comes and goes gets one catch-up at a time", async () => {
+it("a busy server gets one catch-up at a time, and after a silence only if its cluster has changed", async () => {
   vi.useFakeTimers();
-  let connect = (_serverId: string) => {};
-  const secrets = vi.fn(() => new Promise(() => {}));
+  const cluster = { revision: 1, definition: sampleDefinition };
+  let [onConnection, onPresence] = [(_id: string) => {}, (_id: string, _connected: boolean) => {}];
+  // Each catch-up asks once. It ends at once for another release's agent, and never for ours.
+  const greetingOf = vi.fn(() => ({ protocol: 0 }));
   const parts = {
     hub: {
-      onConnection: (listener: typeof connect) => (connect = listener),
-      onPresence() {},
+      onConnection: (listener: typeof onConnection) => (onConnection = listener),
+      onPresence: (listener: typeof onPresence) => (onPresence = listener),
       isConnected: () => true,
-      greetingOf: () => ({ protocol: PROTOCOL_VERSION }),
+      greetingOf,
     },
     clusters: {
       report: () => ({ host: {} }),
-      ofServer: () => ({ definition: sampleDefinition }),
+      ofServer: () => cluster,
       state: () => ({ seenBy: "alpha" }),
-      secrets,
+      secrets: () => new Promise(() => {}),
     },
     operations: { changeOf: () => null },
   } as unknown as CatchUpParts;
   const [, stop] = startCatchUp(parts, new EventEmitter());
-  for (const serverId of [ALPHA, ALPHA]) {
-    connect(serverId);
+  const countAfter = async (event: () => void) => {
+    event();
     await vi.advanceTimersToNextTimerAsync();
-  }
+    return greetingOf.mock.calls.length;
+  };
+  expect(await countAfter(() => onConnection(ALPHA))).toBe(1);
+  expect(await countAfter(() => onPresence(ALPHA, true))).toBe(1);
+  cluster.revision = 2;
+  greetingOf.mockReturnValue({ protocol: PROTOCOL_VERSION });
+  expect(await countAfter(() => onPresence(ALPHA, true))).toBe(2);
+  expect(await countAfter(() => onConnection(ALPHA))).toBe(2);
   stop();
-  expect(secrets).toHaveBeenCalledOnce();
 });

@@ -27,12 +27,16 @@ export function startCatchUp(parts: CatchUpParts, operationEnds: OperationEnds):
   const { hub, clusters, log } = parts;
   /** By server id. */
   const due = new Map<string, { at: number; failures: number }>();
-  /** The agent of a busy server comes and goes. Another task each time would slow it down further. */
   const running = new Set<string>();
   const schedule = (serverId: string) => due.set(serverId, { at: 0, failures: 0 });
+  /** By server id: the revision of its cluster when it last caught up. */
+  const followed = new Map<string, number>();
   hub.onConnection(schedule);
-  // An agent can fall silent and come back on one connection.
-  hub.onPresence((serverId, connected) => connected && schedule(serverId));
+  // An agent can fall silent and come back on one connection. A busy one does so all the time.
+  hub.onPresence((serverId, connected) => {
+    const revision = clusters.ofServer(serverId)?.revision;
+    if (connected && (revision === undefined || revision !== followed.get(serverId))) schedule(serverId);
+  });
   operationEnds.on("ended", (operation) => {
     if (!operation.clusterId || !leavesNodesBehind(operation)) return;
     for (const { serverId } of Object.values(clusters.state(operation.clusterId)?.nodes ?? {}))
@@ -46,7 +50,9 @@ export function startCatchUp(parts: CatchUpParts, operationEnds: OperationEnds):
       started += 1;
       due.delete(serverId);
       running.add(serverId);
+      const revision = clusters.ofServer(serverId)?.revision ?? 0;
       catchUp(parts, serverId)
+        .then(() => followed.set(serverId, revision))
         .finally(() => running.delete(serverId))
         .catch((error) => {
           log.warn({ error, server: serverId }, "a server could not catch up with its cluster");
