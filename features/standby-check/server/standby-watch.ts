@@ -92,7 +92,7 @@ export async function checkNow(parts: CheckParts, clusterId: string, group: stri
       watched.failingSince = hasFailed ? (watched.failingSince ?? Date.now()) : null;
       if (
         result.standbys.some(({ findings }) =>
-          findings.some(({ area, level }) => level === "warning" || area === "data"),
+          findings.some(({ area, level }) => level !== "note" || area === "data"),
         )
       )
         watched.dueAt = Math.min(watched.dueAt, performance.now() + WHILE_WARNING_MS);
