@@ -13,7 +13,7 @@ import {
 } from "@/released/applications";
 
 /** Each write starts programs, which is expensive on hosts with their own kernel. */
-const PAUSE_MS = 1000;
+const PAUSE_MS = 3000;
 /** A write to a busy host may be slow, but it must not fail. */
 const WRITE_TIMEOUT_MS = 30_000;
 

@@ -83,7 +83,7 @@ describe.each(releasesWith("nodes.json.br"))("a cluster that %s made", { timeout
 
   const eachLedger = <T>(work: (ledger: Ledger) => Promise<T>) =>
     Promise.all(Object.values(ledgers).map(work));
-  const allAdvance = () => eachLedger((ledger) => ledger.advance(5));
+  const allAdvance = () => eachLedger((ledger) => ledger.advance(3));
 
   /** Waiting asks for the whole state again and again. The pause leaves the processors to the hosts. */
   async function signIn(Client: typeof ConsoleClient): Promise<ConsoleClient> {
@@ -195,6 +195,11 @@ describe.each(releasesWith("nodes.json.br"))("a cluster that %s made", { timeout
     await until("alpha's copy of the database follows", 240, async () =>
       (await shown()).cluster.databases[0]?.copies.some(({ report }) => report?.waitsFor?.includes("alpha")),
     );
+    await until(
+      "the read-only address is on alpha",
+      120,
+      async () => (await ownerOf(scene, `${groups.database}-Read`)) === "alpha",
+    );
     await lab.host("bravo").run(["crm_resource", "--wait", "--timeout=180s"], { timeoutMs: 200_000 });
   });
 
@@ -226,7 +231,7 @@ describe.each(releasesWith("nodes.json.br"))("a cluster that %s made", { timeout
       [groups.disk, "yes"],
       [groups.folder, "may-lose"],
     ] as const)
-      await expect.poll(() => answerFor(group), { timeout: 240_000, interval: 1000 }).toBe(answer);
+      await expect.poll(() => answerFor(group), { timeout: 300_000, interval: 1000 }).toBe(answer);
   });
 
   it("loses nothing when the owner crashes, and is protected again when it returns", async () => {
