@@ -1,9 +1,9 @@
 import { resolve } from "node:path";
 import { type GroupObject, groupsOf } from "@/compiler/editing/cluster-objects";
 import { allowedNodesOf, runsOnOneNode } from "@/compiler/editing/group-rules";
-import { type DataRisk, DISCOVERY_SECONDS } from "@/features/service-discovery/protocol";
+import type { DataRisk } from "@/features/service-discovery/protocol";
 import { REPLICATION_FILES } from "@/features/standby-check/model/layouts";
-import { type PairRequest, requireHost } from "@/features/standby-check/server/inspect-pair";
+import { INSPECTION, type PairRequest, requireHost } from "@/features/standby-check/server/inspect-pair";
 import { applicationWith } from "@/protocol/application";
 import type { ClusterState } from "@/protocol/console-state";
 import type { Definition } from "@/protocol/definition";
@@ -48,7 +48,7 @@ export async function readGroupNeeds(
     "services.needs",
     // A promotable clone replicates its data itself.
     { resources, moving: except, checksData: runsOnOneNode(group) },
-    { deadlineSeconds: DISCOVERY_SECONDS },
+    INSPECTION,
   );
   if (!runsOnOneNode(group))
     return {
