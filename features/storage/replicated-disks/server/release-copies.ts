@@ -62,7 +62,6 @@ export async function prepareRelease(
     await settleAll(
       copies.map(async ({ node, device, data }) => {
         const params = { disk, node: node.name, device };
-
         await run.step(phrase("step.release-copy", params), { node: node.name }, () =>
           run.task(node, "drbd.release-copy", { drbd, data, device }, TASK_S),
         );
