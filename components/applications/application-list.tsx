@@ -23,8 +23,8 @@ const featureCells = Object.entries(mergedParts(uiFeatures, "applicationCells"))
 );
 /** More rows scroll, so that the warnings below stay in view. */
 const MOST_ROWS = 8;
-/** Of the title, the columns' names and a scroll bar, px. */
-const FRAME_HEIGHT = { wide: 86, narrow: 56 };
+/** Of the title, the columns' names and a scroll bar. They grow with the browser's font size. */
+const FRAME_HEIGHT = { wide: "5.375rem", narrow: "3.5rem" };
 const EMPTY_HEIGHT = 180;
 
 /** Each application of a cluster once, with what a failover of it would cost. */
@@ -33,8 +33,8 @@ export function ApplicationList({ cluster }: { cluster: ClusterState }) {
   const rows = useApplicationRows(cluster);
   const shown = Math.min(rows.length, MOST_ROWS);
   const height = useNarrow()
-    ? FRAME_HEIGHT.narrow + shown * CARD_HEIGHT
-    : FRAME_HEIGHT.wide + shown * ROW_HEIGHT;
+    ? `calc(${FRAME_HEIGHT.narrow} + ${shown * CARD_HEIGHT}px)`
+    : `calc(${FRAME_HEIGHT.wide} + ${shown * ROW_HEIGHT}px)`;
   return (
     <div className="border-line border-y" style={{ height: rows.length > 0 ? height : EMPTY_HEIGHT }}>
       <Queries>
