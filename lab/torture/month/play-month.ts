@@ -84,13 +84,8 @@ export async function playMonth(options: MonthOptions): Promise<MonthResult> {
     while (played < options.steps && performance.now() < deadline && scene.violations.length === 0) {
       const chance = randomOf(seed, ++played);
       lost += await playStep(scene, chosen, chance, `${played}.`);
-      const owner = scene.violations.length === 0 && (await protectedOwner(scene));
-      if (owner) {
-        proofs++;
-        lost += await playStep(scene, [["crash-owner", crashOwner]], chance, "  Proof:");
-        await scene.host(owner).start();
-        await until("protection", RETURN_SECONDS, () => protectedOwner(scene)).catch(() => null);
-      }
+      const lostInProof = scene.violations.length === 0 ? await proveVerdict(scene, chance) : null;
+      if (lostInProof !== null) [proofs, lost] = [proofs + 1, lost + lostInProof];
       for (const violation of watch.violations()) scene.violated(violation);
     }
     if (scene.violations.length > 0) await keepEvidence(scene, `test-results/month-${kind}-${seed}`);
@@ -141,6 +136,16 @@ async function protectedOwner(scene: Scene): Promise<string | false> {
     const now = await scene.now();
     return isShownProtected(now) && now.cluster.groups[now.application.name]?.owner;
   }).catch(() => false);
+}
+
+/** Crashes the owner and starts it again. Returns the number of lost writes; null: the verdict is not green. */
+async function proveVerdict(scene: Scene, chance: () => number): Promise<number | null> {
+  const owner = await protectedOwner(scene);
+  if (!owner) return null;
+  const lost = await playStep(scene, [["crash-owner", crashOwner]], chance, "  Proof:");
+  await scene.host(owner).start();
+  await until("protection", RETURN_SECONDS, () => protectedOwner(scene)).catch(() => null);
+  return lost;
 }
 
 /** Returns the number of lost writes. */
