@@ -83,7 +83,7 @@ describe.each(releasesWith("nodes.json.br"))("a cluster that %s made", { timeout
 
   const eachLedger = <T>(work: (ledger: Ledger) => Promise<T>) =>
     Promise.all(Object.values(ledgers).map(work));
-  const allAdvance = () => eachLedger((ledger) => ledger.advance(3));
+  const allAdvance = () => eachLedger((ledger) => ledger.advance(5));
 
   /** Waiting asks for the whole state again and again. The pause leaves the processors to the hosts. */
   async function signIn(Client: typeof ConsoleClient): Promise<ConsoleClient> {
