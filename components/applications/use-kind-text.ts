@@ -12,7 +12,8 @@ export function useKindText(): (
   return useCallback(
     ({ product, kinds }, main) => {
       // After Stop Protecting, the disk still has the name of its service.
-      if (main?.resources.length === 1 && kinds.some((kind) => kind.endsWith("disk"))) return t("onlyDisk");
+      const isDisk = kinds.includes("replicated-disk") || kinds.includes("shared-disk");
+      if (isDisk && main?.resources.length === 1) return t("onlyDisk");
       const named = kinds.map((kind) => kind as "farm").find((kind) => t.has(kind));
       return product ?? (named ? t(named) : null);
     },

@@ -17,6 +17,7 @@ import { heartbeatCarriers } from "@/server/clusters/heartbeat-carriers";
 import {
   heldGroups,
   interfaceState,
+  isBrokenNetwork,
   linkMatrix,
   networkState,
   pathState,
@@ -138,6 +139,7 @@ export function mergeCluster(input: MergeInput): ClusterState {
     });
     const own = networkState(network, judged);
     const { name, description, role, enabled, priority, subnet } = network;
+    const before = previous?.networks[name];
     return {
       name,
       description,
@@ -146,7 +148,9 @@ export function mergeCluster(input: MergeInput): ClusterState {
       priority,
       subnet,
       ...own,
-      since: stateSince(own, previous?.networks[name]),
+      // One fault passes through several states, as more is learned about it.
+      since:
+        before && isBrokenNetwork(before) && isBrokenNetwork(own) ? before.since : stateSince(own, before),
       carriesHeartbeat: carriers.has(name),
       links: linkMatrix(network, definition, evidence, judgedNodes),
     };

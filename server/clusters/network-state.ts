@@ -242,6 +242,9 @@ function roundTripOf(own: NodeEvidence, link: number, { nodes }: Definition, to:
   return found ? { ms: found.ms, at: found.at } : null;
 }
 
+export const isBrokenNetwork = ({ state }: { state: NetworkStateName }): boolean =>
+  state === "down" || state === "partitioned" || state === "path-lost";
+
 /** A network from its interfaces: up only when each is, apart from those of nodes that are down. */
 export function networkState(
   network: NetworkDefinition,

@@ -55,6 +55,13 @@ describe("beta has lost the cable of its clients and its agent", () => {
     expect([state.networks.Private?.state, state.interfaces["alpha/Public"]?.state]).toEqual(["up", "up"]);
   });
 
+  it("the row keeps its age when a lost path turns out to be a lost cable", () => {
+    const previous = stateWhen(cut("beta", []), watching("Public"));
+    Object.assign(previous.networks.Public ?? {}, { state: "path-lost", since: 1000 });
+    const rows = attentionWhen(cut("alpha", []), { ...watching("Public"), previous });
+    expect(rows.find(({ kind }) => kind === "network-down")?.since).toBe(1000);
+  });
+
   it.each([
     ["attention.stays-for-data", ["Web"], ["Public"]],
     ["attention.stays-no-standby", [], ["Public"]],

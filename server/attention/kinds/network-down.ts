@@ -4,6 +4,7 @@ import type { ClusterState } from "@/protocol/console-state";
 import { phrase } from "@/protocol/phrase";
 import { isInSubnet } from "@/protocol/subnet";
 import type { FindTrouble, Situation, Trouble } from "@/server/attention/situation";
+import { isBrokenNetwork } from "@/server/clusters/network-state";
 
 type Network = ClusterState["networks"][string];
 type Interface = ClusterState["interfaces"][string];
@@ -20,7 +21,7 @@ export const brokenNetworks = (situation: Situation): Network[] =>
   situation.cluster.state === "partitioned"
     ? []
     : Object.values(situation.cluster.networks)
-        .filter(({ state }) => state === "down" || state === "partitioned" || state === "path-lost")
+        .filter(isBrokenNetwork)
         .filter(({ since }) => !cameWithJoin(since, situation));
 
 const isLost = ({ state }: Interface) => state === "failed" || state === "path-lost";
