@@ -54,6 +54,28 @@ describe.each(engines)("%s", (engine) => {
     expect(await bench.lostRows()).toBe(0);
   });
 
+  it("a primary whose disk hangs fails, and so does its stop, so that it is fenced", async () => {
+    const { primary } = bench.roles();
+    onTestFinished(() =>
+      bench.sh(primary, "mv /usr/bin/real-dd /usr/bin/dd; pkill --exact tail").then(() => {}),
+    );
+    // This dd reads, and then hangs. The record's time is set back, to save the wait.
+    await bench.sh(
+      primary,
+      `mv /usr/bin/dd /usr/bin/real-dd
+      printf '#!/bin/sh\\nreal-dd "$@" && touch /run/was-read && exec tail -f /dev/null\\n' >/usr/bin/dd
+      chmod +x /usr/bin/dd`,
+    );
+    await until("a file is read", 30, async () => {
+      await bench.round();
+      return (await primary.exec(["test", "-e", "/run/was-read"])).code === 0;
+    });
+    await bench.act(primary, "monitor");
+    await bench.sh(primary, `echo -150 >/run/understudy-databases/${engine}.reading`);
+    for (const action of ["monitor", "demote", "stop"])
+      await expect(bench.act(primary, action)).rejects.toThrow("the disk has not answered");
+  });
+
   if (engine !== "postgresql") return;
 
   it("a misspelt setting that keeps commits waiting is named, and they go on when it is corrected", async () => {

@@ -70,3 +70,8 @@ it("a primary whose last connection is taken only for a moment has not failed, i
 
 it("a primary that keeps refusing while it has free connections has failed", () =>
   expect(python("refused_connections.py", "99")).rejects.toThrow(/commands.Failure: connection to server/));
+
+it.each(["monitor", "stop"])("a %s fails if a read hangs, and not if a file is missing", async (action) => {
+  await python("hanging_disk.py", "file", action);
+  await expect(python("hanging_disk.py", "pipe", action)).rejects.toThrow("the disk has not answered");
+});

@@ -13,6 +13,7 @@ from typing import Callable
 
 from database_clients import announce_clients, list_clients, remember_clients, reset_clients
 from database_decisions import has_successor, rivals
+from database_disk import await_disk, check_disk
 from database_hazards import Hazard, hazard
 from database_host import RUNTIME, START_SECONDS, Json, NeedsLog, Overloaded, Refusal, is_synchronous, succeeds, wait_until
 from database_lifecycle import REQUESTS as LIFECYCLE_REQUESTS
@@ -298,6 +299,11 @@ def main(action: str) -> int:
                 return SUCCESS
             if not node.settings:
                 return without_copy(node, action)
+            reading = RUNTIME / f"{kind}.reading"
+            if action in ("demote", "stop"):
+                await_disk(reading)
+            elif action == "monitor" and node.own.get("role") == "primary" and has_successor(node.others):
+                check_disk(reading, node.engine.files_to_read())
             outcome = ACTIONS[action](node) or SUCCESS
             if action != "stand-in" and node.memory.path.exists():
                 note_action(kind)

@@ -228,6 +228,9 @@ class MariaDB:
     def log_time(self) -> int | None:
         return last_change(self.data.glob("understudy-bin.*[0-9]"))
 
+    def files_to_read(self) -> list[Path]:
+        return list(self.data.glob("understudy-bin.*[0-9]"))[:1]
+
     @staticmethod
     def streams(row: dict[str, str]) -> bool:
         return row.get("Slave_IO_Running") == row.get("Slave_SQL_Running") == "Yes" and row["Master_Log_File"] != ""

@@ -20,6 +20,7 @@ from database_postgresql_session import Session
 from database_postgresql_units import unit_instances
 from understudy.commands import Failure, run
 
+LOG_FILES = "pg_wal/" + "[0-9A-F]" * 24
 MARK = " # understudy"
 PROMOTE = "pg_ctlcluster VERSION main promote" if FAMILY == "debian" else "SELECT pg_promote()"
 RETIRED = f"This node has left its cluster. To write here, start PostgreSQL and run {PROMOTE}.\n"
@@ -433,7 +434,11 @@ class PostgreSQL:
         return {"id": lineage["id"], "marks": dict(list(lineage["marks"].items())[-1:])}
 
     def log_time(self) -> int | None:
-        return last_change(self.data.glob("pg_wal/" + "[0-9A-F]" * 24))
+        return last_change(self.data.glob(LOG_FILES))
+
+    def files_to_read(self) -> list[Path]:
+        """The log may have a disk of its own."""
+        return [self.data / "global/pg_control", *list(self.data.glob(LOG_FILES))[:1]]
 
     def standbys(self, position: int, peers: list[str]) -> dict[str, Stream]:
         rows = json.loads(self.query("""select coalesce(json_object_agg(slot_name, json_build_array(
