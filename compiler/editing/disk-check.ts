@@ -9,7 +9,7 @@ const READS_DEVICE = 10;
 
 /**
  * Whether it mounts a block device, and has only the check that never touches it. Not for DRBD, which may suspend I/O until a
- * person acts: a timeout would then fence the node with the only current copy.
+ * person acts: a timeout would then fence the node with the only current copy. The guard of replicated disks watches those.
  */
 export function lacksDiskCheck(primitive: Primitive): boolean {
   if (

@@ -202,7 +202,7 @@ describe("Protect This Service, on a program with its own unit, user and SQLite 
   it("fails over if the disk hangs, but not before DRBD would have waited for a fencing", async () => {
     await waitProtected(stand, clusterId);
     const began = performance.now();
-    await bravo.run(["fsfreeze", "--freeze", "/srv/desk"]);
+    await bravo.run(["dmsetup", "suspend", "--noflush", "--nolockfs", "lab-data"]);
     await until("alpha has the data", 260, async () =>
       (await deviceOfData(alpha).catch(() => "")).includes("drbd"),
     );

@@ -264,6 +264,19 @@ it("after a split brain nothing moves, the screen shows both sides' files, and a
   expect(await standby.run(["grep", "-rh", "stray", "/run/understudy/snapshots"])).toBe("stray\n");
 });
 
+it("a disk that hangs fails over, also while the agents are off", { timeout: 600_000 }, async () => {
+  const { owner, standby } = await findOwner(stand, mountPoint);
+  await owner.run(["systemctl", "stop", "understudy-agent"]);
+  await standby.run(["systemctl", "stop", "understudy-agent"]);
+  await owner.run(["dmsetup", "suspend", "--noflush", "--nolockfs", "lab-data"]);
+  await owner.run(["systemd-run", "dd", "if=/dev/zero", `of=${mountPoint}/late`, "count=1", "conv=fsync"]);
+  const began = performance.now();
+  await until("the standby has the files", 400, () => standby.run(["cat", `${mountPoint}/file`]));
+  expect(performance.now() - began).toBeGreaterThan(120_000);
+  await standby.run(["systemctl", "start", "understudy-agent"]);
+  await waitProtected(stand, clusterId);
+});
+
 it("a deleted disk keeps its data on both nodes", async () => {
   await screen.page.goto(`${stand.console.url}/clusters/${clusterId}/groups/Data`);
   await chooseCommand(screen.page, "Action", /Delete Replicated Disk/);
