@@ -14,11 +14,18 @@ const stored = { clusterId: ALPHA, definition };
 const request = { id: ALPHA, clusterId: ALPHA, node: "gamma", confirmName: "gamma", reason: "" };
 
 /** By default, only alpha is connected at first, and the wait for a view ends with the report of beta. */
-function scene({ viewOf = "beta", states = {} as Record<string, string> } = {}) {
+function scene({ viewOf = "beta", states = {} as Record<string, string>, late = "" } = {}) {
   const connected = [ALPHA];
   const asked: string[] = [];
   const hub = {
     isConnected: (serverId: string) => connected.includes(serverId),
+    isReachable: (serverId: string) => connected.includes(serverId),
+    greetingOf: (serverId: string) => (serverId === late ? {} : null),
+    heardAt(serverId: string) {
+      // Its next pulse is under way.
+      setImmediate(() => connected.push(serverId));
+      return Date.now();
+    },
     runTask: async (serverId: string) => asked.push(serverId),
   } as unknown as AgentHub;
   const parts = {
@@ -57,6 +64,11 @@ it("a command is not refused for lack of quorum when the reporting node has just
   await expect(commander(run, parts, stored as never)).rejects.toMatchObject({
     problem: { code: "agent.not-connected", params: { server: "gamma" } },
   });
+});
+
+it("an operation waits for the reporting node if its agent has only missed a few pulses", async () => {
+  const { run, parts } = scene({ viewOf: "gamma", late: "third" });
+  expect(await commander(run, parts, stored as never)).toMatchObject({ name: "gamma" });
 });
 
 describe("the node that reports the cluster's state", () => {

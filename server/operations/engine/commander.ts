@@ -54,10 +54,13 @@ export async function commander(
 ): Promise<Participant> {
   const { definition, clusterId } = stored;
   const params = { cluster: definition.name };
+  const nodes = participantsOf(definition);
+  if (connectedNodes(run, definition).length === 0) await run.awaitLateAgents(nodes);
   if (connectedNodes(run, definition).length === 0)
     throw problemError({ code: "cluster.unreachable", params });
   const name = await parts.commandNode(clusterId, run);
   if (name === null) throw problemError({ code: "cluster.no-quorum", params });
+  await run.awaitLateAgents(nodes.filter((node) => node.name === name));
   const chosen = connectedNodes(run, definition).find((node) => node.name === name);
   if (!chosen) throw notConnected(name);
   return chosen;

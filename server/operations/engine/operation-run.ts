@@ -4,6 +4,7 @@ import type { StepProgress } from "@/protocol/job";
 import { type Phrase, type Problem, ProblemError, toProblem } from "@/protocol/problem";
 import { type Step, stepSchema } from "@/protocol/step";
 import type { AgentHub, RunTaskOptions } from "@/server/agents/agent-hub";
+import { awaitLateAgents } from "@/server/agents/late-agents";
 import { type Cancelled, cancelledProblem } from "@/server/operations/engine/cancelled-problem";
 import { stateAfter } from "@/server/operations/engine/operation-problems";
 import { type Resumption, RunRecord } from "@/server/operations/engine/run-record";
@@ -190,6 +191,11 @@ export class OperationRun {
 
   isConnected(participant: Participant): boolean {
     return this.hub.isConnected(participant.serverId);
+  }
+
+  awaitLateAgents(participants: readonly Participant[]): Promise<void> {
+    const silent = participants.filter((each) => !this.isConnected(each)).map(({ serverId }) => serverId);
+    return awaitLateAgents(this.hub, silent);
   }
 
   /** There to be updated, whether it and the console understand each other otherwise or not. */

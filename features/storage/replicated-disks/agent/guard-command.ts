@@ -25,7 +25,7 @@ const NOTES = "/var/lib/understudy/split-brains.json";
 /** While it exists, a stop of ocf:understudy:unit fails at once. systemd removes its folder when the guard ends. */
 const HANGS = "/run/understudy-disk-guard/hangs";
 const RETRY_MS = 2000;
-const COUNTERS_MS = 5000;
+const COUNTERS_MS = 10_000;
 
 /** Runs beside the agent, in a service of its own, so that it also protects data while the agent is stopped. */
 export const guardCommand = {
