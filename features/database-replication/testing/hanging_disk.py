@@ -13,11 +13,11 @@ with tempfile.TemporaryDirectory() as folder:
     record, data = Path(folder, "record"), Path(folder, "data")
     os.mkfifo(data) if sys.argv[1] == "pipe" else data.write_text("data")
     try:
-        database_disk.check_disk(record, [Path(folder, "missing"), data])
+        database_disk.check_disk(record, lambda: [Path(folder, "missing"), data])
         if sys.argv[2] == "stop":
             database_disk.await_disk(record)
         else:
-            wait_until(lambda: database_disk.check_disk(record, [data]), 2)
+            wait_until(lambda: database_disk.check_disk(record, lambda: [data]), 2)
     finally:
         with suppress(OSError):
             os.close(os.open(data, os.O_WRONLY | os.O_NONBLOCK))

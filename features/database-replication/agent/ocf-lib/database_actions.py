@@ -300,10 +300,10 @@ def main(action: str) -> int:
             if not node.settings:
                 return without_copy(node, action)
             reading = RUNTIME / f"{kind}.reading"
-            if action in ("demote", "stop"):
+            if action in ("demote", "stop") and has_successor(node.others):
                 await_disk(reading)
             elif action == "monitor" and node.own.get("role") == "primary" and has_successor(node.others):
-                check_disk(reading, node.engine.files_to_read())
+                check_disk(reading, node.engine.files_to_read)
             outcome = ACTIONS[action](node) or SUCCESS
             if action != "stand-in" and node.memory.path.exists():
                 note_action(kind)

@@ -6,7 +6,7 @@ import subprocess
 import time
 from contextlib import suppress
 from pathlib import Path
-from typing import Iterable
+from typing import Callable
 
 from understudy.commands import ENVIRONMENT, Failure
 
@@ -30,7 +30,7 @@ def is_reading(record: Path) -> bool:
     return False
 
 
-def check_disk(record: Path, files: Iterable[Path]) -> None:
+def check_disk(record: Path, files: Callable[[], list[Path]]) -> None:
     """Reads a block of each file past the cache. A read that hangs cannot be killed, so children do it, and hold the record's lock."""
     with suppress(OSError):
         if is_reading(record) or age_of(record) < READ_EVERY_SECONDS:
@@ -38,7 +38,7 @@ def check_disk(record: Path, files: Iterable[Path]) -> None:
         record.write_text(str(time.monotonic()))
         with record.open() as lock:
             fcntl.flock(lock, fcntl.LOCK_EX)
-            for file in files:
+            for file in files():
                 command = ["dd", f"if={file}", "iflag=direct,nofollow", "bs=4096", "count=1"]
                 subprocess.Popen(command, env=ENVIRONMENT, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, pass_fds=[lock.fileno()])
 

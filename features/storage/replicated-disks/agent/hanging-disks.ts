@@ -20,14 +20,14 @@ export class HangingDisks {
         const isInUse = all("resource").some(
           (each) => each.name === name && each.role === "Primary" && each.suspended === "no",
         );
-        if (!isInUse || !Number(pending)) return [];
+        const peers = all("peer-device").filter((each) => each.name === name && each.volume === volume);
+        // Writes that wait behind a peer's hanging disk count as pending here too.
+        if (!isInUse || !Number(pending) || peers.some((each) => Number(each.pending))) return [];
         const [key, counters] = [`${name}/${volume}`, `${read} ${written}`];
         const earlier = before.get(key);
         const since = earlier?.counters === counters ? earlier.since : seconds;
         this.#waits.set(key, { counters, since });
-        const hasStandby = all("peer-device").some(
-          (each) => each.name === name && each.volume === volume && each["peer-disk"] === "UpToDate",
-        );
+        const hasStandby = peers.some((each) => each["peer-disk"] === "UpToDate");
         return hasStandby && seconds - since >= HANG_SECONDS ? name : [];
       },
     );
