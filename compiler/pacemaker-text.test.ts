@@ -5,6 +5,6 @@ it.each(["", "web shop", "网店", 'a "b" <c> & d'])("carries %j", (text) => {
   expect(isCarriedWhole(text)).toBe(true);
 });
 
-it.each(['网店 "><script>', "é & è", "网店's"])("does not carry %j", (text) => {
+it.each(['网店 "><script>', "é & è", "网店's", "a\tb", "two\nlines", "a\r"])("does not carry %j", (text) => {
   expect(isCarriedWhole(text)).toBe(false);
 });

@@ -18,6 +18,9 @@ export const problems = {
     "Corosync would read the changed corosync.conf differently from the saved configuration ({difference}). Nothing was written. Make this change in corosync.conf on all nodes, then take it over.",
   "internal.unexpected": "An unexpected error occurred. Nothing more was changed. See the log for details.",
   "input.invalid": "The request contains invalid values. Nothing was changed. The details show which ones.",
+  "input.incomplete": "The request did not arrive completely. Nothing was changed.",
+  "input.too-complex":
+    "The request has more than {entries} entries in a list, {values} values in all or {depth} levels. Nothing was changed.",
   "input.too-large": "The request is larger than {max} bytes or has no length. Nothing was changed.",
   "endpoint.unknown": "This address does not exist on the console.",
   "origin.refused":
@@ -113,6 +116,10 @@ export const problems = {
   "sign-in.too-many": "Too many failed sign-ins from this address. Wait {seconds} seconds and try again.",
   "history.too-much":
     "More than {most} lines match. Nothing was exported. Choose a shorter time or fewer kinds.",
+  "audit.not-stored":
+    "The console cannot write its audit, so it accepts no changes. Clusters keep running. Check the free space of its database, and its log.",
+  "database.full":
+    "The disk with the console's data is full, so the change could not be saved. Clusters keep running. Free some space on the console's machine.",
   "database.down":
     "The console's database does not answer, so this action is not possible now. The clusters are not affected. Try again later.",
   "join-token.unknown": "This join token does not exist. It may have been withdrawn already.",
@@ -389,6 +396,8 @@ export const problems = {
   "element.id-taken": "An element with the id {id} already exists. Nothing was changed. Choose another id.",
   "resource.secret-missing":
     "The console has no value for the secret parameter {parameter} of {resource}. Nothing was changed. Create the resource with the password itself.",
+  "element.not-carried":
+    "The parameter {parameter} of {owner} contains a tab or a line break, which Pacemaker would alter. Nothing was changed.",
   "element.secret-in-clear":
     "{parameter} of {device} is a secret, but this text is stored and shown unencrypted. Nothing was changed. Remove the value.",
   "option.set-elsewhere":

@@ -10,6 +10,7 @@ import { type Definition, definitionSchema, type Secrets } from "@/protocol/defi
 import { phrase } from "@/protocol/phrase";
 import { prepareForChange } from "@/server/applications/lifecycle-steps";
 import { requireNoSecretInClear } from "@/server/operations/checks/no-secret-in-clear";
+import { requireCarried } from "@/server/operations/checks/require-carried";
 import { requireDelayWrapper, usesDelayWrapper } from "@/server/operations/checks/require-delay-wrapper";
 import { guardOf, requireNoDrift } from "@/server/operations/checks/require-no-drift";
 import { requireResourceSecrets } from "@/server/operations/checks/require-secrets";
@@ -60,6 +61,7 @@ export async function changeDefinition(
   const before = await parts.definitions.load(clusterId);
   const written = definitionSchema.parse(change(before.definition));
   requireNoSecretInClear(written);
+  requireCarried(before.definition, written);
   const { definition: changed, secrets } = separateSecrets(written, mergeSecrets(before.secrets, given));
   const definition = withNodesFollowed(before.definition, settleLinks(before.definition, changed));
   requireValid(definition);

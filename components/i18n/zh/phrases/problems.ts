@@ -13,6 +13,9 @@ export const problems: Record<keyof typeof english, string> = {
     "无法读取此 `corosync.conf`：第 {line} 行第 {column} 列应为节的开头、节的结尾或“键: 值”，且各占一行。",
   "internal.unexpected": "发生了意外错误。未再进行其他更改。详情请查看日志。",
   "input.invalid": "请求中含有无效的值。未做任何更改。详细信息中有说明。",
+  "input.incomplete": "请求未完整送达。未做任何更改。",
+  "input.too-complex":
+    "请求超出限制：单个列表 {entries} 项、共 {values} 个值或 {depth} 层嵌套。未做任何更改。",
   "input.too-large": "请求超过 {max} 字节，或未注明长度。未做任何更改。",
   "endpoint.unknown": "控制台没有此地址。",
   "origin.refused": "此请求来自其他网站。未做任何更改。请使用控制台自己的页面。",
@@ -84,6 +87,10 @@ export const problems: Record<keyof typeof english, string> = {
   "operation.id-taken": "已有另一个操作使用此标识。未做任何更改。请使用新的标识重新提交。",
   "sign-in.too-many": "来自此地址的失败登录次数过多。请等待 {seconds} 秒后重试。",
   "history.too-much": "符合条件的记录超过 {most} 条，未导出任何内容。请选择更短的时间或更少的类别。",
+  "audit.not-stored":
+    "控制台无法写入审计记录，因此不接受更改。群集继续运行。请检查其数据库的可用空间和日志。",
+  "database.full":
+    "存放控制台数据的磁盘已满，因此无法保存更改。群集继续运行。请在控制台所在的计算机上释放磁盘空间。",
   "database.down": "控制台的数据库没有应答，因此现在无法执行此操作。各群集不受影响。请稍后重试。",
   "join-token.unknown": "此加入令牌不存在。它可能已被撤回。",
   "join.token-unknown": "此加入命令无效：控制台中没有此命令，或它已被撤回。请从控制台复制新的命令。",
@@ -317,6 +324,8 @@ export const problems: Record<keyof typeof english, string> = {
   "element.id-taken": "标识为 {id} 的元素已存在。未做任何更改。请选择其他标识。",
   "resource.secret-missing":
     "控制台没有 {resource} 的机密参数 {parameter} 的值。未做任何更改。请在创建该资源时输入实际密码。",
+  "element.not-carried":
+    "{owner} 的参数 {parameter} 含有制表符或换行，Pacemaker 会改动这些字符。未做任何更改。",
   "element.secret-in-clear":
     "{device} 的 {parameter} 是机密信息，而此处的文本会以明文保存和显示。未做任何更改。请删除其值。",
   "option.set-elsewhere":
