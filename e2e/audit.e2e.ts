@@ -28,7 +28,7 @@ test("the audit tells who did what and why, what was refused, and that nobody ch
   const changed = list.getByRole("row").filter({ hasText: reason });
   await expect(changed).toHaveCount(2);
   await expect(changed.first()).toContainText(/admin.*127\.0\.0\.1.*Accepted/);
-  const stranger = list.getByRole("row").filter({ hasText: "sign-in.needed" }).first();
+  const stranger = list.getByRole("row").filter({ hasText: "You are not signed in" }).first();
   await expect(stranger).toContainText(/nobody signed in.*Refused/);
 
   await page.getByLabel("Outcome").selectOption("refused");

@@ -20,6 +20,7 @@ export const auditActions = [
   "session.set-second-factor",
   "session.confirm-by-provider",
   "person.link-provider",
+  "person.set-password",
   "directory.grant",
   "directory.revoke",
   "console.read",

@@ -6,10 +6,12 @@ type Report = (path: string, code: string) => void;
 /** A schema's message can be a code, such as `name.invalid`. It then replaces the code of the issue's kind. */
 const ownCode = /^[a-z][a-z-]*(\.[a-z][a-z-]*)+$/;
 
+const MOST_ISSUES = 200;
+
 /** What a schema refuses, as field path → code that forms translate; of several codes of one field the first. */
 export function fieldCodes(issues: readonly Issue[]): Record<string, string> {
   const fields: Record<string, string> = {};
-  for (const issue of issues)
+  for (const issue of issues.slice(0, MOST_ISSUES))
     tell(issue, [], (path, code) => {
       fields[path] ??= code;
     });
@@ -21,7 +23,7 @@ function tell(issue: Issue, above: readonly PropertyKey[], report: Report): void
   const path = at.map(String).join(".") || "(all)";
   if (ownCode.test(issue.message)) report(path, issue.message);
   else if (issue.code === "invalid_type") wrongType(issue, path, report);
-  else if (issue.code === "too_small") tooSmall(issue.origin, path, report);
+  else if (issue.code === "too_small") tooSmall(issue, path, report);
   else if (issue.code === "too_big") tooBig(issue.origin, path, report);
   else if (issue.code === "invalid_value") report(path, "value.not-a-choice");
   else if (issue.code === "unrecognized_keys")
@@ -54,8 +56,12 @@ function wrongType(issue: Extract<Issue, { code: "invalid_type" }>, path: string
   else report(path, "value.wrong-type");
 }
 
-function tooSmall(origin: string, path: string, report: Report): void {
-  if (origin === "string") report(path, "value.empty");
+function tooSmall(
+  { origin, minimum }: Extract<Issue, { code: "too_small" }>,
+  path: string,
+  report: Report,
+): void {
+  if (origin === "string") report(path, minimum > 1 ? "value.too-short" : "value.empty");
   else if (origin === "array") report(path, "value.too-few");
   else report(path, "value.too-small");
 }

@@ -216,7 +216,7 @@ export const peopleApi = {
     path: "/api/v1/invitation-acceptances",
     ...toOpen,
     body: z.strictObject({ secret: invitationSecretSchema, password: passwordSchema }),
-    answer: z.strictObject({ name: z.string() }),
+    answer: z.strictObject({ name: z.string(), renews: z.boolean() }),
   },
   /** Re-authenticates for dangerous actions. Valid for a few minutes, in this session only. */
   confirmPassword: {

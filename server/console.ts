@@ -19,8 +19,9 @@ import { createApprovals } from "@/server/approvals/approvals";
 import { keepExpiry } from "@/server/approvals/keep-expiry";
 import { reportEmergency } from "@/server/approvals/report-emergency";
 import { withConsoleAttention } from "@/server/attention/console-attention";
-import { AuditLog } from "@/server/audit/audit-log";
+import { AUDIT_RETRY_MS, AuditLog } from "@/server/audit/audit-log";
 import { RequestAudit } from "@/server/audit/request-audit";
+import { type SubjectNames, subjectNames } from "@/server/audit/subject-names";
 import { openUpgradedDatabase } from "@/server/backup/open-upgraded-database";
 import type { Clusters } from "@/server/clusters/clusters";
 import { createClusters } from "@/server/clusters/create-clusters";
@@ -37,9 +38,9 @@ import { createHandlers } from "@/server/http/api-handlers";
 import { createApiRoutes } from "@/server/http/api-routes";
 import { keepCertificate, tlsIdentity } from "@/server/http/browser-tls";
 import { createProviderRoutes } from "@/server/http/provider-routes";
-import { refuseWhileFrozen } from "@/server/http/refuse-while-frozen";
 import { createScreens, noScreens } from "@/server/http/screens";
 import { createSignInRoutes } from "@/server/http/sign-in-routes";
+import { storageGuard } from "@/server/http/storage-guard";
 import { createWebServer } from "@/server/http/web-server";
 import { createApiTokens } from "@/server/identity/api-tokens";
 import { CallerGuard } from "@/server/identity/caller-guard";
@@ -142,7 +143,11 @@ export async function startConsole(
   const guard = new SessionGuard(signIn, database, sessions);
 
   const auditLog = await AuditLog.open(database, config.dataDir, log);
-  const audit = new RequestAudit(auditLog);
+  toEnd(...repeat("audit", AUDIT_RETRY_MS, { database, log }, () => auditLog.write()));
+  const names: SubjectNames = { ...subjectNames, ...mergedParts(serverFeatures, "subjectNames") };
+  const audit = new RequestAudit(auditLog, (collection, id) =>
+    database.state === "up" ? names[collection]?.(database.prisma, id) : undefined,
+  );
   const secretsKey = await openSecretsKey(config);
   const authority = await openCertificateAuthority(config.dataDir, config.addresses, secretsKey, log);
   const servers = await ServerRegistry.open(database, authority);
@@ -309,7 +314,7 @@ export async function startConsole(
     recorder,
     audit: auditLog,
   };
-  const handlers = refuseWhileFrozen(createHandlers(parts), database);
+  const handlers = createHandlers(parts);
   toEnd(...startCatchUp({ ...parts, executorParts: clusterParts }, operationEnds));
   if (config.updatesAgents) toEnd(...startAutomaticUpdates(parts));
   toEnd(...renewPauses(parts));
@@ -330,6 +335,7 @@ export async function startConsole(
     new CallerGuard(guard, apiTokens),
     access,
     audit,
+    storageGuard(parts),
     options.version,
     log,
   );

@@ -1,5 +1,6 @@
 import type { ApplicationKind } from "@/protocol/application-kind";
 import type { FindTrouble } from "@/server/attention/situation";
+import type { SubjectNames } from "@/server/audit/subject-names";
 import type { DeleteWithCluster } from "@/server/clusters/definition-store";
 import type { RenamedGroup } from "@/server/clusters/renamed-groups";
 import type { FeatureConclusions } from "@/server/clusters/state-parts";
@@ -41,6 +42,8 @@ export interface FeatureServer {
   renameGroup?(parts: FeatureParts, renamed: RenamedGroup): Promise<void>;
   /** Deletes its rows when a cluster ends. */
   deleteWithCluster?: DeleteWithCluster;
+  /** Names of its objects, for the audit. */
+  subjectNames?: SubjectNames;
   /** What other features use of it. The list passes it to them. */
   provides?: object;
 }

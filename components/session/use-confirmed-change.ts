@@ -1,4 +1,5 @@
 import { type QueryKey, useMutation, useQueryClient } from "@tanstack/react-query";
+import { useRef } from "react";
 import { usePasswordAgain } from "@/components/session/use-password-again";
 import { toProblem } from "@/protocol/problem";
 
@@ -15,9 +16,16 @@ export function useConfirmedChange<T, A>(key: QueryKey, change: (asked: T) => Pr
   const problem = mutation.error && toProblem(mutation.error);
   const again = usePasswordAgain(problem);
   const ready = !mutation.isPending && again.ready;
+  // The second click of a double click comes before the button is drawn as disabled.
+  const isSending = useRef(false);
   const send = async (asked: T) => {
-    if (!ready || (again.asked && !(await again.give()))) return;
-    mutation.mutate(asked);
+    if (!ready || isSending.current) return;
+    isSending.current = true;
+    try {
+      if (!again.asked || (await again.give())) await mutation.mutateAsync(asked).catch(() => undefined);
+    } finally {
+      isSending.current = false;
+    }
   };
   return { ...mutation, problem, again, ready, send };
 }

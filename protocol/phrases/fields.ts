@@ -2,6 +2,7 @@
 export const fields = {
   "field.token-name.invalid": "up to 30 lowercase letters, digits, _, . and -, starting with a letter",
   "field.password.too-short": "at least 12 characters",
+  "field.password.unchanged": "must differ from the current password",
   "field.password.common": "too easy to guess: a common password, a name or a simple pattern",
   "field.password.wrong": "is not your password",
   "field.person-name.invalid": "3 to 30 lowercase letters, digits, _ and ., starting with a letter",
@@ -9,6 +10,7 @@ export const fields = {
   "field.value.missing": "is required",
   "field.value.wrong-type": "has the wrong type",
   "field.value.not-whole": "must be a whole number",
+  "field.value.too-short": "is too short",
   "field.value.empty": "must not be empty",
   "field.value.too-long": "is too long",
   "field.value.too-few": "more are required",
@@ -59,7 +61,7 @@ export const fields = {
   "field.owners.none": "at least one node must be able to run it",
   "field.depth.unknown": "the agent does not support this check depth",
   "field.detection.no-check": "this needs a regular check, and the resource has none",
-  "field.path.invalid": "must be an absolute path, such as /run/service.pid",
+  "field.path.invalid": "must be an absolute path, which starts with /",
   "field.interval.taken": "the other check has the same interval; the two must differ",
   "field.node.taken": "this node is listed twice",
   "field.node.unknown": "the cluster has no such node",
@@ -125,7 +127,7 @@ export const fields = {
   "field.option.unknown": "this version of Pacemaker does not have this option",
   "field.text.control-characters": "contains control characters",
   "field.text.not-carried":
-    "cannot contain both non-ASCII characters and angle brackets, ampersands or quotes: Pacemaker does not support this",
+    "cannot contain tabs or line breaks, nor both non-ASCII characters and angle brackets, ampersands or quotes: Pacemaker would alter it",
   "field.time.past": "must be in the future",
   "field.certificate.invalid": "not a certificate in PEM format",
   "field.time-of-day.invalid": "must be a time, such as 22:00",

@@ -78,8 +78,9 @@ export const endpointRules: Readonly<Record<EndpointName, Rule>> = {
 
   getBackups: ofAll,
   startBackup: ofAll,
-  // Whoever has a backup controls the console and its servers, so only owners say where backups go.
+  // Whoever has a backup controls the console and its servers, so only owners get one, or say where backups go.
   changeBackupPlan: confirmedOwner,
+  downloadBackup: confirmedOwner,
 
   getRetention: ofAll,
   previewRetention: owner,

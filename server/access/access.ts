@@ -1,6 +1,7 @@
+import { z } from "zod";
 import type { EndpointName } from "@/protocol/api";
 import { type DangerKind, dangerKindSchema } from "@/protocol/danger";
-import type { OperationRequest, OperationType } from "@/protocol/operation";
+import { type OperationRequest, type OperationType, operationTypeSchema } from "@/protocol/operation";
 import { problemError } from "@/protocol/phrase";
 import { type Need, type Role, suffices } from "@/protocol/role-order";
 import { endpointRules, type OperationRule, operationRules, type Rule } from "@/server/access/access-table";
@@ -10,6 +11,11 @@ import type { Caller } from "@/server/identity/caller";
 
 /** For so long a password given again counts. */
 export const CONFIRMED_MS = 5 * 60_000;
+
+const requestHeadSchema = z.object({
+  type: operationTypeSchema,
+  clusterId: z.string().nullish().catch(null),
+});
 
 export interface AccessParts extends DangerParts {
   /** The cluster a joined server is in; null: in none, or no such server. */
@@ -93,6 +99,12 @@ export class Access {
   requireRoleFor(by: RoleHolder, type: OperationType, clusterId: string | null): void {
     const { role, on } = operationRules[type];
     this.require(by, { role, on: clusterId === null ? "console" : on }, clusterId);
+  }
+
+  /** The same before the request is parsed, so that only those who may ask cause that work. @throws ProblemError `access.refused` */
+  requireRoleForBody(by: RoleHolder, body: unknown): void {
+    const { data } = requestHeadSchema.safeParse(body);
+    if (data) this.requireRoleFor(by, data.type, data.clusterId ?? null);
   }
 
   /** Whether somebody has that role. */

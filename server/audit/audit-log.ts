@@ -1,5 +1,6 @@
 import { Mutex } from "@/common/mutex";
 import type { AuditEntry, AuditVerification } from "@/protocol/audit";
+import { problemError } from "@/protocol/phrase";
 import { CHAIN_BEGIN, type ChainHead, macOf } from "@/server/audit/audit-chain";
 import { AuditHead } from "@/server/audit/audit-head";
 import { rowOf } from "@/server/audit/audit-rows";
@@ -17,14 +18,23 @@ const WAITING_MAX = 1000;
 /** Refusals leave the other half to what was really done. */
 const WAITING_MAX_FOR_REFUSALS = WAITING_MAX / 2;
 const TRIES = 3;
+export const AUDIT_RETRY_MS = 5000;
+
+/** By its SQLSTATE, the database refuses this entry's values. Any other error, such as a full disk, would hit every entry. */
+function isAboutEntry(error: unknown): boolean {
+  const { meta } = error as { meta?: { driverAdapterError?: { cause?: { originalCode?: string } } } };
+  const state = meta?.driverAdapterError?.cause?.originalCode ?? "";
+  return error instanceof Prisma.PrismaClientValidationError || /^(22|23|54)/.test(state);
+}
 
 /** The record of who asked for what: entries are added one after another, each holding the one before. */
 export class AuditLog {
   readonly #writing = new Mutex();
   #waiting: Omit<AuditEntry, "id">[] = [];
   #last: ChainHead | null = null;
-  /** Of the first that waits. */
-  #failures = 0;
+  /** How often the database has refused the first entry that waits. */
+  #refusals = 0;
+  #isStuck = false;
 
   private constructor(
     private readonly database: Store,
@@ -33,7 +43,7 @@ export class AuditLog {
     private readonly log: Log,
   ) {
     database.onState((state) => {
-      if (state === "up") this.#write();
+      if (state === "up") this.write();
     });
   }
 
@@ -50,21 +60,29 @@ export class AuditLog {
       return this.#writing.idle();
     }
     this.#waiting.push({ ...record, at: Date.now() });
-    return this.#write();
+    return this.write();
   }
 
   /** Reads all of it again. @throws ProblemError `database.down` */
   async verify(): Promise<AuditVerification> {
     this.database.require();
-    await this.#write();
+    await this.write();
     return verifyAudit(this.database.prisma, this.key, await this.head.read());
   }
 
-  #write(): Promise<void> {
+  /** A change must not be made without its entry. @throws ProblemError `audit.not-stored` while earlier entries wait */
+  async requireStored(): Promise<void> {
+    if (this.#waiting.length > 0) await this.write();
+    if (this.#isStuck) throw problemError({ code: "audit.not-stored" });
+  }
+
+  /** Stores the entries that wait. */
+  write(): Promise<void> {
     return this.#writing.run(() => this.#store());
   }
 
   async #store(): Promise<void> {
+    this.#isStuck = false;
     for (let next = this.#waiting[0]; next && this.database.state === "up"; next = this.#waiting[0]) {
       try {
         this.#last ??= await this.#newest();
@@ -72,23 +90,25 @@ export class AuditLog {
         const mac = macOf(this.key, this.#last.mac, entry);
         await this.database.prisma.auditEntry.create({ data: rowOf({ ...entry, mac }) });
         this.#waiting.shift();
-        this.#failures = 0;
+        this.#refusals = 0;
         this.#last = { id: entry.id, mac };
-        await this.head.write(this.#last);
+        await this.head
+          .write(this.#last)
+          .catch((error) => this.log.error({ error }, "the audit's head was not written"));
       } catch (error) {
         // What is newest is looked up again: whether this one was stored is not known (then it is there twice).
         this.#last = null;
-        this.#failures += 1;
-        if (this.#failures < TRIES) {
-          // `understudy reset-password` has added an entry with this id.
-          if (error instanceof Prisma.PrismaClientKnownRequestError && error.code === "P2002") continue;
+        if (!isAboutEntry(error)) {
+          this.#isStuck = true;
           this.log.warn({ error, waiting: this.#waiting.length }, "the audit was not written; tried again");
           return;
         }
+        // `understudy reset-password` may have added an entry with this id.
+        if (++this.#refusals < TRIES) continue;
         // The others must not wait for one that the database does not take.
         this.log.error({ error, audit: next }, "the audit could not be written: this entry is only here");
         this.#waiting.shift();
-        this.#failures = 0;
+        this.#refusals = 0;
       }
     }
   }

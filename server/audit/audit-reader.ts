@@ -49,13 +49,13 @@ export async function exportAudit(
   format: "csv" | "json",
   now: number,
 ): Promise<AnswerOf<"exportAudit">> {
+  database.require();
+  if ((await database.prisma.auditEntry.count({ where: conditions(filter), take: MOST + 1 })) > MOST)
+    throw problemError({ code: "history.too-much", params: { most: MOST } });
   const entries: AuditEntry[] = [];
   for (let before: number | undefined; ; ) {
     const page = await readAudit(database, filter, { before, limit: PAGE });
     entries.push(...page.entries);
-    if (entries.length > MOST) {
-      throw problemError({ code: "history.too-much", params: { most: MOST } });
-    }
     if (page.next === null) break;
     before = page.next;
   }

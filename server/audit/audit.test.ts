@@ -2,8 +2,11 @@ import { randomUUID } from "node:crypto";
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { serverFeatures } from "@/features/server";
 import { api, type EndpointName } from "@/protocol/api";
 import type { AuditEntry } from "@/protocol/audit";
+import { mergedParts } from "@/protocol/feature-list";
+import { subjectNames } from "@/server/audit/subject-names";
 import { createHandlers } from "@/server/http/api-handlers";
 import { ConsoleUnderTest, eventually } from "@/server/testing/console-under-test";
 import { joinedCluster } from "@/server/testing/joined-cluster";
@@ -189,6 +192,17 @@ describe("the audit", () => {
     expect(await list(`?action=${action}`)).toMatchObject([{ values: "{}" }]);
     expect(await list("?text=hunter")).toEqual([]);
     expect((await verify()).breach).toBeNull();
+  });
+
+  it("names the object of every change whose path has only an id", () => {
+    const named = { ...subjectNames, ...mergedParts(serverFeatures, "subjectNames") };
+    const collections = Object.values(api).flatMap(({ audit, path }) =>
+      audit ? (/^\/api\/v1\/([\w-]+)\/\{id\}/.exec(path)?.[1] ?? []) : [],
+    );
+    // Entries have fields for clusters and operations. Join lines and backups have no names.
+    expect([...new Set(collections)].filter((each) => !(each in named)).sort()).toEqual([
+      ...["backups", "clusters", "join-tokens", "operations"],
+    ]);
   });
 
   it("is filtered, and goes on page by page", async () => {

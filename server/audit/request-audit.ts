@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { MINUTE_MS } from "@/common/time-units";
-import { api, type EndpointName } from "@/protocol/api";
+import { type AnswerOf, api, type EndpointName } from "@/protocol/api";
 import type { AuditEntry } from "@/protocol/audit";
 import type { auditActions } from "@/protocol/audit-actions";
 import type { JoinToken } from "@/protocol/join-tokens";
@@ -34,6 +34,8 @@ export interface Asked {
   /** The peer's. */
   address: string;
   params: Record<string, string>;
+  /** The name of the object that the path identifies. */
+  subject?: string;
   body: unknown;
 }
 
@@ -44,7 +46,18 @@ export class RequestAudit {
   readonly #runs = new RepeatCounter(10 * MINUTE_MS);
   readonly #reads = new RepeatCounter(60 * MINUTE_MS);
 
-  constructor(private readonly log: Pick<AuditLog, "record">) {}
+  /** @param nameOf the name of an object in a collection such as `people` */
+  constructor(
+    private readonly log: Pick<AuditLog, "record">,
+    private readonly nameOf: (collection: string, id: string) => Promise<string | undefined> | undefined,
+  ) {}
+
+  /** Ask before the handler, which may rename or delete the object. */
+  async subjectOf({ endpoint, params: { id } }: Asked): Promise<string | undefined> {
+    const { audit, path } = api[endpoint];
+    const [, collection] = /^\/api\/v1\/([\w-]+)\/\{id\}/.exec(path) ?? [];
+    return audit && collection && id ? this.nameOf(collection, id) : undefined;
+  }
 
   /** `answer`: what the handler answered. */
   async done(asked: Asked, answer: unknown): Promise<void> {
@@ -57,6 +70,7 @@ export class RequestAudit {
     await this.log.record({
       ...whatOf(asked, action, { refused: false, answered: !operation && made ? { made } : {} }),
       ...(operation ? namedBy(operation) : {}),
+      ...(asked.endpoint === "acceptInvitation" && byLink(answer as AnswerOf<"acceptInvitation">)),
       outcome: outcomeOf(asked.endpoint, operation),
       problem: null,
     });
@@ -185,6 +199,12 @@ const namedBy = ({ id, clusterId, subject }: Operation) => ({
   subject: plain(subject),
 });
 
+const byLink = ({ name, renews }: AnswerOf<"acceptInvitation">) => ({
+  user: name,
+  subject: name,
+  action: renews ? "person.set-password" : "person.join",
+});
+
 function outcomeOf(endpoint: EndpointName, operation: Operation | null): AuditEntry["outcome"] {
   if (endpoint !== "requestOperation") return "succeeded";
   return operation?.state === "waiting" ? "waiting" : "accepted";
@@ -215,7 +235,7 @@ function whatOf(
     action,
     operationId: null,
     clusterId: clusterOf(asked),
-    subject: plain(params.name) || subjectIn(body),
+    subject: plain(asked.subject ?? params.name) || subjectIn(body),
     values: maskedValues({ ...(typeof body === "object" ? body : {}), ...params, ...answered }, { refused }),
     reason: plain(fieldOf(body, "reason")),
   };
@@ -231,7 +251,7 @@ const idOf = (value: unknown): AuditEntry["clusterId"] => idSchema.safeParse(val
 
 /** The name of what a refused request was about, as far as it names one. */
 function subjectIn(body: unknown): string {
-  for (const name of ["device", "resource", "group", "node"]) {
+  for (const name of ["device", "resource", "group", "node", "name"]) {
     const value = fieldOf(body, name);
     if (typeof value === "string") return plain(value);
   }

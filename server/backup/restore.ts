@@ -9,6 +9,7 @@ import { writeKeptFile } from "@/server/backup/kept-files";
 import { loadDatabase, type StoreRows } from "@/server/backup/load-database";
 import { MANIFEST, type Manifest, readManifest } from "@/server/backup/manifest";
 import { Refusal } from "@/server/backup/refusal";
+import { noteRestore } from "@/server/backup/restored-at";
 import { holdsData, moveData, removeData } from "@/server/backup/target";
 import type { Config } from "@/server/config";
 import { type Migration, migrationsIn } from "@/server/database/migrations";
@@ -60,6 +61,7 @@ export async function restore(
     await loadDatabase(client, manifest, known, async (store) => {
       await unpack(file, options.passphrase, temporary, store, signal);
       await requireSecretsKey(target, temporary);
+      await noteRestore(temporary);
       // The embedded database is still a temporary one after its commit.
       if (databaseUrl) interruption.ignore();
     });

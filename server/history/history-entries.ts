@@ -54,6 +54,20 @@ export async function readHistory(
   };
 }
 
+/** How many lines match, counted up to `most` of each kind. */
+export async function countHistory(
+  database: Database,
+  clusterId: string,
+  filter: HistoryFilter,
+  most: number,
+): Promise<number> {
+  database.require();
+  const [row] = await database.prisma.$queryRaw<{ count: number }[]>`
+    SELECT count(*)::integer AS "count"
+    FROM ((${eventLines(clusterId, filter)} LIMIT ${most}) UNION ALL (${operationLines(clusterId, filter)} LIMIT ${most})) AS "both"`;
+  return row?.count ?? 0;
+}
+
 const ids = <K extends "eventId" | "operationId">(lines: Found[], key: K) =>
   lines.flatMap((line) => line[key] ?? []) as NonNullable<Found[K]>[];
 

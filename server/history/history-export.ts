@@ -3,7 +3,7 @@ import type { HistoryEntry, HistoryFilter } from "@/protocol/history";
 import { problemError } from "@/protocol/phrase";
 import type { Database } from "@/server/database/database";
 import { type CsvCell, csvOf } from "@/server/history/csv";
-import { readHistory } from "@/server/history/history-entries";
+import { countHistory, readHistory } from "@/server/history/history-entries";
 
 const PAGE = 2000;
 const MOST = 100_000;
@@ -33,15 +33,14 @@ export async function exportHistory(
   format: "csv" | "json",
   now: number,
 ): Promise<AnswerOf<"exportHistory">> {
+  if ((await countHistory(database, cluster.id, filter, MOST + 1)) > MOST)
+    throw problemError({ code: "history.too-much", params: { most: MOST } });
   const entries: HistoryEntry[] = [];
   let before: string | undefined;
   do {
     const page = await readHistory(database, cluster.id, filter, { before, limit: PAGE });
     entries.push(...page.entries);
     before = page.next ?? undefined;
-    if (entries.length > MOST) {
-      throw problemError({ code: "history.too-much", params: { most: MOST } });
-    }
   } while (before !== undefined);
   const exportedAt = new Date(now).toISOString();
   const name = `${cluster.name}-history-${exportedAt.slice(0, 19).replaceAll(/[:T]/g, "-")}.${format}`;

@@ -1,6 +1,7 @@
 import { Hono } from "hono";
 import { z } from "zod";
 import { type AnswerOf, type Api, api, type EndpointName } from "@/protocol/api";
+import { operationRequestSchema } from "@/protocol/operation";
 import { ProblemError, toProblem } from "@/protocol/problem";
 import type { Access } from "@/server/access/access";
 import { endpointRules } from "@/server/access/access-table";
@@ -9,6 +10,7 @@ import { openApiDocument } from "@/server/http/openapi";
 import { problemStatus } from "@/server/http/problem-status";
 import { readJson } from "@/server/http/read-json";
 import { isSameOrigin, originRefused } from "@/server/http/same-origin";
+import type { StorageGuard } from "@/server/http/storage-guard";
 import type { Caller } from "@/server/identity/caller";
 import { type CallerGuard, requireInPerson } from "@/server/identity/caller-guard";
 import { PEER_ADDRESS_HEADER } from "@/server/identity/sign-in";
@@ -48,6 +50,7 @@ export function createApiRoutes(
   guard: CallerGuard,
   access: Access,
   audit: RequestAudit,
+  storage: StorageGuard,
   version: string,
   log: Log,
 ): Hono {
@@ -72,28 +75,31 @@ export function createApiRoutes(
     app.on(endpoint.method.toUpperCase(), endpoint.path.replace(/\{(\w+)\}/g, ":$1"), async (context) => {
       const address = context.req.header(PEER_ADDRESS_HEADER) ?? "";
       const asked: Asked = { endpoint: name, user: null, address, params: context.req.param(), body: {} };
+      const reads = endpoint.method === "get";
       const serve = async () => {
         // Who asks comes before what is asked: a stranger learns nothing, not even what a right request looks like.
         const by = "open" in endpoint ? null : await guard.require(credentialsOf(context.req));
         asked.user = by?.user.name ?? null;
         if (by?.via === "token") asked.person = by.person;
         if (by && "inPerson" in endpoint) requireInPerson(by);
-        const reads = endpoint.method === "get";
         if (!reads && !isSameOrigin(context.req.header("origin"), context.req.header("host"))) {
           throw originRefused();
         }
         const params = endpoint.params.parse(context.req.param());
         const query = endpoint.query.parse(queryOf(context.req.queries()));
+        asked.subject = await audit.subjectOf(asked);
         if (by) await access.requireEndpoint(name, by, { params, query });
         else if (endpointRules[name] !== "anyone") throw new Error(`${name} is open in one table only`);
         if (!reads) asked.body = await readJson(context.req.raw);
+        if (by && endpoint.body === operationRequestSchema) access.requireRoleForBody(by, asked.body);
         const body = endpoint.body.parse(asked.body);
+        if (!reads) await storage.requireWritable(endpoint.audit !== null && endpoint.audit !== "run.read");
         // The audit names the file.
         if ("file" in endpoint) asked.body = query;
         asked.isHandled = true;
         return handler({ params, query, body, by }).catch(notOfTheRequest);
       };
-      const answer = await serve().catch(async (thrown: unknown) => {
+      const answer = await storage[reads ? "reading" : "writing"](serve()).catch(async (thrown: unknown) => {
         await audit.refused(asked, toProblem(thrown));
         throw thrown;
       });

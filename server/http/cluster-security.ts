@@ -24,7 +24,7 @@ export async function readClusterSecurity(
           select: {
             name: true,
             username: true,
-            sessions: { orderBy: { createdAt: "desc" }, take: 1, select: { createdAt: true } },
+            signedInAt: true,
           },
         }),
   ]);
@@ -48,9 +48,9 @@ export async function readClusterSecurity(
       })),
     ),
     people:
-      users?.map(({ name, username, sessions }) => ({
+      users?.map(({ name, username, signedInAt }) => ({
         name: username ?? name,
-        lastSignInAt: sessions[0]?.createdAt.getTime() ?? null,
+        lastSignInAt: signedInAt?.getTime() ?? null,
       })) ?? null,
   };
 }

@@ -3,6 +3,8 @@ import type { Problem } from "@/protocol/problem";
 
 const statusOf: Record<string, ContentfulStatusCode> = {
   "input.invalid": 400,
+  "input.incomplete": 400,
+  "input.too-complex": 400,
   "input.too-large": 413,
   "sign-in.needed": 401,
   "sign-in.token-not-valid": 401,
@@ -35,6 +37,8 @@ const statusOf: Record<string, ContentfulStatusCode> = {
   "agent.not-connected": 503,
   "agent.not-understood": 503,
   "database.down": 503,
+  "database.full": 503,
+  "audit.not-stored": 503,
   "task.timeout": 504,
 };
 

@@ -18,7 +18,14 @@ import { PEER_ADDRESS_HEADER, type SignIn } from "@/server/identity/sign-in";
 import type { SignedIn } from "@/server/identity/standing-sessions";
 import { UsedCodes } from "@/server/identity/used-codes";
 
-const code = z.strictObject({ code: z.string().min(1).max(64) });
+/** Apps show a code in groups, and a Chinese keyboard may type full-width digits. */
+const code = z.strictObject({
+  code: z
+    .string()
+    .min(1)
+    .max(64)
+    .transform((typed) => typed.normalize("NFKC").replace(/\s/g, "")),
+});
 const password = z.strictObject({ password: passwordSchema });
 const credentials = z.strictObject({ username: z.string().max(255), password: z.string().max(128) });
 /**

@@ -78,6 +78,32 @@ describe("tokens of programs", { timeout: 60_000 }, () => {
     expect(await stateOf(bearer)).toEqual([]);
   });
 
+  it("gain nothing when their person is promoted, and are listed with the rights that they have", async () => {
+    const { cookie, id } = await person(all("operator"));
+    const made = await make(cookie);
+    expect(made.body.rights).toEqual(all("operator"));
+    await tested.call("PUT", `/api/v1/people/${id}/rights`, owner, all("administrator"));
+    expect((await tested.call("GET", "/api/v1/session", bearerOf(made))).body.rights).toEqual(
+      all("operator"),
+    );
+  });
+
+  it("of a disabled person are not listed, and do not return with Enable", async () => {
+    const { cookie, id } = await person(all("viewer"));
+    const made = await make(cookie);
+    const disable = (disabled: boolean) =>
+      tested.call("PUT", `/api/v1/people/${id}/disabled`, owner, { disabled });
+    await disable(false);
+    expect(await stateOf(bearerOf(made))).toEqual([clusterId]);
+    // As an earlier release disabled a person.
+    await tested.parts.database.prisma.user.update({ where: { id }, data: { disabledAt: new Date() } });
+    expect(JSON.stringify((await tested.call("GET", "/api/v1/api-tokens", owner)).body)).not.toContain(
+      made.body.id,
+    );
+    await disable(false);
+    expect(await stateOf(bearerOf(made))).toBe("sign-in.token-not-valid");
+  });
+
   it("open nothing from the moment they are revoked, expire, or their person is disabled (Rancher's tokens)", async () => {
     const { cookie, id } = await person({ console: "viewer", clusters: {} });
     const { prisma } = tested.parts.database;
@@ -166,6 +192,10 @@ describe("tokens of programs", { timeout: 60_000 }, () => {
     const told = body.entries.map(({ user, action }: { user: string; action: string }) => [user, action]);
     expect(told).toContainEqual(["admin", "api-token.create"]);
     expect(told).toContainEqual(["admin (traced)", "cluster.put-back"]);
-    expect(told).toContainEqual(["admin", "api-token.revoke"]);
+    expect(body.entries[0]).toMatchObject({
+      user: "admin",
+      action: "api-token.revoke",
+      subject: "traced (admin)",
+    });
   });
 });

@@ -1,13 +1,14 @@
 import { createHash, randomBytes, randomUUID } from "node:crypto";
 import { DAY_MS } from "@/common/time-units";
-import { type ApiToken, tokenRightsSchema } from "@/protocol/api-tokens";
+import type { ApiToken } from "@/protocol/api-tokens";
 import { problemError } from "@/protocol/phrase";
-import { rightsWithin } from "@/protocol/role-order";
 import type { Database } from "@/server/database/database";
 import type { Prisma } from "@/server/database/generated/client";
+import { lockName } from "@/server/database/lock-name";
 import type { TokenHolder } from "@/server/identity/caller";
 import { requireClusters } from "@/server/identity/people";
-import { rightsOf, type SignedIn } from "@/server/identity/standing-sessions";
+import type { SignedIn } from "@/server/identity/standing-sessions";
+import { rightsOfToken, type TokenRow, withPerson } from "@/server/identity/token-rights";
 
 const EXPIRED_LISTED_MS = 30 * DAY_MS;
 /** Valid ones of a person. Every viewer can create them, and owners list them all. */
@@ -39,8 +40,6 @@ export interface ApiTokens {
   holderNamed(name: string): Promise<TokenHolder | null>;
 }
 
-const withPerson = { user: { include: { clusterRoles: true } } } as const;
-type Row = Prisma.ApiTokenGetPayload<{ include: typeof withPerson }>;
 const hashOf = (secret: string) => createHash("sha256").update(secret).digest("hex");
 
 /** Programs come in with a secret of 256 random bits, of which only a hash is kept: it cannot be guessed or read back. */
@@ -57,19 +56,21 @@ export function createApiTokens(database: Database): ApiTokens {
         orderBy: { createdAt: "desc" },
         include: withPerson,
       });
-      return rows.map(shown);
+      return rows.filter(({ user }) => !user?.disabledAt).map(shown);
     },
 
     async create({ name, rights, dangerous, validDays }, by, kind) {
       database.require();
       await requireClusters(prisma, rights.clusters, "rights.clusters");
       const userId = kind === "personal" ? by.id : null;
-      if ((await prisma.apiToken.count({ where: { name, userId, ...standing() } })) > 0)
-        throw nameTaken(name);
       const secret = `ust1_${randomBytes(32).toString("base64url")}`;
       const createdAt = new Date();
       const row = await prisma.$transaction(async (rows) => {
-        if (userId) await requireRoom(rows, userId);
+        await lockName(rows, `tokens of ${userId}`);
+        if ((await rows.apiToken.count({ where: { name, userId, ...standing() } })) > 0)
+          throw nameTaken(name);
+        if (userId && (await rows.apiToken.count({ where: { userId, ...standing() } })) >= PERSONAL_MAX)
+          throw problemError({ code: "api-token.too-many", params: { count: PERSONAL_MAX } });
         return rows.apiToken.create({
           data: {
             id: randomUUID(),
@@ -118,19 +119,12 @@ export function createApiTokens(database: Database): ApiTokens {
     },
   };
 
-  async function requireRoom(rows: Prisma.TransactionClient, userId: string): Promise<void> {
-    // Serialises the person's requests.
-    await rows.$queryRaw`SELECT "id" FROM "User" WHERE "id" = ${userId} FOR UPDATE`;
-    if ((await rows.apiToken.count({ where: { userId, ...standing() } })) >= PERSONAL_MAX)
-      throw problemError({ code: "api-token.too-many", params: { count: PERSONAL_MAX } });
-  }
-
-  async function standingRow(which: Prisma.ApiTokenWhereInput): Promise<Row | null> {
+  async function standingRow(which: Prisma.ApiTokenWhereInput): Promise<TokenRow | null> {
     const row = await prisma.apiToken.findFirst({ where: { ...which, ...standing() }, include: withPerson });
     return row?.user?.disabledAt ? null : row;
   }
 
-  async function noteUse({ id, usedAt }: Row): Promise<void> {
+  async function noteUse({ id, usedAt }: TokenRow): Promise<void> {
     const now = Date.now();
     if (usedAt && usedAt.getTime() > now - USE_NOTED_EVERY_MS) return;
     // It may have been revoked just now, which the next request is told.
@@ -138,28 +132,25 @@ export function createApiTokens(database: Database): ApiTokens {
   }
 }
 
-const limitOf = ({ role, clusterRoles }: Row) =>
-  tokenRightsSchema.parse({ console: role, clusters: clusterRoles });
-
 /** Neither name can be a person's: those have no spaces. */
-const holder = (row: Row): TokenHolder => ({
+const holder = (row: TokenRow): TokenHolder => ({
   via: "token",
   user: row.user
     ? {
         id: row.user.id,
         name: `${row.user.username ?? row.user.name} (${row.name})`,
-        rights: rightsWithin(rightsOf(row.user), limitOf(row)),
+        rights: rightsOfToken(row),
       }
-    : { id: row.id, name: `service ${row.name}`, rights: limitOf(row) },
+    : { id: row.id, name: `service ${row.name}`, rights: rightsOfToken(row) },
   tokenId: row.id,
   dangerous: row.dangerous,
   person: row.createdBy,
 });
 
-const shown = (row: Row): ApiToken => ({
+const shown = (row: TokenRow): ApiToken => ({
   id: row.id,
   name: row.name,
-  rights: limitOf(row),
+  rights: rightsOfToken(row),
   dangerous: row.dangerous,
   createdBy: row.createdBy,
   person: row.user ? (row.user.username ?? row.user.name) : null,

@@ -5,8 +5,14 @@ import { problemError } from "@/protocol/phrase";
 import type { Rights } from "@/protocol/role-order";
 import type { Database } from "@/server/database/database";
 import type { Prisma } from "@/server/database/generated/client";
+import { lockName } from "@/server/database/lock-name";
 import { requireGoodPassword } from "@/server/identity/password-policy";
-import { managedInDirectory, requireClusters, unknownPerson } from "@/server/identity/people";
+import {
+  endPasswordLinks,
+  managedInDirectory,
+  requireClusters,
+  unknownPerson,
+} from "@/server/identity/people";
 import type { Proof } from "@/server/identity/provider/identity-provider";
 import { addLink } from "@/server/identity/provider/provider-links";
 import { hashPassword } from "@/server/identity/sign-in";
@@ -25,7 +31,7 @@ export interface Invitations {
   /** @throws ProblemError `invitation.not-valid` */
   read(secret: string): Promise<Pick<Invitation, "name" | "expiresAt" | "renews">>;
   /** Of several at once exactly one succeeds. @throws ProblemError `invitation.not-valid` | `password.weak` */
-  accept(secret: string, password: string): Promise<{ name: string }>;
+  accept(secret: string, password: string): Promise<Pick<Invitation, "name" | "renews">>;
   /**
    * The same with an account at the identity provider in place of a password; for new people only.
    * @throws ProblemError `invitation.not-valid` | `provider.linked-already`
@@ -49,18 +55,23 @@ export function createInvitations(
     data: Pick<Row, "name" | "role" | "userId" | "createdBy">,
     clusters: object,
     hours: number,
+    prepare: (transaction: Prisma.TransactionClient) => Promise<unknown>,
   ) {
     const secret = randomBytes(32).toString("base64url");
     const createdAt = new Date();
-    const row = await prisma.invitation.create({
-      data: {
-        ...data,
-        id: randomUUID(),
-        secretHash: hashOf(secret),
-        clusterRoles: { ...clusters },
-        createdAt,
-        expiresAt: new Date(createdAt.getTime() + hours * HOUR_MS),
-      },
+    const row = await prisma.$transaction(async (transaction) => {
+      await lockName(transaction, `links of ${data.name}`);
+      await prepare(transaction);
+      return transaction.invitation.create({
+        data: {
+          ...data,
+          id: randomUUID(),
+          secretHash: hashOf(secret),
+          clusterRoles: { ...clusters },
+          createdAt,
+          expiresAt: new Date(createdAt.getTime() + hours * HOUR_MS),
+        },
+      });
     });
     return { ...shown(row), path: `/invitation#${secret}` };
   }
@@ -81,11 +92,13 @@ export function createInvitations(
     async invite({ name, rights, validHours }, createdBy) {
       database.require();
       await requireClusters(prisma, rights.clusters, "rights.clusters");
-      const taken =
-        (await prisma.user.count({ where: { username: name } })) +
-        (await prisma.invitation.count({ where: { name, userId: null, ...usable() } }));
-      if (taken > 0) throw nameTaken(name);
-      return make({ name, role: rights.console, userId: null, createdBy }, rights.clusters, validHours);
+      const data = { name, role: rights.console, userId: null, createdBy };
+      return make(data, rights.clusters, validHours, async ({ user, invitation }) => {
+        const taken =
+          (await user.count({ where: { username: name } })) +
+          (await invitation.count({ where: { name, userId: null, ...usable() } }));
+        if (taken > 0) throw nameTaken(name);
+      });
     },
 
     async renew(userId, createdBy) {
@@ -97,7 +110,8 @@ export function createInvitations(
       if (!person) throw unknownPerson();
       if (person.directoryLink) throw managedInDirectory();
       if (person.disabledAt) throw disabled();
-      return make({ name: person.username ?? person.name, role: null, userId, createdBy }, {}, RENEWAL_HOURS);
+      const data = { name: person.username ?? person.name, role: null, userId, createdBy };
+      return make(data, {}, RENEWAL_HOURS, (transaction) => endPasswordLinks(transaction, userId));
     },
 
     async withdraw(id) {
@@ -123,7 +137,7 @@ export function createInvitations(
         await setPassword(transaction, id, hash);
       });
       ended();
-      return { name: found.name };
+      return { name: found.name, renews: found.userId !== null };
     },
 
     async acceptByProvider(secret, proof) {
@@ -204,6 +218,7 @@ async function setPassword(transaction: Prisma.TransactionClient, userId: string
   // Who came in by the identity provider has none until now.
   if (count === 0) await transaction.account.create({ data: { userId, ...credential(userId, password) } });
   await transaction.session.deleteMany({ where: { userId } });
+  await endPasswordLinks(transaction, userId);
 }
 
 const shown = (row: Row): Invitation => ({

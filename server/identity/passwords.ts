@@ -3,7 +3,7 @@ import { problemError } from "@/protocol/phrase";
 import type { Database } from "@/server/database/database";
 import type { Directory } from "@/server/identity/directory/directory";
 import { requireGoodPassword } from "@/server/identity/password-policy";
-import { managedInDirectory } from "@/server/identity/people";
+import { endPasswordLinks, managedInDirectory } from "@/server/identity/people";
 import { hashPassword } from "@/server/identity/sign-in";
 import { SignInLimit } from "@/server/identity/sign-in-limit";
 import type { SignedIn } from "@/server/identity/standing-sessions";
@@ -44,11 +44,14 @@ export function createPasswords(database: Database, directory: Pick<Directory, "
       database.require();
       if (user.directory) throw managedInDirectory();
       await requirePassword(user.id, current, "current");
+      if (password === current)
+        throw problemError({ code: "input.invalid", detail: { fields: { password: "password.unchanged" } } });
       await requireGoodPassword(password, user.name);
       const hash = await hashPassword(password);
       await prisma.$transaction([
         prisma.account.updateMany({ where: { userId: user.id, ...credential }, data: { password: hash } }),
         prisma.session.deleteMany({ where: { userId: user.id, NOT: { id: sessionId } } }),
+        endPasswordLinks(prisma, user.id),
       ]);
     },
   };

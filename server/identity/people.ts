@@ -4,6 +4,7 @@ import type { Rights } from "@/protocol/role-order";
 import type { Database } from "@/server/database/database";
 import type { Prisma } from "@/server/database/generated/client";
 import { rightsOf, type StandingSessions } from "@/server/identity/standing-sessions";
+import { rightsOfToken, withPerson } from "@/server/identity/token-rights";
 
 export interface People {
   list(): Promise<Person[]>;
@@ -60,7 +61,7 @@ export function createPeople(database: Database, standing: StandingSessions, end
           accounts: { where: { providerId: "credential" }, select: { id: true } },
           providerLink: { select: { id: true } },
           directoryLink: true,
-          sessions: { where: standing.standing(), orderBy: { createdAt: "desc" } },
+          sessions: { where: standing.standing() },
         },
       });
       return rows.map((row) => ({
@@ -69,7 +70,7 @@ export function createPeople(database: Database, standing: StandingSessions, end
         rights: rightsOf(row),
         disabledAt: row.disabledAt?.getTime() ?? null,
         createdAt: row.createdAt.getTime(),
-        lastSignInAt: row.sessions[0]?.createdAt.getTime() ?? null,
+        lastSignInAt: row.signedInAt?.getTime() ?? null,
         sessions: row.sessions.length,
         secondFactor: row.twoFactorEnabled,
         password: row.accounts.length > 0 || row.directoryLink !== null,
@@ -90,9 +91,15 @@ export function createPeople(database: Database, standing: StandingSessions, end
 
     setDisabled: (id, disabled) =>
       change(id, async (transaction) => {
-        await transaction.user.update({ where: { id }, data: { disabledAt: disabled ? new Date() : null } });
-        if (!disabled) return;
+        const { count } = await transaction.user.updateMany({
+          where: { id, disabledAt: disabled ? null : { not: null } },
+          data: { disabledAt: disabled ? new Date() : null },
+        });
+        if (count === 0) return;
+        // Also at Enable: earlier releases kept the tokens of a disabled person.
         await transaction.session.deleteMany({ where: { userId: id } });
+        await transaction.apiToken.deleteMany({ where: { userId: id } });
+        await endPasswordLinks(transaction, id);
         await withdrawInvitationsOf(transaction, id);
       }),
 
@@ -127,11 +134,24 @@ export function createPeople(database: Database, standing: StandingSessions, end
 
 /** @throws ProblemError `cluster.unknown` */
 export async function replaceRights(transaction: Transaction, id: string, rights: Rights): Promise<void> {
+  await limitTokens(transaction, id);
   await transaction.user.update({ where: { id }, data: { role: rights.console } });
   await transaction.clusterRole.deleteMany({ where: { userId: id } });
   await giveClusterRoles(transaction, id, rights.clusters);
   if (rights.console !== "owner") await withdrawInvitationsOf(transaction, id);
 }
+
+/** Before a person's rights change, each token is cut to the rights that it has now. So it never gains any. */
+async function limitTokens(transaction: Transaction, userId: string): Promise<void> {
+  for (const token of await transaction.apiToken.findMany({ where: { userId }, include: withPerson })) {
+    const { console: role, clusters: clusterRoles } = rightsOfToken(token);
+    await transaction.apiToken.updateMany({ where: { id: token.id }, data: { role, clusterRoles } });
+  }
+}
+
+/** A new link or password ends the older links. */
+export const endPasswordLinks = ({ invitation }: Pick<Transaction, "invitation">, userId: string) =>
+  invitation.deleteMany({ where: { userId, usedAt: null } });
 
 export async function removeSecondFactor(transaction: Transaction, id: string): Promise<void> {
   await transaction.twoFactor.deleteMany({ where: { userId: id } });

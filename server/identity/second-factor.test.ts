@@ -52,7 +52,8 @@ describe("a second factor is not got around (Proxmox CVE-2023-54391)", { timeout
     ]);
     expect((await firstStep(name)).body).not.toHaveProperty("twoFactorRedirect", true);
     expect((await post("two-factor/verify-totp", { code: "000000" }, cookie)).status).toBe(401);
-    const taken = await post("two-factor/verify-totp", { code: totpOf(body.totpURI) }, cookie);
+    const asShown = totpOf(body.totpURI).replace(/^\d{3}/, "$& ");
+    const taken = await post("two-factor/verify-totp", { code: asShown }, cookie);
     expect([taken.status, taken.text, await isIn(taken.cookies)]).toEqual([200, "{}", true]);
     expect((await firstStep(name)).body).toEqual({ twoFactorRedirect: true });
     const rows = JSON.stringify(await tested.parts.database.prisma.twoFactor.findMany());

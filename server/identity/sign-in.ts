@@ -46,6 +46,11 @@ export function createSignIn(prisma: PrismaClient, secret: string, secure: boole
             if (!user || user.disabledAt || user.directoryLink?.refusal)
               throw APIError.from("UNAUTHORIZED", wrong);
           },
+          // With a second factor, the password's session is deleted again, and the code makes another.
+          async after({ userId: id, createdAt: signedInAt }, context) {
+            const twoFactorEnabled = context?.path.startsWith("/two-factor/") ? undefined : false;
+            await prisma.user.updateMany({ where: { id, twoFactorEnabled }, data: { signedInAt } });
+          },
         },
       },
     },

@@ -20,6 +20,8 @@ export const rowEffects: Record<AttentionKind, Effect | ((row: Trouble) => Effec
   "agent-silent": "in-state",
   "backup-not-running": "none",
   "backup-overdue": "none",
+  "backup-unencrypted": "none",
+  "channel-failing": "none",
   "check-warns": "none",
   "clock-wrong": "none",
   "cloud-access": "unknown",

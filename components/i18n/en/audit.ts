@@ -78,6 +78,7 @@ export const audit = {
     "person/invite": "Invite a person",
     "person/withdraw-invitation": "Withdraw an invitation",
     "person/join": "Accept an invitation",
+    "person/set-password": "Set a new password by a link",
     "person/change-rights": "Change rights",
     "person/disable": "Disable or enable a person",
     "person/password-link": "Create a link for a new password",

@@ -36,7 +36,7 @@ export const people = {
   people: "People who can sign in",
   invitations: "Open invitations",
   noInvitations: "There are no open invitations.",
-  noSession: "unknown: no open session",
+  noSession: "unknown",
   column: {
     name: "Name",
     role: "For the whole console",
@@ -79,7 +79,7 @@ export const people = {
   disable: "Disable",
   enable: "Enable",
   disableText:
-    "A disabled person cannot sign in, and their sessions end at once. The records of their actions are kept.",
+    "A disabled person cannot sign in. Their sessions end at once, and their tokens are revoked. The records of their actions are kept.",
   newPassword: "Link for a New Password",
   newPasswordText:
     "If the password is forgotten, create a link. The old password stays valid until the link is used.",

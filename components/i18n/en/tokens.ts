@@ -7,7 +7,7 @@ export const tokens = {
   titleToken: "New token",
   titleService: "New token for a service",
   lends:
-    "The token can do only what you select here, and never more than your own role allows. It stops working when your account does.",
+    "The token can do only what you select here, and never more than your role allows today. It is revoked if your account is disabled.",
   serves:
     "This token belongs to no person, so it stays valid when people leave. Owners can see and revoke it.",
   name: "Name",

@@ -75,6 +75,7 @@ export const audit: typeof en = {
     "person/invite": "邀请用户",
     "person/withdraw-invitation": "撤回邀请",
     "person/join": "接受邀请",
+    "person/set-password": "通过链接设置新密码",
     "person/change-rights": "更改权限",
     "person/disable": "禁用或启用用户",
     "person/password-link": "生成新密码链接",

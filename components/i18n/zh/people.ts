@@ -34,7 +34,7 @@ export const people: typeof en = {
   people: "可以登录的用户",
   invitations: "未使用的邀请",
   noInvitations: "没有未使用的邀请。",
-  noSession: "未知：没有打开的会话",
+  noSession: "未知",
   column: {
     name: "名称",
     role: "对整个控制台",
@@ -74,7 +74,7 @@ export const people: typeof en = {
   applied: "已应用。从现在起生效，包括已打开的窗口。",
   disable: "禁用",
   enable: "启用",
-  disableText: "被禁用的用户无法登录，其会话会立即结束。其操作记录会保留。",
+  disableText: "被禁用的用户无法登录，其会话会立即结束，其令牌会被吊销。其操作记录会保留。",
   newPassword: "新密码链接",
   newPasswordText: "忘记密码时可生成链接。在链接被使用之前，旧密码仍然有效。",
   sessions: "会话",

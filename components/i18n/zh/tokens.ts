@@ -8,7 +8,7 @@ export const tokens: typeof english = {
   newServiceToken: "新建服务令牌…",
   titleToken: "新建令牌",
   titleService: "为服务新建令牌",
-  lends: "令牌只拥有此处选择的权限，且不会超过您自己的权限。您的帐户被禁用时，令牌随之失效。",
+  lends: "令牌只拥有此处选择的权限，且不会超过您当前的权限。您的帐户被禁用时，令牌随之吊销。",
   serves: "它不属于任何用户，人员离职后仍然有效。所有者可以查看并吊销它。",
   name: "名称",
   recorded: "它的操作以此名称记录。",

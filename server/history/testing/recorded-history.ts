@@ -12,6 +12,7 @@ import { historyHandlers } from "@/server/history/cluster-history";
 import { type HistoryCluster, readIncidents } from "@/server/history/incident-reader";
 import { StateRecorder } from "@/server/history/state-recorder";
 import { createApiRoutes, type Handlers } from "@/server/http/api-routes";
+import { storageGuard } from "@/server/http/storage-guard";
 import type { CallerGuard } from "@/server/identity/caller-guard";
 import { createLog } from "@/server/log";
 
@@ -51,8 +52,9 @@ export function recordedHistory() {
     const handlers = historyHandlers({ database, clusters, recorder }) as unknown as Handlers;
     const guard = { require: async () => ({ user: { name: "admin" } }) } as unknown as CallerGuard;
     const access = { requireEndpoint: async () => undefined } as unknown as Access;
-    const audit = new RequestAudit({ record: async () => {} });
-    const app = createApiRoutes(handlers, guard, access, audit, "test", log);
+    const audit = new RequestAudit({ record: async () => {} }, () => undefined);
+    const storage = storageGuard({ database } as never);
+    const app = createApiRoutes(handlers, guard, access, audit, storage, "test", log);
     const ask = async (path: string) => {
       const answer = await app.request(`/api/v1/clusters/${clusterId}/${path}`);
       return { status: answer.status, headers: answer.headers, text: await answer.text() };
