@@ -72,7 +72,11 @@ export const channelTargetSchema = z.discriminatedUnion("kind", targets as [Targ
 export type ChannelTarget = z.infer<typeof channelTargetSchema>;
 
 const writtenSchema = z.strictObject({
-  name: textSchema.trim().min(1).max(100),
+  name: textSchema
+    .trim()
+    .min(1)
+    .max(100)
+    .refine((name) => !/[\r\n]/.test(name), { error: "text.control-characters" }),
   enabled: z.boolean(),
   target: channelTargetSchema,
   rule: notificationRuleSchema,
@@ -91,6 +95,8 @@ export const notificationChannelSchema = z.strictObject({
   host: z.string(),
   /** Its secrets or settings are damaged, or sealed with another key: nothing can be sent until they are entered again. */
   unreadable: z.literal(true).optional(),
+  /** Its last message or test was not accepted. Saving it, or a message that is accepted, ends this. */
+  failing: z.strictObject({ since: instantSchema, error: z.string() }).optional(),
   rule: notificationRuleSchema,
   createdBy: z.string(),
   createdAt: instantSchema,
@@ -210,5 +216,7 @@ const notificationConfiguration = (known: { UNDERSTUDY_NOTIFICATION_HOSTS: strin
 export const notificationProtocol = {
   api: notificationsApi,
   environment: notificationEnvironment,
+  attention: { "channel-failing": "console-certificate" },
+  settings: { notifications: "notifications" },
   configuration: notificationConfiguration,
 } as const satisfies FeatureProtocol;

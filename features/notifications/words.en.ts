@@ -25,6 +25,7 @@ export const notifications = {
   keyword:
     "Every message contains the word {keyword}. If the bot demands a keyword, enter this one in its security settings.",
   off: "off",
+  failing: "Messages do not arrive. Last error: {error}",
   goesTo: "to {host}",
   unreadable:
     "No messages are sent: the stored settings are damaged or were encrypted with another secrets key. Choose Change and enter them again.",
@@ -110,6 +111,7 @@ export const notifications = {
   older: "Show older messages",
   message: {
     nodeFailed: "{node} failed.",
+    nodeFenced: "{user} fenced {node}.",
     networkLost: "{node} lost the network {network}.",
     resourceFailed: "{resource} failed on {node}.",
     moved: "{group} moved to {to} and {away}.",
@@ -150,12 +152,16 @@ export const notificationPhrases = {
   "field.mail-address.invalid": "not an e-mail address",
   "field.secret.other-server":
     "must be entered again, because the server or its trusted certificates changed",
+  "attention.channel-failing": "Notifications do not arrive through the channel {channel}.",
   "notification-channel.unknown": "This channel does not exist. It may have been deleted already.",
   "notification-channel.unreadable":
     "The stored settings of the channel {channel} cannot be read: they are damaged, or encrypted with another secrets key. Nothing was sent. Change the channel and enter its settings again.",
 } as const;
 
 const purposes = { notifications: "Where messages about problems are sent." };
+
+/** Button of the attention item. */
+const settings = { notifications: "Open Notifications" };
 
 export const notificationPages = { notifications: "Notifications" };
 
@@ -172,5 +178,6 @@ export const notificationWords = {
   phrases: notificationPhrases,
   pages: notificationPages,
   purposes,
+  settings,
   audit: notificationActions,
 } as const;

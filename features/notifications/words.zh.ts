@@ -25,6 +25,7 @@ const notifications: typeof en = {
   refusedRecipients: "邮件服务器拒绝了以下收件人：{recipients}",
   keyword: "每条消息都包含 {keyword} 一词。如果机器人的安全设置要求自定义关键词，请填写该词。",
   off: "已停用",
+  failing: "消息无法送达。最近的错误：{error}",
   goesTo: "发送到 {host}",
   unreadable: "无法发送消息：保存的设置已损坏，或是用另一个密钥加密的。请点击“更改”并重新输入。",
   kind: {
@@ -109,6 +110,7 @@ const notifications: typeof en = {
   older: "显示更早的消息",
   message: {
     nodeFailed: "节点 {node} 发生故障。",
+    nodeFenced: "{user} 隔离了节点 {node}。",
     networkLost: "节点 {node} 与网络 {network} 断开。",
     resourceFailed: "{resource} 在 {node} 上发生故障。",
     moved: "{group} 已切换到 {to}，{away}。",
@@ -146,6 +148,7 @@ const notificationPhrases: Record<keyof typeof phrases, string> = {
   "field.mail-host.invalid": "须为服务器名称或地址",
   "field.mail-address.invalid": "不是电子邮件地址",
   "field.secret.other-server": "服务器或其信任的证书已更改，请重新输入",
+  "attention.channel-failing": "无法通过渠道 {channel} 发送通知。",
   "notification-channel.unknown": "此渠道不存在。它可能已被删除。",
   "notification-channel.unreadable":
     "无法读取渠道 {channel} 保存的设置：设置已损坏，或是用另一个密钥加密的。未发送任何消息。请更改该渠道并重新输入设置。",
@@ -165,5 +168,6 @@ export const notificationWords = {
   phrases: notificationPhrases,
   pages: notificationPages,
   purposes: { notifications: "故障消息发送到哪里。" },
+  settings: { notifications: "打开通知" },
   audit: notificationActions,
 };

@@ -6,7 +6,7 @@ const securities = ["starttls", "tls", "none"] as const;
 const hostSchema = z
   .string()
   .regex(/^[A-Za-z0-9]([A-Za-z0-9.:-]{0,251}[A-Za-z0-9])?$/, { error: "mail-host.invalid" });
-const addressSchema = z.email({ error: "mail-address.invalid" }).max(254);
+const addressSchema = z.email({ pattern: z.regexes.html5Email, error: "mail-address.invalid" }).max(254);
 /** Blanks belong only to the block after them: with a choice, a mismatch would take exponential time. */
 const PEM_CHAIN = /^((\s*-----BEGIN CERTIFICATE-----[A-Za-z0-9+/=\s]+-----END CERTIFICATE-----)+\s*)?$/;
 

@@ -13,6 +13,8 @@ export const notifiedIncidentSchema = z.object({
   node: z.string().nullable(),
   /** The node lost it, and the groups left. */
   network: z.string().nullable(),
+  /** The person who chose Fence Node. */
+  fencedBy: z.string().optional(),
   begin: instantSchema,
   rejoinedAt: instantSchema.nullable(),
   groups: z.array(

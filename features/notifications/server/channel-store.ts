@@ -90,13 +90,26 @@ export class ChannelStore {
     if (hasMoved && missing)
       throw refused({ fields: { [`target.secrets.${missing.name}`]: "secret.other-server" } });
     const all = { ...before.secrets, ...secrets };
-    return this.#shown(await this.#table.update({ where: { id }, data: this.#data(id, written, all) }));
+    const data = { ...this.#data(id, written, all), error: null, failingSince: null };
+    return this.#shown(await this.#table.update({ where: { id }, data }));
   }
 
   /** @throws ProblemError `notification-channel.unknown` */
   async remove(id: string): Promise<void> {
     const { count } = await this.#table.deleteMany({ where: { id } });
     if (count === 0) throw unknown();
+  }
+
+  /** `error`: why it did not accept a message; null: it did. */
+  async noteResult(id: string, error: string | null, at: number): Promise<void> {
+    if (error === null) await this.#table.updateMany({ where: { id }, data: { error, failingSince: null } });
+    else {
+      await this.#table.updateMany({ where: { id }, data: { error } });
+      await this.#table.updateMany({
+        where: { id, failingSince: null },
+        data: { failingSince: new Date(at) },
+      });
+    }
   }
 
   get #table() {
@@ -157,6 +170,7 @@ export class ChannelStore {
       rule,
       secrets: Object.keys(secrets),
       ...(host === null ? { host: "", unreadable: true } : { host }),
+      ...(row.failingSince && { failing: { since: row.failingSince.getTime(), error: row.error ?? "" } }),
       createdBy: row.createdBy,
       createdAt: row.createdAt.getTime(),
     });

@@ -11,5 +11,9 @@ interface Needs {
 export const notificationServer = (needs: Needs) =>
   ({
     handlers: notificationHandlers,
+    subjectNames: {
+      "notification-channels": async ({ notificationChannel }, id) =>
+        (await notificationChannel.findUnique({ where: { id } }))?.name,
+    },
     start: (parts) => startNotifications(parts, needs.plannedFailures(parts), needs.recentWindows(parts)),
   }) as const satisfies FeatureServer;

@@ -142,6 +142,43 @@ describe("notifications of a whole console", { timeout: 120_000 }, () => {
     await tested.call("DELETE", `${CHANNELS}/${phone.id}`, owner);
   });
 
+  it.each(["saved", "tested"])("shows a failing channel, and sends at once when it is %s", async (cure) => {
+    const receiver = await HttpReceiver.start();
+    onTestFinished(() => receiver.close());
+    receiver.answer = { status: 429, headers: { "retry-after": "1800" }, body: "" };
+    const { id } = await create(webhook(receiver.url));
+    onTestFinished(async () => void (await tested.call("DELETE", `${CHANNELS}/${id}`, owner)));
+    const { live, database } = tested.parts;
+    const { notificationDelivery, notificationChannel } = database.prisma;
+    const now = new Date();
+    const text = { part: "begin", kind: "failover", level: "down", title: "alpha failed", text: "" };
+    const times = { at: now, dueAt: now, nextAttemptAt: now };
+    const { number } = await notificationDelivery.create({
+      data: { id: randomUUID(), alertId: randomUUID(), channelId: id, state: "waiting", ...text, ...times },
+    });
+    const { error } = await eventually(
+      "the card",
+      async () => (await tested.call("GET", CHANNELS, owner)).body[0].failing,
+    );
+    expect(error).toContain("429");
+    await notificationChannel.update({
+      where: { id },
+      data: { failingSince: new Date(Date.now() - 60_000) },
+    });
+    const hasRow = () => live.current.attention.some(({ kind }) => kind === "channel-failing");
+    await eventually("the row", hasRow, 20);
+
+    receiver.answer = { status: 200, body: "ok" };
+    if (cure === "saved") await tested.call("PUT", `${CHANNELS}/${id}`, owner, webhook(receiver.url));
+    else await tested.call("POST", `${CHANNELS}/${id}/tests`, owner);
+    await eventually(
+      "the message",
+      () => notificationDelivery.count({ where: { number, state: "sent" } }),
+      20,
+    );
+    await eventually("the row's end", () => !hasRow(), 20);
+  });
+
   it("refuses what cannot work, at its field", async () => {
     const refusedAt = async (body: object) =>
       Object.keys((await tested.call("POST", CHANNELS, owner, body)).body.detail?.fields ?? {});

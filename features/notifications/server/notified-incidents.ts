@@ -1,6 +1,7 @@
 import { MINUTE_MS, SECOND_MS } from "@/common/time-units";
 import type { Alert, NotifiedIncident } from "@/features/notifications/server/alert";
 import type { Incident } from "@/protocol/history";
+import type { Operation } from "@/protocol/operation";
 
 /** What begins so soon after a failure may belong to it. */
 export const SAME_FAILURE = 2 * MINUTE_MS;
@@ -40,3 +41,18 @@ export function factsOf(incident: Incident): NotifiedIncident {
     .map(({ name, from, to, outageMs, waited }) => ({ name, from, to, outageMs, ...(waited && { waited }) }));
   return { id, kind, subject, node, network, begin, rejoinedAt, groups };
 }
+
+/** Who fenced the node on purpose. A node that was lost before the request has failed by itself. */
+export const fencerOf = (
+  { kind, subject, begin }: Pick<NotifiedIncident, "kind" | "subject" | "begin">,
+  operations: readonly Pick<Operation, "type" | "subject" | "state" | "requestedAt" | "requestedBy">[],
+): string | undefined =>
+  operations.find(
+    (each) =>
+      kind === "node" &&
+      each.type === "node.fence" &&
+      each.subject === subject &&
+      (each.state === "running" || each.state === "succeeded") &&
+      each.requestedAt <= begin &&
+      isNear(each.requestedAt, begin),
+  )?.requestedBy;

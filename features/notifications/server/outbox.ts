@@ -67,6 +67,12 @@ export class Outbox {
     }
   }
 
+  /** The channel was saved or has passed a test, so what waits for a retry is sent at once. */
+  async resume(channelId: string): Promise<void> {
+    this.#pausedUntil.delete(channelId);
+    await this.#retryOthers(channelId);
+  }
+
   /** Waits briefly for messages that are being sent. Those that do not finish are sent again after the next start. */
   async close(): Promise<void> {
     clearInterval(this.#timer);
@@ -131,6 +137,7 @@ export class Outbox {
       if (count === 0) return false;
     }
     const { sent, said, pauseMs, refusedRecipients = [] } = await send();
+    await this.parts.channels.noteResult(channelId, sent ? null : said, this.#now);
     if (sent) {
       this.#failing.delete(channelId);
       await this.#table.updateMany({

@@ -104,7 +104,8 @@ class Words {
     return withTitle([what, ...went], 1 + MOST_IN_TITLE);
   }
 
-  #cause({ kind, subject, node, network }: NotifiedIncident): string {
+  #cause({ kind, subject, node, network, fencedBy }: NotifiedIncident): string {
+    if (fencedBy) return this.t("nodeFenced", { user: fencedBy, node: subject });
     if (network !== null) return this.t("networkLost", { node: node ?? subject, network });
     if (kind === "node") return this.t("nodeFailed", { node: subject });
     return this.t("resourceFailed", { resource: subject, node: node ?? "?" });

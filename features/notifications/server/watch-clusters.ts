@@ -7,6 +7,7 @@ import type { ChannelStore, OpenChannel } from "@/features/notifications/server/
 import { concludeAlerts } from "@/features/notifications/server/conclude-alerts";
 import { emergencyOf } from "@/features/notifications/server/emergency";
 import { failedDrill } from "@/features/notifications/server/failed-drill";
+import { fencerOf } from "@/features/notifications/server/notified-incidents";
 import { dueAt } from "@/features/notifications/server/quiet-hours";
 import { renderMessage } from "@/features/notifications/server/render-message";
 import { SeenItems } from "@/features/notifications/server/seen-items";
@@ -131,6 +132,11 @@ export class ClusterWatch {
       tellings.push(telling);
     }
     if (changed.size === 0) return;
+    const operations = Object.values(this.parts.live.current.operations).filter(
+      ({ clusterId }) => clusterId === cluster.id,
+    );
+    for (const incident of tellings.flatMap(({ alert }) => alert.incidents))
+      incident.fencedBy = fencerOf(incident, operations);
     await this.#keep([...changed], tellings, cluster.name);
     alerts.set(
       cluster.id,

@@ -13,7 +13,7 @@ import { RefusedRecipients } from "@/features/notifications/ui/refused-recipient
 /** One channel with what can be done with it. */
 export function ChannelItem({ channel, change }: { channel: NotificationChannel; change: () => void }) {
   const t = useTranslations("notifications");
-  const { id, name, kind, host, enabled, unreadable } = channel;
+  const { id, name, kind, host, enabled, unreadable, failing } = channel;
   const [removing, setRemoving] = useState(false);
   const test = useNotificationChange(() => callApi("testNotificationChannel", { params: { id } }));
   return (
@@ -39,12 +39,26 @@ export function ChannelItem({ channel, change }: { channel: NotificationChannel;
         <Button disabled={test.isPending || unreadable} onClick={() => void test.send(undefined)}>
           {t(test.isPending ? "sending" : "sendTest")}
         </Button>
-        <Button onClick={change}>{t("change")}</Button>
+        <Button
+          onClick={() => {
+            test.reset();
+            change();
+          }}
+        >
+          {t("change")}
+        </Button>
         <Button onClick={() => setRemoving(true)}>{t("remove")}</Button>
       </div>
-      {test.data && !test.isPending ? (
-        <p role="status" className={`w-full break-words ${test.data.sent ? "text-good" : "text-bad"}`}>
-          {t(test.data.sent ? "tested" : "testFailed", { said: test.data.said })}
+      {failing && !unreadable && !test.isPending ? (
+        <p role="status" className="w-full break-words text-bad">
+          {test.data?.said === failing.error
+            ? t("testFailed", { said: failing.error })
+            : t("failing", failing)}
+        </p>
+      ) : null}
+      {test.data?.sent && !failing ? (
+        <p role="status" className="w-full break-words text-good">
+          {t("tested", { said: test.data.said })}
         </p>
       ) : null}
       {test.isPending ? null : <RefusedRecipients recipients={test.data?.refusedRecipients} />}

@@ -12,6 +12,7 @@ export const useChannels = () =>
     queryFn: () => callApi("listNotificationChannels"),
     staleTime: 0,
     retry: false,
+    refetchInterval: 5000,
   });
 
 /** Asked again every few seconds: messages are sent while one looks. */
