@@ -28,6 +28,10 @@ test("an owner sets up backups, makes one, and sees on the dashboard when one fa
   await page.getByRole("button", { name: "Set Up Backups…" }).click();
   const dialog = page.getByRole("dialog");
   await dialog.getByLabel(/^Directory/).fill(join(folder, "missing"));
+  await dialog.getByLabel(/^Passphrase/).fill("a long passphrase");
+  await dialog.getByLabel(/^Repeat the passphrase/).fill("a long pass phrase");
+  await expect(dialog.getByRole("button", { name: "Save" })).toBeDisabled();
+  await dialog.getByLabel(/^Repeat the passphrase/).fill("a long passphrase");
   await save(page, stand);
   await expect(dialog.getByText(/missing does not exist. Create or mount it/).first()).toBeVisible();
   await seen(page, "backups-settings");
@@ -41,6 +45,9 @@ test("an owner sets up backups, makes one, and sees on the dashboard when one fa
   await page.getByRole("button", { name: "Back Up Now" }).click();
   await expect(page.locator("[data-last-backup]")).toBeVisible({ timeout: 60_000 });
   expect(await readdir(path)).toEqual([expect.stringMatching(/^understudy-\d{8}T\d{9}Z\.backup$/)]);
+  const download = page.waitForEvent("download");
+  await page.getByRole("button", { name: "Download" }).click();
+  expect([(await download).suggestedFilename()]).toEqual(await readdir(path));
   await seen(page, "backups");
   await inLanguage("zh");
   await expect(page.getByText("最近一次成功的备份")).toBeVisible();

@@ -18,7 +18,7 @@ export const backupPlaceSchema = z.discriminatedUnion("kind", [
   z
     .strictObject({
       kind: z.literal("s3"),
-      /** Address of an S3-compatible store: `https://s3.example.com`. With http, backups must be encrypted. */
+      /** Address of an S3-compatible store: `https://s3.example.com`. Backups there must be encrypted. */
       endpoint: endpointSchema,
       region: textSchema.trim().min(1).max(100),
       bucket: z.string().regex(/^[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]$/, { error: "backup.bucket" }),

@@ -78,7 +78,24 @@ const backupsApi = {
     body: none,
     answer: backupSchema,
   },
-  /** Secrets that are not given stay, unless the place changes. The place is tried first. */
+  /** The file of a complete backup. Problems `backup.unknown`, `backup.gone`, `backup.other-store`. */
+  downloadBackup: {
+    file: true,
+    inPerson: true,
+    audit: "backup.download",
+    method: "get",
+    path: "/api/v1/backups/{id}/file",
+    params: z.strictObject({ id: idSchema }),
+    query: none,
+    body: none,
+    answer: z.strictObject({
+      name: z.string(),
+      type: z.string(),
+      size: z.number(),
+      text: z.custom<ReadableStream<Uint8Array>>(),
+    }),
+  },
+  /** Secrets that are not given stay, unless the place changes. A new plan needs a passphrase; an empty one switches encryption off. The place is tried first. */
   changeBackupPlan: {
     inPerson: true,
     audit: "backup.change-plan",
@@ -101,8 +118,8 @@ const backupConfiguration = (known: { UNDERSTUDY_BACKUP_HOSTS: string[] }) => ({
   backupHosts: known.UNDERSTUDY_BACKUP_HOSTS,
 });
 
-/** Its kind of attention items, and the platform's kind that it is listed after. */
-const backupAttention = { "backup-overdue": "drift" } as const;
+/** Its kinds of attention items, and the platform's kind that they are listed after. */
+const backupAttention = { "backup-overdue": "drift", "backup-unencrypted": "drift" } as const;
 
 export const backupProtocol = {
   api: backupsApi,

@@ -31,6 +31,7 @@ export const backups = {
   column: { at: "Time", by: "Requested by", result: "Result", size: "Size", file: "File" },
   schedule: "Schedule",
   state: { waiting: "Waiting", running: "Running", succeeded: "Complete", failed: "Failed" },
+  download: "Download",
   deleted: "Deleted, newer ones are kept",
   form: {
     title: "Backup settings",
@@ -56,6 +57,8 @@ export const backups = {
       "On the console's machine. Choose a subdirectory of a network share, so that backups survive the loss of this machine. Do not choose the mount point itself: without the share, backups would fill the local disk.",
     passphrase: "Passphrase",
     passphraseHint: "Encrypts the backups. Keep it elsewhere too: without it, they cannot be restored.",
+    twice: "Repeat the passphrase",
+    notTheSame: "The passphrases differ.",
     encrypt: "Encrypt backups",
     unchanged: "unchanged",
   },
@@ -65,8 +68,10 @@ export const backups = {
 export const backupPhrases = {
   "attention.backup-failed": "The console's last backup failed.",
   "attention.backup-overdue": "The console's scheduled backup was not made.",
+  "attention.backup-unencrypted":
+    "The console's backups are not encrypted. Anyone with one controls the console and its servers.",
   "field.backup.store-address": "must be an address such as https://s3.example.com",
-  "field.backup.store-in-clear": "must start with https://, or backups must be encrypted",
+  "field.backup.store-in-clear": "is needed for backups in a store",
   "field.backup.store-needs-name": "must have a name, not an IP address, if the bucket is in the host name",
   "field.backup.bucket": "must have 3 to 63 lower-case letters, digits, dots or hyphens",
   "field.backup.folder": "must have letters, digits, dots, hyphens and underscores, separated by slashes",
@@ -93,6 +98,10 @@ export const backupPhrases = {
   "backup.unreadable-secrets":
     "The stored passphrase and keys cannot be read. Open the backup settings and enter them again.",
   "backup.failed": "The backup could not be made: {reason}",
+  "backup.unknown": "This backup is not complete, or has been deleted.",
+  "backup.gone": "The file {name} is no longer where it was stored.",
+  "backup.other-store":
+    "The console no longer has a key for {endpoint}. Download the backup from that store.",
   "backup.not-set-up": "Choose first where backups go.",
   "backup.running": "A backup is running already.",
 } as const;
@@ -108,6 +117,7 @@ export const backupSettings = { backups: "Open Backups" };
 /** What people do, in the audit. */
 export const backupActions = {
   "backup/start": "Back up the console",
+  "backup/download": "Download a backup",
   "backup/change-plan": "Change the backup settings",
 };
 

@@ -30,6 +30,7 @@ const backups: typeof en = {
   column: { at: "时间", by: "请求者", result: "结果", size: "大小", file: "文件" },
   schedule: "定时任务",
   state: { waiting: "等待中", running: "进行中", succeeded: "完成", failed: "失败" },
+  download: "下载",
   deleted: "已删除，保留了较新的备份",
   form: {
     title: "备份设置",
@@ -55,6 +56,8 @@ const backups: typeof en = {
       "控制台所在计算机上的目录。建议选择从另一台计算机挂载的文件系统中的子目录，这样本机损坏时备份仍然可用。不要直接选择挂载点：未挂载时它仍然存在，备份会写满本机磁盘。",
     passphrase: "密码短语",
     passphraseHint: "用于加密备份。请另行妥善保管：没有它就无法还原备份。",
+    twice: "再次输入密码短语",
+    notTheSame: "两次输入的密码短语不一致。",
     encrypt: "加密备份",
     unchanged: "不变",
   },
@@ -63,8 +66,9 @@ const backups: typeof en = {
 const backupPhrases: Record<keyof typeof enPhrases, string> = {
   "attention.backup-failed": "控制台最近一次备份失败。",
   "attention.backup-overdue": "控制台未按计划进行备份。",
+  "attention.backup-unencrypted": "控制台的备份未加密。任何人拿到备份文件，都能控制本控制台及其服务器。",
   "field.backup.store-address": "必须是类似 `https://s3.example.com` 的地址",
-  "field.backup.store-in-clear": "必须以 `https://` 开头，否则备份必须加密",
+  "field.backup.store-in-clear": "备份存放在对象存储中时必须填写",
   "field.backup.store-needs-name": "存储桶名称放在域名中时，必须使用域名，不能使用 IP 地址",
   "field.backup.bucket": "必须由 3 到 63 个小写字母、数字、点或连字符组成",
   "field.backup.folder": "只能包含字母、数字、点、连字符和下划线，并以斜杠分隔",
@@ -84,6 +88,9 @@ const backupPhrases: Record<keyof typeof enPhrases, string> = {
   "backup.interrupted": "备份期间控制台停止运行，备份未完成。",
   "backup.unreadable-secrets": "无法读取保存的密码短语和密钥。请打开备份设置并重新输入。",
   "backup.failed": "备份失败：{reason}",
+  "backup.unknown": "此备份未完成或已被删除。",
+  "backup.gone": "文件 {name} 已不在其存放位置。",
+  "backup.other-store": "控制台已没有 {endpoint} 的密钥。请直接从该存储下载备份。",
   "backup.not-set-up": "请先选择备份的存放位置。",
   "backup.running": "已有备份正在进行。",
 };
@@ -94,6 +101,7 @@ const backupSettings = { backups: "打开备份页面" };
 
 const backupActions = {
   "backup/start": "备份控制台",
+  "backup/download": "下载备份",
   "backup/change-plan": "更改备份设置",
 };
 

@@ -65,6 +65,8 @@ export async function everyAnswer(url: string, cookie: string): Promise<Answer[]
       servers: Object.keys(state.servers),
       operations: Object.keys(state.operations),
       people,
+      // A backup holds the console's keys on purpose.
+      backups: [],
       "past-clusters": past,
     };
     const all = owners[collection];

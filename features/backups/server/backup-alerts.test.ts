@@ -48,7 +48,7 @@ it("a backup that failed minutes ago is a message to the channels for all cluste
         problem: phrase("backup.no-room", { directory: path }),
       },
     });
-    await scene.plan(place, { enabled: true });
+    await scene.plan(place, { enabled: true }, { passphrase: "a-passphrase" });
     await eventually("the message", () => titles.length === 1, 90);
     await scene.backUp();
     await eventually("the recovery", () => titles.length === 2, 90);

@@ -1,7 +1,7 @@
 import type { BackupPlan } from "@/features/backups/protocol";
 import type { BackupPlace, BackupSecrets } from "@/features/backups/protocol-places";
 import type { BackupStore, StoredFile } from "@/features/backups/server/backup-store";
-import { backupTrouble } from "@/features/backups/server/backup-trouble";
+import { backupTrouble, missingEncryption } from "@/features/backups/server/backup-trouble";
 import { openPlace } from "@/features/backups/server/places/open-place";
 import type { PlanStore } from "@/features/backups/server/plan-store";
 import { phrase } from "@/protocol/phrase";
@@ -9,6 +9,7 @@ import type { Phrase } from "@/protocol/problem";
 import { withConsoleAttention } from "@/server/attention/console-attention";
 import { withConsoleDatabase } from "@/server/backup/console-database";
 import { Refusal } from "@/server/backup/refusal";
+import { restoredAt } from "@/server/backup/restored-at";
 import { writeBackup } from "@/server/backup/write-backup";
 import { PRISMA_LOCK } from "@/server/database/migrations";
 import type { FeatureParts } from "@/server/feature-parts";
@@ -46,7 +47,11 @@ export class BackupRunner {
     if (!plan) return;
     if (!this.#backup) await this.#recover();
     const known = await this.backups.list();
-    this.#publish(backupTrouble(plan, known, Date.now()));
+    const { live } = this.parts;
+    live.update((state) =>
+      withConsoleAttention(state, "backup-overdue", backupTrouble(plan, known, Date.now())),
+    );
+    live.update((state) => withConsoleAttention(state, "backup-unencrypted", missingEncryption(plan)));
     if (this.#backup) return;
     const [next] = await this.backups.inState("waiting");
     if (!next) return;
@@ -60,21 +65,19 @@ export class BackupRunner {
   /** Backups whose end was not stored, because the console or its database ended: complete if their file has its name. */
   async #recover(): Promise<void> {
     const secrets = (await this.plans.secrets()) ?? {};
-    for (const { id, name, place } of await this.backups.inState("running")) {
+    for (const { id, name, place, requestedAt } of await this.backups.inState("running")) {
       const bytes = await this.#open(place, secrets)
         .recover(name)
         .catch(() => null);
-      if (bytes === null) await this.backups.failed(id, phrase("backup.interrupted"));
-      else await this.backups.succeeded(id, bytes);
+      if (bytes !== null) await this.backups.succeeded(id, bytes);
+      // A backup contains itself as a running one. A console that was restored from it may not have the file.
+      else if ((await restoredAt(this.parts.data.dataDir)) > requestedAt) await this.backups.forget(id);
+      else await this.backups.failed(id, phrase("backup.interrupted"));
     }
   }
 
   #open(place: BackupPlace, secrets: BackupSecrets) {
     return openPlace(place, secrets, this.parts.data);
-  }
-
-  #publish(attention: ReturnType<typeof backupTrouble>): void {
-    this.parts.live.update((state) => withConsoleAttention(state, "backup-overdue", attention));
   }
 
   async #run({ id, name, place }: StoredFile, plan: BackupPlan): Promise<void> {

@@ -15,6 +15,7 @@ export interface StoredFile {
   id: string;
   name: string;
   place: BackupPlace;
+  requestedAt: number;
 }
 
 /** The list of backups, in the database. */
@@ -44,6 +45,16 @@ export class BackupStore {
     const name = `understudy-${requestedAt.toISOString().replace(/[-:.]/g, "")}.backup`;
     const data = { id: randomUUID(), by, requestedAt, state: "waiting", place, name };
     return shown(await this.#table.create({ data }));
+  }
+
+  /** A complete backup that the schedule has not deleted. */
+  async complete(id: string): Promise<(StoredFile & { size: number }) | null> {
+    const row = await this.#table.findFirst({ where: { id, state: "succeeded", deletedAt: null } });
+    return row && { ...fileOf(row), size: Number(row.bytes) };
+  }
+
+  async forget(id: string): Promise<void> {
+    await this.#table.delete({ where: { id } });
   }
 
   /** Those in this state, oldest first. */
@@ -88,9 +99,10 @@ export class BackupStore {
 /** Without backups from a time when the clock was ahead: they would count as the newest until their time comes. */
 const notAhead = () => ({ requestedAt: { lte: new Date() } });
 
-const fileOf = ({ id, name, place }: Row): StoredFile => ({
+const fileOf = ({ id, name, place, requestedAt }: Row): StoredFile => ({
   id,
   name,
+  requestedAt: requestedAt.getTime(),
   place: backupPlaceSchema.parse(place),
 });
 

@@ -32,6 +32,19 @@ export function backupTrouble(
   return isOverdue ? [trouble(phrase("attention.backup-overdue"), [], due)] : [];
 }
 
+/** Anyone with such a backup controls the console and its servers. */
+export const missingEncryption = ({ secrets, unreadable, changedAt }: BackupPlan): Attention[] =>
+  unreadable || secrets.includes("passphrase")
+    ? []
+    : [
+        {
+          ...trouble(phrase("attention.backup-unencrypted"), [], changedAt),
+          id: "backup-unencrypted:console",
+          kind: "backup-unencrypted",
+          level: "notice",
+        },
+      ];
+
 const trouble = (what: Phrase, causes: Phrase[], since: number | null): Attention => ({
   id: "backup-overdue:console",
   kind: "backup-overdue",

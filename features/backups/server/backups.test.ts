@@ -1,5 +1,5 @@
 import { execFile } from "node:child_process";
-import { mkdir, readdir, rm, stat, writeFile } from "node:fs/promises";
+import { mkdir, readdir, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
@@ -32,10 +32,32 @@ describe("backups of a console", { timeout: 120_000 }, () => {
     const administrator = await tested.addPerson(owner, "adele", rights);
     const body = { enabled: false, time: "03:00", keep: 2, place: { kind: "directory", path }, secrets: {} };
     expect((await tested.call("PUT", "/api/v1/backup-plan", administrator, body)).status).toBe(403);
-    expect((await scene.plan({ kind: "directory", path })).status).toBe(200);
+    const plan = (secrets: object) => scene.plan({ kind: "directory", path }, {}, secrets);
+    expect((await plan({})).body.detail.fields).toEqual({ "secrets.passphrase": "value.missing" });
+    expect((await plan({ passphrase: "" })).status).toBe(200);
     const started = await tested.call("POST", "/api/v1/backups", administrator);
     expect(started.body).toMatchObject({ by: "adele", state: "waiting" });
     await eventually("it ends", async () => (await scene.read()).lastGood, 60);
+    expect(tested.parts.live.current.attention.map(({ kind }) => kind)).toEqual(["backup-unencrypted"]);
+    const address = `/api/v1/backups/${started.body.id}/file`;
+    expect((await tested.call("GET", address, administrator)).body.code).toBe("access.refused");
+  });
+
+  it("are downloaded by an owner who has confirmed the password, and the audit says so", async () => {
+    const { tested, owner } = scene;
+    const { id, file } = await scene.backUp();
+    const address = `/api/v1/backups/${id}/file`;
+    expect((await tested.call("GET", address, await tested.signIn())).body.code).toBe("confirmation.needed");
+    const answer = await fetch(`${tested.url}${address}`, { headers: { cookie: owner } });
+    expect(Buffer.from(await answer.arrayBuffer()).equals(await readFile(file))).toBe(true);
+    const { body } = await tested.call(
+      "GET",
+      "/api/v1/audit?action=backup.download&outcome=succeeded",
+      owner,
+    );
+    expect(body.entries).toHaveLength(1);
+    await rm(file);
+    expect((await tested.call("GET", address, owner)).body.code).toBe("backup.gone");
   });
 
   it("refuse a directory that is missing, no directory, or in the console's data", async () => {
@@ -142,12 +164,13 @@ describe("backups of a console", { timeout: 120_000 }, () => {
     const [complete, half] = ["understudy-complete.backup", "understudy-half.backup"];
     await writeFile(join(path, complete), "complete");
     await writeFile(join(path, `${half}.4194305.partial`), "ha");
-    const data = { by: null, requestedAt: new Date(), state: "running", place };
     const [first, second] = ["a", "b"].map((letter) => `${letter.repeat(8)}-0000-4000-8000-000000000000`);
     const restored = join(scene.folder, "killed");
     await scene.plan({ kind: "directory", path }, { enabled: false }, { passphrase: "" });
-    const { file } = await scene.backUp();
+    const { id: own, file } = await scene.backUp();
     await restore(file, { replace: false, migrations, passphrase: null }, consoleIn(restored), log);
+    await rm(file);
+    const data = { by: null, requestedAt: new Date(), state: "running", place };
     const tested = await ConsoleUnderTest.start({ UNDERSTUDY_DATA: restored });
     try {
       const { prisma } = tested.parts.database;
@@ -168,6 +191,8 @@ describe("backups of a console", { timeout: 120_000 }, () => {
         return body.backups.find((each: { id: string }) => each.id === id);
       };
       await eventually("both have ended", async () => (await stateOf(second)).endedAt);
+      // A console that was restored on a new machine lacks the file of its own backup.
+      expect(await stateOf(own)).toBeUndefined();
       expect(await stateOf(first)).toMatchObject({ state: "succeeded", bytes: 8 });
       expect(await stateOf(second)).toMatchObject({
         state: "failed",
@@ -186,13 +211,15 @@ describe("backups of a console", { timeout: 120_000 }, () => {
       await mkdir(small);
       await run("mount", ["-t", "tmpfs", "-o", "size=64k", "tmpfs", small]);
       try {
-        await scene.plan({ kind: "directory", path: small }, { enabled: true });
+        await scene.plan({ kind: "directory", path: small }, { enabled: true }, { passphrase });
         await writeFile(join(small, "other"), Buffer.alloc(60_000));
         const failed = await scene.backUp();
         expect(failed).toMatchObject({ state: "failed", problem: { code: "backup.no-room" } });
         expect(await readdir(small)).toEqual(["other"]);
         const { live } = scene.tested.parts;
-        const item = await eventually("it needs attention", () => live.current.attention[0]);
+        const item = await eventually("it needs attention", () =>
+          live.current.attention.find(({ kind }) => kind === "backup-overdue"),
+        );
         expect(item.phrase.fallback).toBe("The console's last backup failed.");
         expect(item.causes[0]?.fallback).toMatch(/There is no space left in .*small/);
         await scene.plan({ kind: "directory", path }, { enabled: true });

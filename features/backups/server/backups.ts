@@ -1,5 +1,5 @@
 import type { BackupPlan, WrittenPlan } from "@/features/backups/protocol";
-import type { BackupSecrets } from "@/features/backups/protocol-places";
+import type { BackupPlace, BackupSecrets } from "@/features/backups/protocol-places";
 import { BackupRunner } from "@/features/backups/server/backup-runner";
 import { BackupStore } from "@/features/backups/server/backup-store";
 import { isDue, notAhead } from "@/features/backups/server/due";
@@ -19,7 +19,8 @@ export function backupHandlers({
   database,
   secretsKey,
   data,
-}: FeatureParts): Pick<Handlers, "getBackups" | "startBackup" | "changeBackupPlan"> {
+  audit,
+}: FeatureParts): Pick<Handlers, "getBackups" | "startBackup" | "downloadBackup" | "changeBackupPlan"> {
   const [plans, backups] = [new PlanStore(database, secretsKey), new BackupStore(database)];
   return {
     async getBackups({ query }) {
@@ -37,6 +38,18 @@ export function backupHandlers({
       const list = await backups.list();
       if (list.some(({ endedAt }) => endedAt === null)) throw problemError({ code: "backup.running" });
       return backups.request(plan.place, by.user.name);
+    },
+    async downloadBackup({ params }) {
+      const backup = await backups.complete(params.id);
+      if (!backup) throw problemError({ code: "backup.unknown" });
+      await audit.requireStored();
+      const { name, size } = backup;
+      const place = withCurrentKey(backup.place, await plans.read());
+      const text = await openPlace(place, (await plans.secrets()) ?? {}, data)
+        .read(name)
+        .catch(refuse);
+      if (!text) throw problemError({ code: "backup.gone", params: { name } });
+      return { name, type: "application/octet-stream", size, text };
     },
     async changeBackupPlan({ body, by }) {
       const secrets = secretsAfter(body, await plans.read(), await plans.secrets());
@@ -68,6 +81,14 @@ export function backupSchedule(parts: FeatureParts): Schedule {
   };
 }
 
+/** The console keeps only the key of the plan's store. @throws ProblemError `backup.other-store` */
+function withCurrentKey(place: BackupPlace, plan: BackupPlan | null): BackupPlace {
+  if (place.kind !== "s3") return place;
+  if (plan?.place.kind !== "s3" || plan.place.endpoint !== place.endpoint)
+    throw problemError({ code: "backup.other-store", params: { endpoint: place.endpoint } });
+  return { ...place, accessKey: plan.place.accessKey };
+}
+
 /** Secrets that are not given stay, but the store's key only for the same store. @throws ProblemError */
 function secretsAfter(
   { place, secrets }: WrittenPlan,
@@ -77,13 +98,11 @@ function secretsAfter(
   const isSame =
     place.kind === "s3" && before?.place.kind === "s3" && before.place.endpoint === place.endpoint;
   const secretKey = secrets.secretKey || (isSame ? kept?.secretKey : undefined);
-  // What cannot be read cannot stay, and later backups would not be encrypted.
-  if (before?.unreadable && secrets.passphrase === undefined)
-    throw wrong({ "secrets.passphrase": "value.missing" });
-  const passphrase = secrets.passphrase ?? kept?.passphrase;
   if (place.kind === "s3" && !secretKey) throw wrong({ "secrets.secretKey": "value.missing" });
-  if (place.kind === "s3" && !place.endpoint.startsWith("https:") && !passphrase)
-    throw wrong({ "place.endpoint": "backup.store-in-clear" });
+  // Only an empty passphrase switches encryption off, not a missing or unreadable one.
+  if (!kept && secrets.passphrase === undefined) throw wrong({ "secrets.passphrase": "value.missing" });
+  const passphrase = secrets.passphrase ?? kept?.passphrase;
+  if (place.kind === "s3" && !passphrase) throw wrong({ "secrets.passphrase": "backup.store-in-clear" });
   return {
     ...(passphrase ? { passphrase } : {}),
     ...(place.kind === "s3" && secretKey ? { secretKey } : {}),

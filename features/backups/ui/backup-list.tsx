@@ -5,8 +5,10 @@ import { useInstant } from "@/components/i18n/use-instant";
 import { usePhrase } from "@/components/i18n/use-phrase";
 import { Badge } from "@/components/ui/badge";
 import { PlainTable } from "@/components/ui/plain-table";
+import { useRoleReason } from "@/components/verbs/use-role-reason";
 import type { Backup } from "@/features/backups/protocol";
 import { useBackupPages } from "@/features/backups/ui/backup-queries";
+import { DownloadBackup } from "@/features/backups/ui/download-backup";
 
 const tones = { waiting: "busy", running: "busy", succeeded: "good", failed: "bad" } as const;
 
@@ -22,6 +24,7 @@ export function BackupList({ newest }: { newest: readonly Backup[] }) {
     unit: "megabyte",
     maximumSignificantDigits: 2,
   });
+  const isOwner = useRoleReason("downloadBackup", null) === null;
   const columns = ["at", "by", "result", "size", "file"] as const;
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable with the keyboard
@@ -39,7 +42,12 @@ export function BackupList({ newest }: { newest: readonly Backup[] }) {
             <td className="whitespace-nowrap py-1 pr-4">
               {bytes === null ? "–" : megabytes.format(bytes / 1_000_000)}
             </td>
-            <td className="select-text break-all py-1">{file}</td>
+            <td className="min-w-80 select-text break-all py-1 pr-4">{file}</td>
+            <td className="py-1">
+              {isOwner && state === "succeeded" && deletedAt === null ? (
+                <DownloadBackup id={id} file={file} />
+              ) : null}
+            </td>
           </tr>
         ))}
       </PlainTable>

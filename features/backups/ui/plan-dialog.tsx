@@ -26,9 +26,11 @@ export function PlanDialog({ plan, close }: { plan: BackupPlan | null; close: ()
   });
   const set = (change: Partial<Draft>) => setDraft({ ...draft, ...change });
   const hasPassphrase = plan?.secrets.includes("passphrase") ?? false;
-  // Backups may have been encrypted with a passphrase that cannot be read any more.
-  const [isEncrypted, setEncrypted] = useState(hasPassphrase || plan?.unreadable === true);
+  // Also for a plan that is not encrypted yet. A store always needs it.
+  const [wantsEncryption, setEncrypted] = useState(true);
+  const isEncrypted = wantsEncryption || draft.place.kind === "s3";
   const [passphrase, setPassphrase] = useState("");
+  const [twice, setTwice] = useState("");
   const [secretKey, setSecretKey] = useState("");
   const save = useBackupChange(async () => {
     const secrets = {
@@ -44,7 +46,9 @@ export function PlanDialog({ plan, close }: { plan: BackupPlan | null; close: ()
     if (save.problem && !save.again.asked) save.reset();
     set({ place: place.kind === plan?.place.kind ? plan.place : place });
   };
-  const isComplete = !Number.isNaN(draft.keep) && (!isEncrypted || hasPassphrase || passphrase !== "");
+  const isComplete =
+    !Number.isNaN(draft.keep) &&
+    (!isEncrypted || (twice === passphrase && (hasPassphrase || passphrase !== "")));
   return (
     <Dialog
       open
@@ -65,7 +69,7 @@ export function PlanDialog({ plan, close }: { plan: BackupPlan | null; close: ()
         className="flex flex-col gap-3"
         onSubmit={(event) => {
           event.preventDefault();
-          void save.send(undefined);
+          if (isComplete) void save.send(undefined);
         }}
       >
         <RefusedFields value={save.problem?.detail.fields ?? {}}>
@@ -96,6 +100,7 @@ export function PlanDialog({ plan, close }: { plan: BackupPlan | null; close: ()
           <Checkbox
             label={t("encrypt")}
             checked={isEncrypted}
+            disabled={draft.place.kind === "s3"}
             onChange={({ target }) => setEncrypted(target.checked)}
           />
           {isEncrypted ? (
@@ -107,6 +112,21 @@ export function PlanDialog({ plan, close }: { plan: BackupPlan | null; close: ()
                 value={passphrase}
                 placeholder={hasPassphrase ? t("unchanged") : undefined}
                 onChange={({ target }) => setPassphrase(target.value)}
+              />
+            </Field>
+          ) : null}
+          {isEncrypted && (!hasPassphrase || passphrase + twice !== "") ? (
+            <Field
+              label={t("twice")}
+              error={twice !== "" && twice !== passphrase ? t("notTheSame") : undefined}
+              required
+            >
+              <Input
+                type="password"
+                autoComplete="new-password"
+                maxLength={1000}
+                value={twice}
+                onChange={({ target }) => setTwice(target.value)}
               />
             </Field>
           ) : null}

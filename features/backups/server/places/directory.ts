@@ -1,6 +1,8 @@
 import { randomUUID } from "node:crypto";
-import { realpath, rm, stat, writeFile } from "node:fs/promises";
+import { open, realpath, rm, stat, writeFile } from "node:fs/promises";
 import { join, relative } from "node:path";
+import { Readable } from "node:stream";
+import { ifMissing } from "@/common/if-missing";
 import type { Place } from "@/features/backups/server/places/place";
 import { phrase } from "@/protocol/phrase";
 import { Refusal } from "@/server/backup/refusal";
@@ -25,6 +27,10 @@ export const directoryPlace = (directory: string, dataDir: string): Place => ({
     const file = join(directory, name);
     await removeAbandoned(file);
     return (await stat(file).catch(() => null))?.size ?? null;
+  },
+  async read(name) {
+    const file = await open(join(directory, name)).catch(ifMissing(null));
+    return file && (Readable.toWeb(file.createReadStream()) as ReadableStream<Uint8Array>);
   },
   remove: (name) => rm(join(directory, name), { force: true }),
 });

@@ -8,6 +8,8 @@ export interface Place {
   store(name: string, write: (file: string) => Promise<number>, signal: AbortSignal): Promise<number>;
   /** Size of a complete backup; null: there is none. Removes what an interrupted one left. */
   recover(name: string): Promise<number | null>;
+  /** null: the file is gone. */
+  read(name: string): Promise<ReadableStream<Uint8Array> | null>;
   remove(name: string): Promise<void>;
 }
 

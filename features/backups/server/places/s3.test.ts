@@ -32,14 +32,14 @@ describe.skipIf(program === null)("backups in an S3-compatible store", { timeout
   });
   const { secretKey } = ObjectStore;
 
-  it("need the store's key, and a passphrase where the connection is not encrypted", async () => {
+  it("need the store's key, and a passphrase", async () => {
     const without = await scene.plan(place());
     expect([without.status, without.body.detail.fields]).toEqual([
       400,
       { "secrets.secretKey": "value.missing" },
     ]);
-    const inClear = await scene.plan(place(), {}, { secretKey });
-    expect(inClear.body.detail.fields).toEqual({ "place.endpoint": "backup.store-in-clear" });
+    const inClear = await scene.plan(place(), {}, { secretKey, passphrase: "" });
+    expect(inClear.body.detail.fields).toEqual({ "secrets.passphrase": "backup.store-in-clear" });
     const wrong = await scene.plan(place(), {}, { secretKey: "wrong", passphrase });
     expect(wrong.body.message).toMatch(/refuses the access key: 403 SignatureDoesNotMatch/);
   });
@@ -56,7 +56,10 @@ describe.skipIf(program === null)("backups in an S3-compatible store", { timeout
     const [name = ""] = await store.names();
     expect(backup.file).toBe(`s3://backups/${name}`);
     const file = join(scene.folder, "downloaded");
-    await writeFile(file, await store.read(name));
+    const answer = await fetch(`${scene.tested.url}/api/v1/backups/${backup.id}/file`, {
+      headers: { cookie: scene.owner },
+    });
+    await writeFile(file, await answer.bytes());
     const restored = join(scene.folder, "restored");
     await restore(file, { passphrase, replace: false, migrations }, consoleIn(restored), log);
     expect(await readdir(restored)).toContain("session-key");

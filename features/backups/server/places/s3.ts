@@ -62,6 +62,7 @@ export function s3Place(place: BackupPlaceOf<"s3">, secretKey: string, settings:
         if (existsSync(file)) await compare(store, key, () => createReadStream(file));
         return store.getContentLength(key);
       }).finally(() => rm(waiting, { recursive: true, force: true })),
+    read: (name) => explained(async (store) => (await store.getObjectResponse(keyOf(name)))?.body ?? null),
     remove: (name) =>
       explained(async (store) => {
         await store.deleteObject(keyOf(name));

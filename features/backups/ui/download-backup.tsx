@@ -1,0 +1,21 @@
+"use client";
+import { useTranslations } from "use-intl";
+import { Act } from "@/components/people/act";
+import { type Backup, backupProtocol } from "@/features/backups/protocol";
+import { useBackupChange } from "@/features/backups/ui/backup-queries";
+import { ProblemError } from "@/protocol/problem";
+
+/** Not a link: the console may first ask for the password. */
+export function DownloadBackup({ id, file }: Pick<Backup, "id" | "file">) {
+  const t = useTranslations("backups");
+  const download = useBackupChange(async () => {
+    const answer = await fetch(backupProtocol.api.downloadBackup.path.replace("{id}", id));
+    if (!answer.ok) throw new ProblemError(await answer.json());
+    const link = document.createElement("a");
+    link.href = URL.createObjectURL(await answer.blob());
+    link.download = file.split("/").at(-1) ?? "";
+    link.click();
+    URL.revokeObjectURL(link.href);
+  });
+  return <Act change={download} asked={undefined} look="plain" label={t("download")} />;
+}
