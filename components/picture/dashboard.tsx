@@ -88,7 +88,6 @@ export function Dashboard() {
       {Object.keys(state.servers).length === 0 ? (
         <section className="mx-auto mt-10 flex max-w-2xl flex-col gap-3 rounded-md border border-line bg-surface p-6">
           <h2 className="font-semibold text-lg">{t("empty")}</h2>
-          <p>{t("emptyText")}</p>
           <FirstJoinLine />
         </section>
       ) : null}

@@ -17,14 +17,23 @@ import { type JoinTokenRequest, joinTokenRequestSchema } from "@/protocol/join-t
 import { toProblem } from "@/protocol/problem";
 
 /** The one line that joins servers, what it is good for, the servers as they appear, and the lines that are still open. */
-export function JoinLine({ clusterId = null }: { clusterId?: string | null }) {
+export function JoinLine({
+  clusterId = null,
+  atOnce = true,
+}: {
+  clusterId?: string | null;
+  atOnce?: boolean;
+}) {
   const t = useTranslations("dialogs");
   const [wanted, setWanted] = useState<JoinTokenRequest>(() => joinTokenRequestSchema.parse({ clusterId }));
   const { mutate, data, error, isPending } = useJoinTokenChange((body: JoinTokenRequest) =>
     callApi("createJoinToken", { body }),
   );
   // The first is there at once, as most want it; another is made by its button.
-  useEffect(() => mutate(joinTokenRequestSchema.parse({ clusterId })), [mutate, clusterId]);
+  const [isWanted] = useState(atOnce);
+  useEffect(() => {
+    if (isWanted) mutate(joinTokenRequestSchema.parse({ clusterId }));
+  }, [mutate, clusterId, isWanted]);
   const left = useAge(data ? 2 * Date.now() - data.expiresAt : null);
   const expired = data ? Date.now() >= data.expiresAt : false;
   const servers = useConsole((state) => state.servers);

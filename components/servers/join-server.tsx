@@ -1,5 +1,6 @@
 "use client";
 import { useTranslations } from "use-intl";
+import { TopicButton } from "@/components/help/topic-button";
 import { JoinLine } from "@/components/servers/join-line";
 import { Button } from "@/components/ui/button";
 import { Dialog } from "@/components/ui/dialog";
@@ -13,7 +14,12 @@ export function JoinServer() {
       onClose={closeDialog}
       title={t("join.title")}
       width="large"
-      footer={<Button onClick={closeDialog}>{t("close")}</Button>}
+      footer={
+        <>
+          <TopicButton topic="join-fails">{t("join.fails")}</TopicButton>
+          <Button onClick={closeDialog}>{t("close")}</Button>
+        </>
+      }
     >
       <JoinLine />
     </Dialog>

@@ -122,7 +122,7 @@ export function ObjectTree() {
         label={t("treeFilter")}
         value={filter}
         onChange={setFilter}
-        onLeave={() => tree.updateDomFocus()}
+        onLeave={() => lines.length > 0 && tree.updateDomFocus()}
         found={t("treeFound", { count: found })}
         scope={scope}
         className="flex flex-row-reverse items-center gap-2 border-line border-b p-1.5"

@@ -9,6 +9,7 @@ export const dashboard = {
   empty: "No server has joined yet",
   emptyText:
     "Run this line as root on the first server. It installs the agent, and the server appears here automatically. Join a second server, then create a cluster from both.",
+  emptyForViewers: "An administrator of the whole console can join servers.",
   recent: "Recent operations",
   noOperations: "No operations yet.",
   rail: "Network {network}: {state}",

@@ -173,6 +173,7 @@ export const dialogs = {
   join: {
     title: "Join a server",
     text: "Paste this line as root on the server (with curl installed). It verifies the identity of this console, installs the agent and joins the server.",
+    fails: "A Server Does Not Join…",
     newLine: "New Join Line",
     good: "Joins {uses, plural, one {one server} other {# servers}}; expires in {left}",
     goodFor: "Joins {uses, plural, one {one server} other {# servers}} for {cluster} only; expires in {left}",

@@ -10,6 +10,7 @@ export const dashboard: typeof en = {
   empty: "尚无服务器加入",
   emptyText:
     "以 root 身份在第一台服务器上运行此命令。它会安装代理，服务器随后自动显示在此处。再加入第二台服务器，然后用这两台创建群集。",
+  emptyForViewers: "整个控制台的管理员可以加入服务器。",
   recent: "最近的操作",
   noOperations: "尚无操作。",
   rail: "网络 {network}：{state}",

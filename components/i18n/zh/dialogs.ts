@@ -170,6 +170,7 @@ export const dialogs: typeof en = {
   join: {
     title: "加入服务器",
     text: "在服务器（已安装 curl）上以 root 身份粘贴并运行此命令。它会验证此控制台的身份，安装代理，并将服务器加入控制台。",
+    fails: "服务器无法加入…",
     newLine: "生成新命令",
     good: "可加入 {uses} 台服务器；{left}后过期",
     goodFor: "可加入 {uses} 台服务器，仅用于 {cluster}；{left}后过期",

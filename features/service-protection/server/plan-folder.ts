@@ -78,7 +78,10 @@ async function askNodes(
   const check = ({ serverId, name }: Participant, directory: string) =>
     hub
       .runTask(serverId, "folder.check", { directory, owners, excludes: [] }, READS_ALL_NAMES)
-      .catch((thrown) => void refusals.push(refusalOf(thrown, name)));
+      .catch((thrown) => {
+        const refusal = refusalOf(thrown, name);
+        if (!refusals.some(({ fallback }) => fallback === refusal.fallback)) refusals.push(refusal);
+      });
   let bytes = 0;
   for (const folder of folders) {
     const checked = await check(source, folder);
