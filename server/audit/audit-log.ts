@@ -82,7 +82,6 @@ export class AuditLog {
   }
 
   async #store(): Promise<void> {
-    this.#isStuck = false;
     for (let next = this.#waiting[0]; next && this.database.state === "up"; next = this.#waiting[0]) {
       try {
         this.#last ??= await this.#newest();
@@ -91,6 +90,7 @@ export class AuditLog {
         await this.database.prisma.auditEntry.create({ data: rowOf({ ...entry, mac }) });
         this.#waiting.shift();
         this.#refusals = 0;
+        this.#isStuck = false;
         this.#last = { id: entry.id, mac };
         await this.head
           .write(this.#last)
@@ -98,8 +98,8 @@ export class AuditLog {
       } catch (error) {
         // What is newest is looked up again: whether this one was stored is not known (then it is there twice).
         this.#last = null;
-        if (!isAboutEntry(error)) {
-          this.#isStuck = true;
+        this.#isStuck = !isAboutEntry(error);
+        if (this.#isStuck) {
           this.log.warn({ error, waiting: this.#waiting.length }, "the audit was not written; tried again");
           return;
         }
