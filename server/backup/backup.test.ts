@@ -57,7 +57,7 @@ describe("a backup of a released console", { timeout: 180_000 }, () => {
       agent = await joinAs(first.agentPort, ca, (await first.joinSecret(cookie)).secret, "delta");
       const files = await readdir(restored, { recursive: true });
       const isDatabase = (name: string) =>
-        /^((postgres|upgrade-backups)(\/.*)?|console\.pid|certificates)$/.test(name);
+        /^((postgres|upgrade-backups)(\/.*)?|console\.pid|restored-at|certificates)$/.test(name);
       expect(keptFiles).toEqual(expect.arrayContaining(files.filter((name) => !isDatabase(name))));
       await backUp(file, { passphrase: null, version: "0.1.0" }, consoleIn(restored), log);
       expect(first.parts.database.state).toBe("up");

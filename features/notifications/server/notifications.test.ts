@@ -338,6 +338,7 @@ describe("notifications of a whole console", { timeout: 120_000 }, () => {
       });
     expect((await change({ signingSecret })).body.detail.fields).toHaveProperty(["target.secrets.url"]);
     expect((await change({ url: service.url, signingSecret })).body).not.toHaveProperty("unreadable");
+    await eventually("its message is sent", async () => (await rowOf(damaged.id))?.state === "sent");
     expect((await tested.call("POST", `${CHANNELS}/${damaged.id}/tests`, owner)).body.sent).toBe(true);
   });
 
