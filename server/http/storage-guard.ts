@@ -1,7 +1,9 @@
 import { ZodError } from "zod";
 import { problemError } from "@/protocol/phrase";
 import { ProblemError } from "@/protocol/problem";
-import type { FeatureParts } from "@/server/feature-parts";
+import type { AuditLog } from "@/server/audit/audit-log";
+import type { Database } from "@/server/database/database";
+import type { LiveState } from "@/server/live/live-state";
 
 const LOOK_EVERY_MS = 5000;
 
@@ -19,7 +21,11 @@ export const storageGuard = ({
   database,
   audit,
   live,
-}: Pick<FeatureParts, "database" | "audit" | "live">): StorageGuard => ({
+}: {
+  database: Database;
+  audit: AuditLog;
+  live: LiveState;
+}): StorageGuard => ({
   async requireWritable(isAudited) {
     database.requireUnfrozen();
     if (!isAudited) return;
