@@ -32,7 +32,7 @@ export function BackupList({ newest }: { newest: readonly Backup[] }) {
       <PlainTable headings={columns.map((column) => t(`column.${column}`))}>
         {backups.map(({ id, requestedAt, by, state, problem, bytes, file, deletedAt }) => (
           <tr key={id} data-backup={state} className="border-line border-t align-top">
-            <td className="whitespace-nowrap py-1 pr-4">{instant(requestedAt)}</td>
+            <td className="py-1 pr-4 md:whitespace-nowrap">{instant(requestedAt)}</td>
             <td className="py-1 pr-4">{by ?? t("schedule")}</td>
             <td className="min-w-40 py-1 pr-4">
               <Badge tone={tones[state]}>{t(`state.${state}`)}</Badge>
