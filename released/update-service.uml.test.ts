@@ -67,6 +67,9 @@ describe.each(releasesWith("pair.json.br"))(
       server = await ConsoleProcess.start({ dataDir, address: lab.gateway, agentPort: server.agentPort });
       client = await server.signIn();
       await waitVerdict({ answer: "no", remedy: { do: "bring-up-to-date" } });
+      await client.waitForState("the last update has ended", 120, ({ operations }) =>
+        Object.values(operations).every(({ state }) => state !== "accepted" && state !== "running"),
+      );
       await expectServedBy(first);
     });
 
