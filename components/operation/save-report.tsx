@@ -7,6 +7,7 @@ import { operationType } from "@/components/operation/operation-type";
 import { type ReportLine, reportHtml } from "@/components/operation/report-html";
 import { isSectionCode, sectionsOf } from "@/components/operation/step-sections";
 import { Button } from "@/components/ui/button";
+import { saveFile } from "@/components/ui/save-file";
 import type { Operation } from "@/protocol/operation";
 import type { Step } from "@/protocol/step";
 
@@ -32,11 +33,8 @@ export const stepLines = (
 
 /** Has the browser save a page, under a name with the instant it tells of. */
 export function saveHtml(html: string, name: string, at: number): void {
-  const link = document.createElement("a");
-  link.href = URL.createObjectURL(new Blob([html], { type: "text/html" }));
-  link.download = `${name}-${new Date(at).toISOString().slice(0, 16).replace(":", "")}.html`;
-  link.click();
-  URL.revokeObjectURL(link.href);
+  const time = new Date(at).toISOString().slice(0, 16).replace(":", "");
+  saveFile(new Blob([html], { type: "text/html" }), `${name}-${time}.html`);
 }
 
 /** Saves an operation's checks as a page to keep, send or print, in the reader's language. */

@@ -1,6 +1,7 @@
 "use client";
 import { useTranslations } from "use-intl";
 import { Act } from "@/components/people/act";
+import { saveFile } from "@/components/ui/save-file";
 import { type Backup, backupProtocol } from "@/features/backups/protocol";
 import { useBackupChange } from "@/features/backups/ui/backup-queries";
 import { ProblemError } from "@/protocol/problem";
@@ -11,11 +12,7 @@ export function DownloadBackup({ id, file }: Pick<Backup, "id" | "file">) {
   const download = useBackupChange(async () => {
     const answer = await fetch(backupProtocol.api.downloadBackup.path.replace("{id}", id));
     if (!answer.ok) throw new ProblemError(await answer.json());
-    const link = document.createElement("a");
-    link.href = URL.createObjectURL(await answer.blob());
-    link.download = file.split("/").at(-1) ?? "";
-    link.click();
-    URL.revokeObjectURL(link.href);
+    saveFile(await answer.blob(), file.split("/").at(-1) ?? "");
   });
   return <Act change={download} asked={undefined} look="plain" label={t("download")} />;
 }
