@@ -43,7 +43,7 @@ describe("backups of a console", { timeout: 120_000 }, () => {
     expect((await tested.call("GET", address, administrator)).body.code).toBe("access.refused");
   });
 
-  it("are downloaded by an owner who has confirmed the password, and the audit says so", async () => {
+  it("need an owner's confirmed password for a download, which the audit records", async () => {
     const { tested, owner } = scene;
     const { id, file } = await scene.backUp();
     const address = `/api/v1/backups/${id}/file`;
