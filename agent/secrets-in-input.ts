@@ -1,4 +1,4 @@
-import { isSecretName } from "@/protocol/secret-name";
+import { secretsOfParameter } from "@/protocol/secrets-inside";
 
 const pair = /<nvpair\b[^>]*>/g;
 const attribute = (name: string) => new RegExp(`\\s${name}="([^"]*)"`);
@@ -12,8 +12,8 @@ export function withoutSecretsOf(input: string, said: string): string {
   const secrets = [...input.matchAll(pair)].flatMap(([written]) => {
     const [, name = ""] = attribute("name").exec(written) ?? [];
     const [, value = ""] = attribute("value").exec(written) ?? [];
-    if (value === "" || !isSecretName(name)) return [];
-    return [value, value.replace(/&(quot|amp|lt|gt);/g, (whole, entity) => entities[entity] ?? whole)];
+    const plain = value.replace(/&(quot|amp|lt|gt);/g, (whole, entity) => entities[entity] ?? whole);
+    return value === "" ? [] : [value, plain].flatMap((each) => secretsOfParameter(name, each));
   });
   return secrets.reduce((rest, secret) => rest.replaceAll(secret, "•••"), said);
 }

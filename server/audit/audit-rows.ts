@@ -1,4 +1,5 @@
 import { type AuditEntry, auditEntrySchema } from "@/protocol/audit";
+import { maskSecretsInside } from "@/protocol/secrets-inside";
 import type { ChainedEntry } from "@/server/audit/audit-chain";
 import type { Prisma } from "@/server/database/generated/client";
 
@@ -16,8 +17,14 @@ export const chainedEntryOf = (row: Row): ChainedEntry =>
 /** Earlier releases recorded the old password in its values. The chain forbids rewriting them, so they are never shown or searched. */
 export const PASSWORD_CHANGE = "session.change-password";
 
+const JSON_TEXT = /"(?:[^"\\\p{Cc}]|\\["\\/bfnrt]|\\u[\da-f]{4})*"/gu;
+
 /** An entry as the API tells it. */
 export function auditEntryOf({ mac: _outside, ...row }: Row): AuditEntry {
-  const values = row.action === PASSWORD_CHANGE ? "{}" : row.values;
+  // They also kept secrets inside texts.
+  const values =
+    row.action === PASSWORD_CHANGE
+      ? "{}"
+      : row.values.replace(JSON_TEXT, (text) => JSON.stringify(maskSecretsInside(JSON.parse(text))));
   return auditEntrySchema.parse({ ...row, values, at: row.at.getTime() });
 }

@@ -1,4 +1,5 @@
 import { isSecretName } from "@/protocol/secret-name";
+import { maskSecretsInside } from "@/protocol/secrets-inside";
 import { maskedXml } from "@/server/audit/masked-xml";
 
 /** Enough for any request a person makes on a screen; a longer one is cut, and says so. */
@@ -22,7 +23,7 @@ export function withoutSecretValues<T>(values: T, { refused }: { refused: boolea
     if (name === "fileText") return HIDDEN;
     if (name === "xml" && typeof value === "string")
       return maskedXml(value, { isSecret, hidden: HIDDEN, all: refused });
-    return value;
+    return typeof value === "string" ? maskSecretsInside(value) : value;
   });
   return text === undefined ? undefined : JSON.parse(text);
 }

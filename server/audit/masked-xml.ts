@@ -1,6 +1,7 @@
 import { readXmlParts } from "@/compiler/xml-document/read-xml";
 import type { XmlContent, XmlElement } from "@/compiler/xml-document/tree";
 import { type WrittenElement, writeXml } from "@/compiler/xml-document/write-xml";
+import { maskSecretsInside } from "@/protocol/secrets-inside";
 
 /** What has pairs that are no parameters of an agent. */
 const others = new Set(["meta_attributes", "utilization", "cluster_property_set"]);
@@ -22,7 +23,7 @@ export function maskedXml(
       name: element.name,
       attributes: [...element.attributes].map(([key, value]) => [
         key,
-        isSecret(key) || (isPair && key === "value") ? hidden : value,
+        isSecret(key) || (isPair && key === "value") ? hidden : maskSecretsInside(value),
       ]),
       content: element.content.map((part) => written(part, inside)),
     };

@@ -1,4 +1,5 @@
 import { type FenceDeviceObject, fenceDevicesOf, groupsOf } from "@/compiler/editing/cluster-objects";
+import { secretPlaces } from "@/compiler/secret-values";
 import type { Definition } from "@/protocol/definition";
 
 /** A definition as the rows of its tables. The order of lists becomes `position`. */
@@ -72,9 +73,12 @@ export function definitionRows(
 /** Fence devices, and everything else that has secrets: resources, templates, alerts. */
 function secretOwners(definition: Definition): FenceDeviceObject[] {
   const devices = fenceDevicesOf(definition);
-  const others = Object.keys(definition.secretParameters).filter(
-    (owner) => !devices.some(({ name }) => name === owner),
-  );
+  const others = [
+    ...new Set([
+      ...Object.keys(definition.secretParameters),
+      ...secretPlaces(definition).map(({ owner }) => owner),
+    ]),
+  ].filter((owner) => !devices.some(({ name }) => name === owner));
   return [...devices, ...others.map((name) => ({ name, type: "", parameters: {}, plugs: {} }))];
 }
 

@@ -146,4 +146,34 @@ describe("the store of definitions", () => {
     await store.remove(id);
     expect(await store.revisionSecrets(id, 1)).toEqual({});
   });
+
+  it("seals a secret that an earlier release stored inside a value, and keeps those that it had sealed", async () => {
+    const { prisma } = database;
+    const id = randomUUID();
+    const withUrl = (password: string) =>
+      applyEdits(sampleDefinition, [
+        {
+          type: "set-parameters",
+          resource: "Address",
+          parameters: { test_passwd: `${SECRET}-1`, url: `db://shop:${password}@db` },
+        },
+      ]);
+    const { definition } = await store.save(id, {
+      ...change,
+      definition: withUrl(""),
+      expectedRevision: null,
+    });
+    const old = JSON.parse(JSON.stringify(definition).replace("shop:@", `shop:${SECRET}-2@`));
+    await prisma.definitionRevision.updateMany({
+      where: { clusterId: id },
+      data: { definition: old, secretsApart: false },
+    });
+    expect(await store.sealOld()).toBe(1);
+    expect(await everyRow((statement) => prisma.$queryRawUnsafe(statement))).not.toContain(SECRET);
+    for (const secrets of [await store.secrets(id), await store.revisionSecrets(id, 1)])
+      expect(compile(await store.revision(id, 1), secrets).configuration).toBe(
+        writeConfiguration(withUrl(`${SECRET}-2`).configuration),
+      );
+    await store.remove(id);
+  });
 });

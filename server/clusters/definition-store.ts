@@ -141,6 +141,7 @@ export class DefinitionStore {
           author: change.author,
           reason: change.reason,
           at: new Date(),
+          secretsApart: true,
           secrets: this.#sealRevision(clusterId, revision, resourceSecrets(definition, secrets)),
         },
       });
@@ -155,7 +156,8 @@ export class DefinitionStore {
    */
   async sealOld(onUnreadable: (clusterId: string) => void = () => {}): Promise<number> {
     const { prisma } = this.database;
-    const clusters = await prisma.cluster.findMany({ where: { revisions: { some: { secrets: null } } } });
+    const unsealed = { OR: [{ secrets: null }, { secretsApart: false }] };
+    const clusters = await prisma.cluster.findMany({ where: { revisions: { some: unsealed } } });
     let found = 0;
     for (const { id, revision: newest, endedAt } of clusters) {
       const inForce = endedAt ? null : await this.secrets(id).catch(() => undefined);
@@ -165,7 +167,7 @@ export class DefinitionStore {
         continue;
       }
       const old = await prisma.definitionRevision.findMany({
-        where: { clusterId: id, secrets: null },
+        where: { clusterId: id, ...unsealed },
         select: { revision: true },
       });
       for (const { revision } of old)
@@ -180,7 +182,8 @@ export class DefinitionStore {
     const where = { clusterId_revision: { clusterId, revision } };
     const { definition, secrets } = readKept(await prisma.definitionRevision.findUniqueOrThrow({ where }));
     const wasInClear = Object.keys(secrets).length > 0;
-    const own = inForce ? resourceSecrets(definition, mergeSecrets(inForce, secrets)) : {};
+    const sealed = inForce ? await this.revisionSecrets(clusterId, revision) : {};
+    const own = inForce ? resourceSecrets(definition, [sealed, secrets].reduce(mergeSecrets, inForce)) : {};
     await prisma.$transaction(async (tx) => {
       if (wasInClear && inForce && isNewest)
         await replaceRows(tx, clusterId, this.#rowsOf(clusterId, definition, inForce));
@@ -188,6 +191,7 @@ export class DefinitionStore {
         where,
         data: {
           secrets: this.#sealRevision(clusterId, revision, own),
+          secretsApart: true,
           ...(wasInClear && { definition: asJson(definition) }),
         },
       });
@@ -215,7 +219,7 @@ export class DefinitionStore {
 
   #rowsOf(clusterId: string, definition: Definition, secrets: Secrets) {
     return definitionRows(clusterId, definition, randomUUID, (name) =>
-      definition.secretParameters[name] === undefined
+      definition.secretParameters[name] === undefined && secrets[name] === undefined
         ? null
         : seal(JSON.stringify(secrets[name] ?? {}), this.key, context(clusterId, name)),
     );

@@ -1,5 +1,6 @@
 import type { AnswerOf } from "@/protocol/api";
 import { type ClusterState, clusterSchema } from "@/protocol/console-state";
+import { maskSecretsInside } from "@/protocol/secrets-inside";
 import { patched } from "@/protocol/state-patch";
 import { statePatchSchema } from "@/protocol/state-patch-schema";
 import type { Database } from "@/server/database/database";
@@ -39,6 +40,9 @@ export async function readStateAt(
         ...state.data.drift,
         changes: maskOldDrift(state.data.drift.changes),
       };
+      // Earlier releases also recorded secrets inside parameters.
+      for (const { parameters } of Object.values(state.data.resources))
+        for (const [name, value] of Object.entries(parameters)) parameters[name] = maskSecretsInside(value);
       return { known: true, at, recordedAt, state: { ...state.data, drift } };
     }
   }

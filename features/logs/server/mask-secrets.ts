@@ -1,6 +1,7 @@
 import { maskKeyLines, maskKeys, maskKeysInOutput } from "@/features/logs/model/private-keys";
 import { LOG_TEXT_MAX } from "@/features/logs/protocol";
-import { isSecretName, MASK } from "@/protocol/secret-name";
+import { MASK } from "@/protocol/secret-name";
+import { mayBeSecret } from "@/protocol/secrets-inside";
 
 /** Shorter values stand in other words by chance. */
 const SHORTEST = 4;
@@ -12,9 +13,6 @@ const MARGIN_STEP = 256;
 /** `name=value`, `"name": "value"` and `--name value`, where the name may be a secret's. */
 const named =
   /(?<![\w.-])(?=[\w.-]*(?:pass|pwd|secret|token|key|community|credential))([\w.-]+)(["']?\s*[=:]\s*|(?=\s)(?<=--\S+)\s+)("(?:[^"\\]|\\.)*"|'[^']*'|[^\s"',;&)\]}]+)/gi;
-/** Names that programs use besides those of fence agents. */
-const moreNames = /pass(wd|word|phrase)|pwd$|secret|credential|api[_-]?key|private[_-]?key/i;
-const mayBeSecret = (name: string) => isSecretName(name) || moreNames.test(name);
 /** Corosync's `token: 1000` is a time. */
 const isTime = (name: string, value: string) => /token/i.test(name) && /^\d{1,6}$/.test(value);
 

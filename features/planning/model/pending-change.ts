@@ -1,5 +1,5 @@
 import type { Edit } from "@/protocol/edit";
-import { isSecretName } from "@/protocol/secret-name";
+import { secretsOfParameter } from "@/protocol/secrets-inside";
 
 /** What one form would have applied. */
 export interface PendingChange {
@@ -20,7 +20,10 @@ export const MOST_EDITS = 100;
 /** These may contain passwords, which must not stay in a browser, or have a confirmation that must not be given in advance. */
 export const mayWait = (edit: Edit): boolean =>
   !["set-fence-device", "remove-fence-device", "set-fencing"].includes(edit.type) &&
-  !(edit.type === "set-parameters" && Object.keys(edit.parameters).some(isSecretName)) &&
+  !(
+    edit.type === "set-parameters" &&
+    Object.entries(edit.parameters).some(([name, value]) => secretsOfParameter(name, value ?? "").length > 0)
+  ) &&
   !(edit.type === "set-element" && (edit.section === "resources" || edit.section === "alerts"));
 
 /** Renames come last, because every form named the objects as the cluster has them now. */

@@ -11,9 +11,14 @@ import { isSecretName } from "@/protocol/secret-name";
  */
 export function requireNoSecretInClear(definition: Definition): void {
   const devices = new Set(fencePrimitivesOf(definition).map(({ id }) => id));
-  for (const [owner, values] of Object.entries(withoutSecrets(definition).secrets))
+  const apart = withoutSecrets(definition);
+  for (const [owner, values] of Object.entries(apart.secrets))
     for (const name of Object.keys(values).map((key) => key.replace(/\.\d+$/, "")))
-      if (devices.has(owner) || !isSecretName(name)) throw inClear(owner, name);
+      if (
+        devices.has(owner) ||
+        (!isSecretName(name) && apart.definition.secretParameters[owner]?.includes(name))
+      )
+        throw inClear(owner, name);
 }
 
 const inClear = (device: string, parameter: string) =>

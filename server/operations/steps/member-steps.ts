@@ -6,7 +6,8 @@ import { hostedResource } from "@/protocol/hosting-of";
 import { phrase, problemError } from "@/protocol/phrase";
 import { asPhrase, ProblemError } from "@/protocol/problem";
 import { usualTypeOf } from "@/protocol/resource-claims";
-import { isSecretName, MASK } from "@/protocol/secret-name";
+import { MASK } from "@/protocol/secret-name";
+import { secretsOfParameter } from "@/protocol/secrets-inside";
 import { isUnmountedData, mountPointsOf } from "@/protocol/unmounted-data";
 import { type ClusterParts, commander, participantsOf } from "@/server/operations/engine/commander";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
@@ -114,8 +115,8 @@ export function requireFreeNames(definition: Definition, names: string[]): void 
 /** An agent may quote what it rejects, and viewers read the operation. */
 const withoutPasswords = (output: string, parameters: Record<string, string>) =>
   Object.entries(parameters)
-    .filter(([name, value]) => isSecretName(name) && value !== "")
-    .reduce((text, [, value]) => text.replaceAll(value, MASK), output);
+    .flatMap(([name, value]) => (value === "" ? [] : secretsOfParameter(name, value)))
+    .reduce((text, value) => text.replaceAll(value, MASK), output);
 
 const invalidResource = (
   { name, type }: Pick<ResourceDefinition, "name" | "type">,
