@@ -18,6 +18,7 @@ export async function makeOurDatabase(stand: Stand, hosts: Pair): Promise<Contes
   await client.operate(
     {
       type: "database.create",
+      admitClients: true,
       clusterId,
       name: "Shop",
       engine: "postgresql",

@@ -85,6 +85,43 @@ it("an existing database is replicated, with a read-only address on the standby"
   await screen.shows("A failover would lose nothing.", "databases-protected");
 });
 
+it("a database that was local answers only at its own addresses and on the replication network", async () => {
+  const knocks = (address: string, port: number) =>
+    stand.lab
+      .host("charlie")
+      .exec(["bash", "-c", `: </dev/tcp/${address}/${port}`])
+      .then(({ code }) => code === 0);
+  for (const { engine, address } of scene.clients)
+    for (const { addresses } of scene.nodes) {
+      const port = engine === "mariadb" ? 3306 : 5432;
+      const answers = await Promise.all(
+        [address, addresses.private, addresses.public].map((each) => knocks(each, port)),
+      );
+      expect(answers).toEqual([true, true, false]);
+    }
+});
+
+it.runIf(engines.includes("mariadb"))(
+  "MariaDB's standby refuses a primary with another certificate",
+  async () => {
+    const [alpha, bravo] = scene.nodes;
+    const pem = "/etc/mysql/understudy.pem";
+    const reconnect = () => bravo.run(["mariadb", "-e", "stop slave io_thread; start slave io_thread"]);
+    const status = () => bravo.run(["mariadb", "-E", "-e", "show slave status"]);
+    const forged = `-subj /CN=database -addext subjectAltName=IP:${alpha.addresses.private}`;
+    expect(await status()).toMatch(/Slave_IO_Running: Yes.*Master_SSL_Verify_Server_Cert: Yes/s);
+    await alpha.run([
+      "sh",
+      "-ec",
+      `cp ${pem} /root/pem; openssl req -x509 -nodes ${forged} -keyout - >${pem}; mariadb -e 'flush local ssl'`,
+    ]);
+    await reconnect();
+    await until("the standby refuses it", 30, async () => /Last_IO_Error: .*SSL/.test(await status()));
+    await alpha.run(["sh", "-ec", `cat /root/pem >${pem}; mariadb -e 'flush local ssl'`]);
+    await scene.settled(alpha);
+  },
+);
+
 /** The clients write during each failure, and until the failed node follows again. */
 async function survives(rows: number, failure: () => Promise<unknown>, primary?: LabHost): Promise<void> {
   await scene.underLoad(rows, async () => {

@@ -116,6 +116,7 @@ it.each(engines)(
       body: {
         id: first,
         type: "database.create",
+        admitClients: true,
         clusterId,
         name,
         engine,

@@ -27,6 +27,9 @@ export const enginePackages = { postgresql: "postgresql", mariadb: "mariadb-serv
 export const oldestVersions = { postgresql: "15", mariadb: "10.11" } as const;
 export const BACKUP_PACKAGE = "mariadb-backup";
 export const databasePackages = [enginePackages.postgresql, enginePackages.mariadb, BACKUP_PACKAGE] as const;
+/** nftables closes a database at the addresses that it does not need. */
+export const toolsFor = (engine: Engine) =>
+  engine === "mariadb" ? ([BACKUP_PACKAGE, "nftables"] as const) : (["nftables"] as const);
 export const modeSchema = z.enum(["synchronous", "asynchronous"]);
 export type Mode = z.infer<typeof modeSchema>;
 
@@ -77,6 +80,7 @@ const hazardSchema = z.strictObject({
     "starts-at-boot",
     "unencrypted",
     "tls-pending",
+    "exposed",
     "backup-tool",
     "events",
     "slots",
@@ -241,7 +245,7 @@ const databaseOperations = [
       admitClients: z
         .boolean()
         .optional()
-        .describe("false: PostgreSQL gets no rule that admits the subnet of the address"),
+        .describe("true: PostgreSQL gets a rule that admits the subnet of the address"),
     }),
     cancellation: "possible",
     commands: "change",
@@ -327,6 +331,8 @@ export const previewSchema = inspectionSchema
 export type Preview = z.infer<typeof previewSchema>;
 export const PREVIEW_SECONDS = 20;
 
+/** PEM; empty: none that can be verified. */
+const certificateSchema = z.string().max(8000).optional();
 const passwordSchema = z.string().regex(/^[0-9a-f]{32}$/);
 
 /** What a new standby needs to know of the primary. */
@@ -399,9 +405,10 @@ export const databaseTasks = {
       clients: subnetSchema,
       password: passwordSchema,
       instance: instanceNameSchema.optional(),
-      admitsClients: z.boolean().optional(),
+      admitsClients: z.boolean(),
+      certificate: certificateSchema.describe("of the source"),
     }),
-    result: z.strictObject({}),
+    result: z.strictObject({ certificate: certificateSchema }),
   },
   "database.request": {
     input: z.strictObject({

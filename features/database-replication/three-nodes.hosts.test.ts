@@ -26,7 +26,16 @@ it("an empty PostgreSQL on three nodes survives the crash of a node and of a pro
   const { name, engine, address } = shop;
   const create = () =>
     client.operate(
-      { type: "database.create", clusterId, name, engine, address, source: "alpha", network: "private" },
+      {
+        type: "database.create",
+        admitClients: true,
+        clusterId,
+        name,
+        engine,
+        address,
+        source: "alpha",
+        network: "private",
+      },
       { seconds: 240 },
     );
   await lab.host("bravo").writeFile("/etc/fstab", "/dev/sdz /var/lib/postgresql ext4 noauto\n");

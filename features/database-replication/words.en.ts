@@ -322,6 +322,8 @@ export const databasePhrases = {
   "database-hazard.starts-at-boot":
     "The service {name} is enabled at boot on {node}, but only the cluster may start the database.",
   "database-hazard.unencrypted": "{node} offers no TLS, so replication from it is not encrypted.",
+  "database-hazard.exposed":
+    "The database is open at all addresses of {node}, because nftables cannot close those that it does not need: {value}",
   "database-hazard.tls-pending":
     "TLS on {node} takes effect when its database restarts, for example in a switch-over.",
   "database-hazard.backup-tool": "{node} lacks the package mariadb-backup, so a new copy needs a slow dump.",

@@ -283,6 +283,8 @@ const databasePhrases: typeof en.databasePhrases = {
   "database-hazard.unsurveyed": "正在检查 {node} 上的数据库内容。",
   "database-hazard.starts-at-boot": "{node} 上的服务 {name} 已设为开机启动，但数据库只能由群集启动。",
   "database-hazard.unencrypted": "{node} 未启用 TLS，来自该节点的复制未加密。",
+  "database-hazard.exposed":
+    "数据库在 {node} 的所有地址上均可访问，因为 nftables 无法关闭不需要的地址：{value}",
   "database-hazard.tls-pending": "{node} 上的 TLS 将在数据库重启后生效，例如主备切换时。",
   "database-hazard.backup-tool": "{node} 缺少 `mariadb-backup` 软件包，全量复制只能使用较慢的逻辑导出。",
   "database-hazard.events":

@@ -41,7 +41,14 @@ export async function makeThreeApplications(
   await seed();
   const database = { name: "Shop", engine: "postgresql", address: addresses.Shop } as const;
   await client.operate(
-    { type: "database.create", clusterId, ...database, source: "alpha", network: "private" },
+    {
+      type: "database.create",
+      admitClients: true,
+      clusterId,
+      ...database,
+      source: "alpha",
+      network: "private",
+    },
     patient,
   );
 

@@ -15,7 +15,8 @@ const inspect: Executor<"database.inspect"> = async (input) =>
 const preview: Executor<"database.preview"> = async (input) =>
   previewSchema.parse(await ask("preview", input, PREVIEW_SECONDS * 1000));
 const initialise: Executor<"database.initialise"> = (input) => ask("initialise", input).then(() => ({}));
-const prepare: Executor<"database.prepare"> = (input) => ask("prepare", input).then(() => ({}));
+const prepare: Executor<"database.prepare"> = async (input) =>
+  databaseTasks["database.prepare"].result.parse(await ask("prepare", input));
 const request: Executor<"database.request"> = (input) => ask(input.action, input).then(() => ({}));
 const describe: Executor<"database.describe"> = async (input) =>
   sourceSchema.parse(await ask("describe", input));

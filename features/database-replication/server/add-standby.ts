@@ -2,18 +2,18 @@ import { groupsOf } from "@/compiler/editing/cluster-objects";
 import { possibleOwnersOf } from "@/compiler/editing/possible-owners";
 import { replicationNetworkOf } from "@/features/database-replication/compiler/replication-network";
 import {
-  BACKUP_PACKAGE,
   type DatabaseSource,
-  type databasePackages,
   engineNames,
   enginePackages,
   hasRoomForCopy,
+  toolsFor,
 } from "@/features/database-replication/protocol";
 import { awaitFirstCopies } from "@/features/database-replication/server/first-copies";
 import { loadDatabase } from "@/features/database-replication/server/load-database";
 import { provideStandby } from "@/features/database-replication/server/provide-engine";
 import { becomes } from "@/features/database-replication/server/wait-for-state";
 import type { Definition } from "@/protocol/definition";
+import type { InstallablePackage } from "@/protocol/host-report";
 import type { RequestOf } from "@/protocol/operation";
 import { phrase, problemError } from "@/protocol/phrase";
 import { toProblem } from "@/protocol/problem";
@@ -84,12 +84,12 @@ async function enrolStandby(
   );
   const input = { engine, ...about, ...placeOf(definition, on.name, source), source };
   const enrol = () => run.task(on, "database.enrol", input, 600);
-  const install = (name: (typeof databasePackages)[number]) =>
+  const install = (name: InstallablePackage) =>
     run.step(phrase("step.install-database", { ...about, engine: name }), about, () =>
       installOnServer(run, on, [name]),
     );
   await provideStandby(run, on, { engine, primary }, source);
-  if (engine === "mariadb") await install(BACKUP_PACKAGE);
+  for (const tool of toolsFor(engine)) await install(tool);
   await run.step(phrase("step.prepare-database", about), about, () =>
     enrol().catch(async (thrown) => {
       if (source.platform || toProblem(thrown).code !== "replication.not-installed") throw thrown;

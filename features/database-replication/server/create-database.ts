@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { requireSafe } from "@/compiler/safety/check-safety";
 import { objectsOf, withDatabase } from "@/features/database-replication/compiler/with-database";
-import { BACKUP_PACKAGE, engineNames, type Inspection } from "@/features/database-replication/protocol";
+import { engineNames, type Inspection, toolsFor } from "@/features/database-replication/protocol";
 import {
   clientNetwork,
   replicationAddresses,
@@ -22,8 +22,8 @@ import { Rollback } from "@/server/operations/engine/rollback";
 import { settleAll } from "@/server/operations/engine/settle-all";
 import { requireNode } from "@/server/operations/executors/node-operations";
 import { changeDefinition } from "@/server/operations/steps/change-definition";
-import { installOnServer } from "@/server/operations/steps/install-on-server";
 import { requireFreeNames } from "@/server/operations/steps/member-steps";
+import { installOn } from "@/server/operations/steps/on-all-nodes";
 
 type Request = RequestOf<"database.create">;
 
@@ -128,16 +128,7 @@ async function setUp(
   const hasInstalled = request.install && (await provideEngines(run, request, source, standbys));
   const instance = await inspect(run, request, source, standbys);
   run.mayEnd({ leaves: hasInstalled ? "cancelled.database-installed" : "cancelled.looked" });
-  if (engine === "mariadb")
-    await settleAll(
-      all.map((on) =>
-        run.step(
-          phrase("step.install-database", { engine: BACKUP_PACKAGE, node: on.name }),
-          { node: on.name },
-          () => installOnServer(run, on, [BACKUP_PACKAGE]),
-        ),
-      ),
-    );
+  await installOn(run, all, [...toolsFor(engine)]);
 
   const settings = {
     engine,
@@ -145,18 +136,20 @@ async function setUp(
     instance,
     source: source.name,
     clients: subnet,
-    admitsClients: request.admitClients,
+    admitsClients: request.admitClients ?? false,
     password: randomBytes(16).toString("hex"),
   };
   const rollback = new Rollback();
   try {
+    let certificate: string | undefined;
     for (const on of all) {
       const node = on.name;
       run.mayEnd({ leaves: "cancelled.rolled-back" });
       rollback.add(() => run.task(on, "database.request", { engine, node, action: "undo" }, 1800));
-      await run.step(phrase("step.prepare-database", { node }), { node }, () =>
-        run.task(on, "database.prepare", { ...settings, node }, 1800),
+      const prepared = await run.step(phrase("step.prepare-database", { node }), { node }, () =>
+        run.task(on, "database.prepare", { ...settings, node, certificate }, 1800),
       );
+      certificate ??= prepared.certificate;
     }
     await run.task(source, "database.request", { engine, node: source.name, action: "hand-over" }, 1800);
     await run.complete(() =>

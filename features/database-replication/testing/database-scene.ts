@@ -71,6 +71,7 @@ export class DatabaseScene {
       await this.stand.client.operate(
         {
           type: "database.create",
+          admitClients: true,
           clusterId,
           name,
           engine,

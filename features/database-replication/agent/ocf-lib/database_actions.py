@@ -14,10 +14,11 @@ from typing import Callable
 from database_clients import announce_clients, list_clients, remember_clients, reset_clients
 from database_decisions import has_successor, rivals
 from database_disk import await_disk, check_disk
+from database_exposure import confine
 from database_hazards import Hazard, hazard
 from database_host import RUNTIME, START_SECONDS, Json, NeedsLog, Overloaded, Refusal, is_synchronous, succeeds, wait_until
 from database_lifecycle import REQUESTS as LIFECYCLE_REQUESTS
-from database_members import enforce_access, review_members
+from database_members import enforce_access, offer_certificate, review_members
 from database_node import ENGINES, Node
 from database_primary import lead, promote, send_copy, serve_mariadb
 from database_rejoin import can_go_back, rejoin, settle_move, start_server
@@ -136,6 +137,7 @@ def examine(node: Node, is_paused: bool) -> int:
     report(node, "primary" if is_primary else "standby", status, standbys, is_paused, hazards)
     with suppress(Failure, OSError):
         enforce_access(node, is_primary)
+        offer_certificate(node)
         node.engine.tend(is_primary)
         (announce_clients if is_primary else remember_clients)(node)
     if ocf.parameter("CRM_meta_interval") == "0":
@@ -153,6 +155,7 @@ def start(node: Node) -> None:
     settle_move(node)
     if not node.history.get("isIncomplete") and not node.engine.pid():
         note_last_write(node)
+        confine(node)
         try:
             if node.history["wasPrimary"] and has_successor(node.others) and node.engine.has_crashed():
                 # Pacemaker promotes only after this action, so the crash recovery is left to the rejoin.

@@ -108,11 +108,11 @@ def make_folder(folder: Path, owner: str, mode: str) -> None:
     relabel(folder)
 
 
-def make_certificate(file: Path, owner: str) -> None:
+def make_certificate(file: Path, owner: str, address: str = "") -> None:
     """A key and its self-signed certificate in one file."""
     if not file.exists():
         write(file, run("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-days", 36500, "-subj", "/CN=database",
-                        "-keyout", "-") + "\n", owner)
+                        *(["-addext", f"subjectAltName=IP:{address}"] if address else []), "-keyout", "-") + "\n", owner)
 
 
 def enabled_units(units: Iterable[str]) -> list[str]:

@@ -3,6 +3,7 @@ from __future__ import annotations
 
 import shutil
 
+from database_exposure import confine, end_confinement
 from database_hazards import met_needs
 from database_host import Json, Refusal, is_port_taken, succeeds
 from database_instances import find_instance, lacks_data, platform_of, require_mounted
@@ -68,8 +69,10 @@ def enrol(node: Node, request: Json) -> Json:
     node.history.save(generations=[], wasPrimary=False, isIncomplete=True)
     node.settings.save(**{**found, "port": source["port"]}, **access_settings(members, source["password"], None),
                        engine=node.kind, node=request["node"], network=request["network"], clients=source["clients"],
-                       logLimitBytes=free // 4, **{key: source[key] for key in CHOICES if key in source})
+                       listened=engine.listened(), logLimitBytes=free // 4,
+                       **{key: source[key] for key in CHOICES if key in source})
     node.engine.install()
+    confine(node)
     return {}
 
 
@@ -82,6 +85,7 @@ def follow(node: Node, request: Json) -> Json:
                        for name, (address, number) in members_of(node.settings).items()
                        if name in addresses}, node.settings.get("salt"))
     node.settings.save(network=request["network"])
+    confine(node)
     return {}
 
 
@@ -110,6 +114,7 @@ def reopen(engine: PostgreSQL | MariaDB, may_be_damaged: bool) -> None:
 
 
 def forget(node: Node) -> None:
+    end_confinement(node)
     for name in (f"understudy-{node.kind}", f"readable-{node.kind}"):
         succeeds(lambda name=name: run("attrd_updater", "--delete", "--name", name))
     for record in (record_of(node.kind), node.report, node.memory, node.settings, node.history):

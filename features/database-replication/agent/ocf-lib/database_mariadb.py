@@ -85,7 +85,38 @@ class MariaDB:
                 "pidFile": values["pid-file"], "units": ["mariadb"], **({} if FAMILY == "debian" else {"layout": FAMILY})}
 
     def source(self, node: str) -> list[str]:
-        return [f"--defaults-file={LOGIN}", f"--host={self.settings['nodes'][node]}", f"--port={self.settings['port']}"]
+        pin = self.pin_of(node)
+        return [f"--defaults-file={LOGIN}", f"--host={self.settings['nodes'][node]}", f"--port={self.settings['port']}",
+                *([f"--ssl-ca={pin}", "--ssl-verify-server-cert"] if pin.exists() else [])]
+
+    def pin_of(self, node: str) -> Path:
+        return LOGIN.with_name(f"understudy-peer-{node}.crt")
+
+    def pin(self, node: str, certificate: str) -> None:
+        """An empty one: that node has a certificate of its administrator's, which need not name its address."""
+        file = self.pin_of(node)
+        if not certificate:
+            file.unlink(missing_ok=True)
+        elif not file.exists() or read(file) != certificate:
+            write(file, certificate, "mysql")
+
+    def renew_certificate(self) -> str:
+        """Of a running server: the certificate by which its peers verify it. It must name the address that they use."""
+        if self.sql("select @@ssl_cert") != str(CERTIFICATE):
+            return ""
+        address = self.settings["nodes"][self.settings["node"]]
+        if not CERTIFICATE.exists() or "does match" not in run("openssl", "x509", "-in", CERTIFICATE, "-noout", "-checkip", address,
+                                                               may_fail=True):
+            CERTIFICATE.unlink(missing_ok=True)
+            make_certificate(CERTIFICATE, "mysql", address)
+        self.sql("flush local ssl")
+        return run("openssl", "x509", "-in", CERTIFICATE)
+
+    def listened(self) -> list[str]:
+        """Without the agent's own file."""
+        values = [each.value for each in read_options(self.settings["version"])
+                  if each.name == "bind_address" and each.file != str(OPTIONS)]
+        return re.split(r"[, ]+", ["*", *values][-1])
 
     def option(self, name: str, default: str = "") -> str:
         return {entry.name: entry.value for entry in read_options(self.settings["version"])}.get(name, default)
@@ -295,11 +326,14 @@ class MariaDB:
         with suppress(relay.Conflict):
             relay.apply(self, ends_sessions=False)
         uses_tls = self.settings.get("requiresTls") or self.sql("select @@have_ssl", primary) == "YES"
+        pin = self.pin_of(primary)
+        # From 11.4 on, MariaDB also verifies without a pin, by the password.
+        trust = f"master_ssl_ca = '{pin}', master_ssl_verify_server_cert = 1" if pin.exists() else "master_ssl_ca = ''"
         self.sql(f"""stop slave; reset slave all; set global gtid_slave_pos = @@gtid_binlog_pos;
           set global rpl_semi_sync_slave_enabled = 1;
           change master to master_host = '{self.settings['nodes'][primary]}', master_port = {self.settings['port']},
             master_user = '{ACCOUNT}', master_password = '{self.settings['password']}', master_ssl = {int(uses_tls)},
-            master_use_gtid = slave_pos, master_connect_retry = 1, master_delay = 0; start slave""", timeout=None)
+            {trust}, master_use_gtid = slave_pos, master_connect_retry = 1, master_delay = 0; start slave""", timeout=None)
 
     def why_stalled(self, _primary: str) -> Failure:
         row = self.row("show slave status")
@@ -388,7 +422,7 @@ class MariaDB:
         write(LOGIN, f"[client]\nuser={ACCOUNT}\npassword={self.settings['password']}\n{tls}")
         options: Json = {**FIXED, "server_id": number_of(self.settings, self.settings["node"]) + 1}
         if self.settings.get("offersTls") and self.option("ssl_cert") in ("", str(CERTIFICATE)):
-            make_certificate(CERTIFICATE, "mysql")
+            make_certificate(CERTIFICATE, "mysql", self.settings["nodes"][self.settings["node"]])
             options.update(ssl_cert=CERTIFICATE, ssl_key=CERTIFICATE)
         write(OPTIONS, "[mariadbd]\n" + "".join(f"{name} = {value}\n" for name, value in options.items()))
         OPTIONS.chmod(0o644)
@@ -423,7 +457,7 @@ class MariaDB:
         if self.has_crashed():
             succeeds(lambda: self.launch("--skip-networking", seconds=RECOVERY_SECONDS))
             self.stop()
-        files = [LOGIN, AGENT_LOGIN, CERTIFICATE, *self.data.glob("understudy-relay.*"),
+        files = [LOGIN, AGENT_LOGIN, CERTIFICATE, *LOGIN.parent.glob("understudy-peer-*.crt"), *self.data.glob("understudy-relay.*"),
                  self.data / "master.info", self.data / "relay-log.info"]
         if self.has_crashed():
             write(OPTIONS, "# For crash recovery. Delete this file after MariaDB has started and stopped once.\n"

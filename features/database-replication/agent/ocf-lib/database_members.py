@@ -7,6 +7,7 @@ import os
 from typing import Any
 
 from database_host import Json, number_of
+from database_mariadb import MariaDB
 from database_node import Node
 
 # Node -> [address, number]. The number names its slot, and never changes while the node is a member.
@@ -81,3 +82,18 @@ def enforce_access(node: Node, is_primary: bool) -> None:
         node.memory.save(access=wanted)
     if is_primary:
         node.announce(members=members, salt=salt)
+
+
+def offer_certificate(node: Node) -> None:
+    """PostgreSQL needs none of this: its login proves the certificate."""
+    wanted = [node.settings["nodes"][node.name], node.engine.pid()]
+    if isinstance(node.engine, MariaDB) and (node.memory.get("certified") != wanted or "certificate" not in node.own):
+        node.announce(certificate=node.engine.renew_certificate())
+        node.memory.save(certified=wanted)
+
+
+def pin_certificates(node: Node) -> None:
+    """Only nodes with the cluster's key can announce one."""
+    for name in node.peers:
+        if isinstance(node.engine, MariaDB) and "certificate" in node.announced.get(name, {}):
+            node.engine.pin(name, node.announced[name]["certificate"])

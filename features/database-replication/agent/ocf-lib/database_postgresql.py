@@ -167,6 +167,10 @@ class PostgreSQL:
     def configured(self, name: str) -> str:
         return self.tool("postgres", "-D", self.etc, "-C", name)
 
+    def listened(self) -> list[str]:
+        """Call it before `install`."""
+        return re.split(r"[, ]+", self.configured("listen_addresses"))
+
     def source(self, node: str) -> str:
         # With channel binding, the password proves the server's certificate.
         tls = " sslmode=require channel_binding=require" if self.settings.get("requiresTls") else ""

@@ -4,6 +4,7 @@ from __future__ import annotations
 import os
 import time
 
+from database_exposure import confine
 from database_hazards import Hazard, digests, hazard, met_needs
 from database_host import is_synchronous
 from database_node import Node
@@ -22,12 +23,13 @@ def survey(node: Node) -> None:
     began = time.monotonic()
     try:
         is_primary = node.engine.status()["isPrimary"]
+        exposure = confine(node)
         hazards, needs = node.checks.survey(is_primary)
     except (Failure, OSError) as failure:
         node.survey.save(error=str(failure), dueAt=0)
         return
     now = time.monotonic()
-    node.survey.save(hazards=hazards, error=None, isPrimary=is_primary, needs=met_needs(needs, node.checks.has),
+    node.survey.save(hazards=[*hazards, *exposure], error=None, isPrimary=is_primary, needs=met_needs(needs, node.checks.has),
                      dueAt=now + max(SURVEY_SECONDS, (now - began) * SURVEY_PAUSE_FACTOR))
 
 

@@ -7,6 +7,7 @@ import shutil
 import socket
 from pathlib import Path
 
+from database_exposure import confine
 from database_hazards import Survey, digests, hazard, met_needs
 from database_host import Json, Refusal, enabled_units, is_port_taken, size_of
 from database_instances import find_instance, lacks_data, platform_of, require_mounted
@@ -135,16 +136,20 @@ def prepare(node: Node, request: Json) -> Json:
         raise Failure("the database changed since it was checked")
     node.history.save(generations=[0] if is_source else [], wasPrimary=is_source, isIncomplete=not is_source)
     node.settings.save(**{**request, **found}, wasRunning=bool(ENGINES[node.kind](found).pid()), requiresTls=True,
-                       offersTls=True, logLimitBytes=shutil.disk_usage(found["data"]).free // 4)
+                       offersTls=True, listened=ENGINES[node.kind](found).listened(),
+                       logLimitBytes=shutil.disk_usage(found["data"]).free // 4)
     run("systemctl", "stop", found["units"][-1], timeout=None)
     node.engine.stop()
     node.engine.set_retired(False)
     node.engine.install()
+    confine(node)
     if is_source:
         node.engine.launch()
         node.engine.make_account()
-    else:
-        node.engine.greet(request["source"])
+        return {"certificate": node.engine.renew_certificate()} if isinstance(node.engine, MariaDB) else {}
+    if isinstance(node.engine, MariaDB):
+        node.engine.pin(request["source"], request.get("certificate", ""))
+    node.engine.greet(request["source"])
     return {}
 
 

@@ -8,7 +8,7 @@ from contextlib import suppress
 import database_decisions as decide
 from database_hazards import Hazard, hazard
 from database_host import Json
-from database_members import adopt_members
+from database_members import adopt_members, pin_certificates
 from database_node import Node
 from understudy.commands import Failure
 
@@ -63,6 +63,7 @@ def stand_by(node: Node, name: str, status: Json, is_rejoining: bool, is_paused:
     primary = node.announced[name]
     with suppress(Failure, OSError):
         adopt_members(node, primary)
+        pin_certificates(node)
     streams = status.get("streams", False)
     is_admitted = node.name in (primary.get("members") or node.settings["nodes"])
     is_joined = (bool(status) and not is_paused and not node.memory.get("wantsCopy") and not node.memory.get("wantsRestart")

@@ -69,6 +69,7 @@ export function databaseSubject(engine: keyof typeof engines): Subject {
       await stand.client.operate(
         {
           type: "database.create",
+          admitClients: true,
           clusterId,
           name: APPLICATION,
           engine,
