@@ -10,6 +10,7 @@ import type { DebianSuite } from "@/lab/suite";
 const installedByAgents = [
   "bind9-dnsutils",
   "btrfs-progs",
+  "charon-systemd",
   "chrony",
   "drbd-utils",
   "e2fsprogs",

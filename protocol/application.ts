@@ -122,3 +122,7 @@ export const applicationWith = (
   applications: Record<string, Application>,
   group: string,
 ): Application | null => Object.values(applications).find(({ groups }) => groups.includes(group)) ?? null;
+
+/** A copy that is away was the newest when it last reported. It still is only if all others are known to lack writes. */
+export const isSurelyNewest = (copy: DataCopy, { copies }: Pick<DataSet, "copies">): boolean =>
+  copy.standing === "newest" && (copy.isPresent || copies.every(({ standing }) => standing !== "unknown"));

@@ -10,6 +10,7 @@ type Table = Partial<Record<InstallablePackage, Choices>>;
 const rpm: Table = {
   "pacemaker-cli-utils": [["pacemaker-cli"]],
   "bind9-dnsutils": [["bind-utils"]],
+  "charon-systemd": [["strongswan"]],
   "fence-agents": [["fence-agents-all"], ["fence-agents"]],
   "openssh-client": [["openssh-clients"]],
   postgresql: [["postgresql-server", "openssl"], ["postgresql-server"]],

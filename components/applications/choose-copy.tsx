@@ -10,6 +10,7 @@ import { Badge } from "@/components/ui/badge";
 import { Checkbox } from "@/components/ui/field";
 import { VerbButton } from "@/components/verbs/verb-button";
 import type { DataCopy, DataSet } from "@/protocol/application";
+import { isSurelyNewest } from "@/protocol/application";
 
 interface Props {
   clusterId: string;
@@ -66,13 +67,15 @@ export function ChooseCopy({
       }
     >
       <p>{dataSet.needsChoice ? intro : t("notNeeded")}</p>
-      {awaitedCopies(dataSet).map(({ place, standing }) => (
+      {awaitedCopies(dataSet).map(({ place, ...copy }) => (
         <div
           key={place}
           role="note"
           className="flex items-center gap-3 rounded-md border border-warn bg-warn-soft p-2"
         >
-          <p className="flex-1">{t(standing === "newest" ? "awaited" : "perhapsAwaited", { place })}</p>
+          <p className="flex-1">
+            {t(isSurelyNewest({ place, ...copy }, dataSet) ? "awaited" : "perhapsAwaited", { place })}
+          </p>
           {dataSet.places === "nodes" ? (
             <VerbButton id="switch-on" look="primary" on={{ kind: "node", clusterId, name: place }}>
               {t("switchOn", { place })}

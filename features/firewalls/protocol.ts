@@ -57,6 +57,7 @@ const hostFirewallSchema = z.strictObject({
     z.strictObject({
       resource: z.string(),
       ends: z.array(z.strictObject({ address: z.string(), port: z.number() })).max(64),
+      isEncrypted: z.literal(true).optional(),
     }),
   ),
 });

@@ -74,6 +74,10 @@ const wishesSchema = z.strictObject({
     .max(SIZE_MIB.max)
     .optional()
     .describe("of a new disk; missing: by the size of the data"),
+  encrypt: z
+    .boolean()
+    .optional()
+    .describe("a new disk's replication; missing: unless it has a private network"),
 });
 
 const choiceSchema = wishesSchema.extend({

@@ -56,6 +56,7 @@ export const serviceProtection = {
     intro: "The service on {node} has not been changed yet.",
     blocked: "All checks must pass first.",
     checking: "Checking the servers. With many files, this takes a few minutes.",
+    clearText: "Replicate without encryption. Anyone on this network can read the data.",
     again: "Check Again",
     pause:
       "Expected pause: one restart{start, plural, =0 {} other { (the last start took # s)}}, and up to {copy} s for the last changes.",
@@ -228,6 +229,9 @@ export const phrases = {
     "A server resets itself when it reaches neither its partner nor {witness}. Never pause one of the virtual machines: its watchdog pauses too.",
   "protection.will-make-disk":
     "Make the replicated disk {group} of {sizeMib} MiB. A crash then loses nothing that the service has flushed to disk.",
+  "protection.clear-text": "All data crosses the clients' network {network} in clear text.",
+  "protection.will-encrypt":
+    "Encrypt its replication with IPsec, because clients also use the network {network}",
   "protection.will-make-pair":
     "Make the cluster {cluster} of {node} and {standby}, with watchdog fencing and the witness {witness}.",
   "protection.will-open": "Open {ports} in the firewall of {node}, only for the other servers.",

@@ -51,6 +51,7 @@ const serviceProtection: typeof en.serviceProtection = {
     intro: "{node} 上的服务尚未做任何更改。",
     blocked: "必须先通过所有检查。",
     checking: "正在检查服务器。文件较多时需要几分钟。",
+    clearText: "不加密复制。此网络上的任何人都能读取这些数据。",
     again: "重新检查",
     pause:
       "预计中断：重启一次{start, plural, =0 {} other {（上次启动用时 # 秒）}}，另加最多 {copy} 秒用于复制最后的更改。",
@@ -201,6 +202,8 @@ const phrases: Record<keyof typeof en.phrases, string> = {
     "服务器与对端和 {witness} 都失去联系时会自行重启。切勿暂停其中的虚拟机：其看门狗也会随之暂停。",
   "protection.will-make-disk":
     "创建 {sizeMib} MiB 的复制磁盘 {group}。此后节点崩溃不会丢失服务已落盘的数据。",
+  "protection.clear-text": "所有数据都将以明文形式通过客户端所在的网络 {network}。",
+  "protection.will-encrypt": "使用 IPsec 加密其复制流量，因为客户端也使用网络 {network}",
   "protection.will-make-pair":
     "用 {node} 和 {standby} 创建群集 {cluster}，启用看门狗隔离，并以 {witness} 作为见证。",
   "protection.will-open": "在 {node} 的防火墙中仅对其他服务器开放 {ports}。",

@@ -2,6 +2,7 @@ import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { ifMissing } from "@/common/if-missing";
 import type { HostFirewall } from "@/features/firewalls/protocol";
+import { IPSEC_KEY_LINE } from "@/features/storage/replicated-disks/protocol-new-disk";
 
 export const DRBD_FOLDER = "/etc/drbd.d";
 
@@ -24,5 +25,6 @@ export const parseDiskPorts = (text: string): HostFirewall["disks"] =>
       ends: [...section.matchAll(/\baddress\s+(?:ipv[46]\s+)?\[?([\da-fA-F.:]+)\]?:(\d+)\s*;/g)].map(
         ([, address = "", port]) => ({ address, port: Number(port) }),
       ),
+      ...(IPSEC_KEY_LINE.test(text) && { isEncrypted: true as const }),
     }))
     .filter(({ ends }) => ends.length > 1 && ends.length <= 64);

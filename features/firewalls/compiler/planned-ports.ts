@@ -12,8 +12,14 @@ import {
   portOf,
 } from "@/features/firewalls/compiler/need";
 import { HEARTBEAT_PORT, neededPorts, TIME_PORT } from "@/features/firewalls/compiler/needed-ports";
-import { newCopyPorts, siteFlows, siteInterfaces } from "@/features/firewalls/compiler/replication-ports";
+import {
+  ipsecPort,
+  newCopyPorts,
+  siteFlows,
+  siteInterfaces,
+} from "@/features/firewalls/compiler/replication-ports";
 import { TARGET_PORT } from "@/features/storage/iscsi-target/protocol";
+import { needsEncryption } from "@/features/storage/replicated-disks/protocol-new-disk";
 import type { ConsoleState } from "@/protocol/console-state";
 import type { Definition, Witness } from "@/protocol/definition";
 import type { OperationRequest, RequestOf } from "@/protocol/operation";
@@ -112,17 +118,12 @@ function portsAfter(definition: Definition, request: OperationRequest, context: 
         .flatMap(({ ends }) => ends);
       let port = FIRST_DISK_PORT;
       while (used.some((end) => end.port === port)) port++;
-      const flows = between(
-        owners,
-        networks.filter(({ name }) => name === request.network),
-      );
-      const purpose = phrase("firewall.for.disk", { name: request.name });
+      const network = networks.filter(({ name }) => name === request.network);
+      const flows = between(owners, network).filter(({ peer }) => peer && hasCopy(peer.name));
+      const { name, encrypt = needsEncryption(network[0]) } = request;
       return [
-        need(
-          purpose,
-          portOf("tcp", port),
-          flows.filter(({ peer }) => peer && hasCopy(peer.name)),
-        ),
+        need(phrase("firewall.for.disk", { name }), portOf("tcp", port), flows),
+        ...ipsecPort(name, encrypt ? flows : []),
       ];
     }
     case "replicated-disk.replace":

@@ -5,6 +5,7 @@ import { settingsOf } from "@/compiler/editing/disk-settings";
 import { between, type Flow, type HostOf, type Need, need, portOf } from "@/features/firewalls/compiler/need";
 import { isSameFamily, type Ports } from "@/features/firewalls/compiler/openings";
 import { remoteSiteJob } from "@/features/storage/remote-site/protocol";
+import { IPSEC_PORT } from "@/features/storage/replicated-disks/protocol-new-disk";
 import { FOLDER_AGENT } from "@/features/storage/synced-folders/protocol";
 import type { Definition } from "@/protocol/definition";
 import { groupBy } from "@/protocol/group-by";
@@ -50,7 +51,7 @@ function diskPorts({ nodes, networks }: Definition, hostOf: HostOf, name: string
     const [own, other] = [flow.to, flow.peer?.address ?? ""].map((wanted) =>
       disk?.ends.find(({ address }) => isSameAddress(address, wanted)),
     );
-    return !disk || (own && other) ? [{ flow, port: own?.port }] : [];
+    return !disk || (own && other) ? [{ flow, port: own?.port, isEncrypted: disk?.isEncrypted }] : [];
   });
   // It may use a network that the definition lacks.
   if (placed.length === 0) return [need(purpose, null, flows)];
@@ -58,14 +59,17 @@ function diskPorts({ nodes, networks }: Definition, hostOf: HostOf, name: string
   const shown = placed.some(({ port }) => port)
     ? placed.filter(({ flow }) => hostOf(flow.serverId)?.firewall !== null)
     : placed;
-  return [...groupBy(shown, ({ port }) => port)].map(([port, each]) =>
-    need(
-      purpose,
-      portOf("tcp", port),
-      each.map(({ flow }) => flow),
+  const flowsOf = (some: typeof placed) => some.map(({ flow }) => flow);
+  return [
+    ...[...groupBy(shown, ({ port }) => port)].map(([port, each]) =>
+      need(purpose, portOf("tcp", port), flowsOf(each)),
     ),
-  );
+    ...ipsecPort(name, flowsOf(shown.filter(({ isEncrypted }) => isEncrypted))),
+  ];
 }
+
+export const ipsecPort = (name: string, flows: Flow[]): Need[] =>
+  flows.length > 0 ? [need(phrase("firewall.for.disk", { name }), portOf("udp", IPSEC_PORT), flows)] : [];
 
 /** A node's first copy of a disk takes the port and the network of the remaining copy. */
 export function newCopyPorts(
@@ -78,16 +82,19 @@ export function newCopyPorts(
     applicationsOf(definition)
       .flatMap(({ claims }) => claims)
       .find(({ data }) => data === resource)?.id ?? "";
-  const ends = nodes
+  const disk = nodes
     .flatMap(({ serverId }) => hostOf(serverId)?.firewall?.disks ?? [])
-    .find((disk) => disk.resource === name)?.ends;
-  return (ends ?? []).flatMap(({ address, port }) =>
+    .find((each) => each.resource === name);
+  return (disk?.ends ?? []).flatMap(({ address, port }) =>
     networks.flatMap((network) => {
       const keeper = network.interfaces.find((each) => isSameAddress(each.address, address))?.node;
       if (!keeper || keeper === node) return [];
       const isOfPair = (each: { name: string } | null) => each?.name === keeper || each?.name === node;
       const flows = between(nodes.filter(isOfPair), [network]).filter(({ peer }) => isOfPair(peer));
-      return need(phrase("firewall.for.disk", { name }), portOf("tcp", port), flows);
+      return [
+        need(phrase("firewall.for.disk", { name }), portOf("tcp", port), flows),
+        ...ipsecPort(name, disk?.isEncrypted ? flows : []),
+      ];
     }),
   );
 }

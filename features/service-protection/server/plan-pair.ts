@@ -10,6 +10,7 @@ import { type ClusterPlan, clusterPlanSchema } from "@/protocol/cluster-plan";
 import type { ConsoleState, ServerState } from "@/protocol/console-state";
 import { findNetworks } from "@/protocol/find-networks";
 import { phrase, problemError } from "@/protocol/phrase";
+import { isInSubnet } from "@/protocol/subnet";
 import { requireSupported } from "@/server/operations/checks/require-supported";
 import { clusterExists } from "@/server/operations/executors/create-cluster";
 
@@ -50,7 +51,7 @@ export async function planPair(
   const standby = requireFree(state.servers[choice.standbyServerId]);
   const name = choice.name ?? proposedName(choice.services[0] ?? "", []);
   const taken = Object.values(state.clusters).map((each) => each.name);
-  const cluster = clusterOf(freeName(`${name}-Pair`, taken), [source, standby]);
+  const cluster = clusterOf(freeName(`${name}-Pair`, taken), [source, standby], choice.address);
   const witness = await planning.chooseWitness(state, cluster, choice.witnessServerId);
   const definition = withWitness(definitionOfPlan(cluster), witness);
   const names = {
@@ -85,8 +86,8 @@ function requireFree(given: ServerState | undefined): ServerState {
   return server;
 }
 
-/** Every network may carry the address for clients. */
-function clusterOf(name: string, servers: [ServerState, ServerState]): ClusterPlan {
+/** The network of the address carries clients, even without a gateway. */
+function clusterOf(name: string, servers: [ServerState, ServerState], address: string | null): ClusterPlan {
   const [{ hostname: node }, { hostname: other }] = servers;
   if (node.toLowerCase() === other.toLowerCase())
     throw problemError({ code: "protection.same-name", params: { node } });
@@ -95,7 +96,11 @@ function clusterOf(name: string, servers: [ServerState, ServerState]): ClusterPl
   return clusterPlanSchema.parse({
     name,
     nodes: servers.map(({ hostname, id }, index) => ({ name: hostname, nodeId: index + 1, serverId: id })),
-    networks: networks.map((network, index) => ({ ...network, role: "mixed", priority: index + 1 })),
+    networks: networks.map((network, index) => ({
+      ...network,
+      role: address && isInSubnet(address, network.subnet) ? "mixed" : network.role,
+      priority: index + 1,
+    })),
     fencing: { enabled: false },
     timing: PATIENT_TIMING,
   });

@@ -15,6 +15,7 @@ import type { DataSize } from "@/features/service-protection/server/plan-data";
 import { planFolder } from "@/features/service-protection/server/plan-folder";
 import type { Destination, Planning } from "@/features/service-protection/server/planning";
 import type { Storage } from "@/features/service-protection/server/storage";
+import { needsEncryption } from "@/features/storage/replicated-disks/protocol-new-disk";
 import { type Definition, groupDefinitionSchema } from "@/protocol/definition";
 import { phrase } from "@/protocol/phrase";
 import { isInDirectory } from "@/protocol/unmounted-data";
@@ -109,13 +110,31 @@ async function planNewDisk(
         : phrase("protection.will-use-volume", { node, group: place.group }),
     );
   if (disks.some(({ place }) => place.kind === "file")) warnings.push(phrase("protection.disk-in-file"));
+  const { encrypt = needsEncryption(network) } = choice;
+  if (encrypt) {
+    steps.push(phrase("protection.will-encrypt", { network: network.name }));
+    for (const { name: node, serverId } of definition.nodes) {
+      const { obstacle } = await hub.runTask(serverId, "drbd.check-encryption", {});
+      if (obstacle) refusals.push(phrase(`disk.no-ipsec-${obstacle}`, { node }));
+    }
+  } else if (needsEncryption(network))
+    warnings.push(phrase("protection.clear-text", { network: network.name }));
   const empty = { type: "replicated-disk.create", fileSystem: "ext4", source: null } as const;
   return {
     ...storage,
     bytesOnSource: disks.some(({ node, place }) => node === choice.node && place.kind === "file")
       ? sizeMib * MIB
       : 0,
-    newDisk: { ...empty, name: group, owner: choice.node, mountPoint, network, disks, sizeMib },
+    newDisk: {
+      ...empty,
+      name: group,
+      owner: choice.node,
+      mountPoint,
+      network: network.name,
+      encrypt,
+      disks,
+      sizeMib,
+    },
   };
 }
 
@@ -129,7 +148,7 @@ function newStorage(before: Definition, { name, services }: Choice): Storage {
   return { group, resource: mount.name, mountPoint, definition, refusals: [], warnings: [], steps: [] };
 }
 
-function replicationNetwork({ networks, nodes }: Definition): string | undefined {
+function replicationNetwork({ networks, nodes }: Definition): Definition["networks"][number] | undefined {
   const shared = networks.filter(({ enabled, interfaces }) => enabled && interfaces.length === nodes.length);
-  return (shared.find(({ role }) => role === "private") ?? shared[0])?.name;
+  return shared.find((each) => !needsEncryption(each)) ?? shared[0];
 }

@@ -4,6 +4,7 @@ import { badCluster, badRequiredReason, nobody, unknownName } from "@/protocol/t
 import {
   MISSING,
   notAddresses,
+  notBooleans,
   notIds,
   notLists,
   notNames,
@@ -48,6 +49,7 @@ const badWishes = {
   store: ["", "best", 1, null],
   sshPort: notWholeNumbers(1, 65_535),
   sizeMib: notWholeNumbers(128, 16_000_000),
+  encrypt: notBooleans,
   lastCopySeconds,
 };
 

@@ -17,7 +17,7 @@ import type { RequestOf } from "@/protocol/operation";
 
 export type Destination = Pick<
   RequestOf<"service.protect">,
-  "disk" | "address" | "sizeMib" | "sshPort" | "lastCopySeconds"
+  "disk" | "address" | "sizeMib" | "encrypt" | "sshPort" | "lastCopySeconds"
 > & { name: string; store?: Plan["store"] };
 
 /** With a space, which no name of a disk has. */

@@ -8,6 +8,7 @@ import { useRequestOperation } from "@/components/console/use-request-operation"
 import { ProblemView } from "@/components/operation/problem-view";
 import { JoinLine } from "@/components/servers/join-line";
 import { Button } from "@/components/ui/button";
+import { Checkbox } from "@/components/ui/field";
 import { Spinner } from "@/components/ui/spinner";
 import { closeDialog } from "@/components/verbs/dialog-request";
 import { VerbButton } from "@/components/verbs/verb-button";
@@ -63,13 +64,13 @@ export function ProtectionWizard({ serverId, found, serviceId }: Props) {
   });
   const { request, reset, operation, problem, sending } = useRequestOperation();
 
-  const { disk, name, address, store, sshPort, sizeMib, lastCopySeconds } = destination;
+  const { disk, name, address, store, sshPort, sizeMib, encrypt, lastCopySeconds } = destination;
   const group = cluster?.resources[disk ?? ""]?.group ?? name;
   const wishes = {
     address,
     services: selection.services,
     folders: foldersOf(found, selection),
-    ...(disk === null && { name, store, sshPort, sizeMib }),
+    ...(disk === null && { name, store, sshPort, sizeMib, encrypt }),
   };
   const onCluster = { ...wishes, node, disk };
   const onPair = { ...wishes, ...pair };
@@ -142,6 +143,15 @@ export function ProtectionWizard({ serverId, found, serviceId }: Props) {
               node={node}
               lastCopySeconds={lastCopySeconds}
               onAllow={(seconds) => setDestination({ ...destination, lastCopySeconds: seconds })}
+            />
+          ) : null}
+          {encrypt === false || planned?.refusals.some(({ code }) => code.startsWith("disk.no-ipsec")) ? (
+            <Checkbox
+              label={t("plan.clearText")}
+              checked={encrypt === false}
+              onChange={(event) =>
+                setDestination({ ...destination, encrypt: event.target.checked ? false : undefined })
+              }
             />
           ) : null}
           <Cures

@@ -33,6 +33,7 @@ export const newDiskOperations = [
         .length(COPIES),
       sizeMib: spaceMibSchema.optional().describe("of each volume or file that is made"),
       network: objectNameSchema.describe("the network over which DRBD copies"),
+      encrypt: z.boolean().optional().describe("by IPsec; missing: unless the network is private"),
       source: nodeNameSchema
         .nullable()
         .default(null)
@@ -56,6 +57,15 @@ export const newDiskOperations = [
 
 /** Packages that the nodes need. */
 export const newDiskPackages = ["drbd-utils", "psmisc"] as const;
+export const ipsecPackages = ["charon-systemd"] as const;
+/** UDP. */
+export const IPSEC_PORT = 4500;
+/** In DRBD's file of an encrypted disk. */
+export const IPSEC_KEY_LINE = /^# Key for IPsec: (\w+)\n/m;
+
+/** Whether a disk on this network is encrypted by default. */
+export const needsEncryption = (network: { role: string } | undefined): boolean =>
+  network?.role !== "private";
 
 /** A copy in DRBD's configuration. */
 export const copySchema = z.strictObject({
@@ -92,6 +102,12 @@ export const newDiskTasks = {
       version: z.number().int().optional().describe("of DRBD's module"),
     }),
   },
+  /** Why this server could not encrypt a disk's replication. Changes nothing. */
+  "drbd.check-encryption": {
+    isParallel: true,
+    input: nothing,
+    result: z.strictObject({ obstacle: z.enum(["kernel", "other-ipsec", "package"]).nullable() }),
+  },
   /** Shrinks an ext4 file system by the size of DRBD's metadata. */
   "drbd.shrink": {
     isJob: true,
@@ -109,6 +125,7 @@ export const newDiskTasks = {
       copies: z.array(copySchema).length(COPIES),
       hasData,
       secret: peerSecretSchema.optional(),
+      key: peerSecretSchema.optional().describe("for IPsec"),
     }),
     result: nothing,
   },

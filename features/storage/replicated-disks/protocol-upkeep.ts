@@ -34,6 +34,8 @@ export const copySetupSchema = z.strictObject({
   deviceBytes: bytes.nullable().describe("null: the device is missing"),
   settings: diskSettingsSchema,
   secretId: z.string().max(20).nullable().optional().describe("tells secrets apart; null: it has none"),
+  address: z.string().max(60).optional().describe("over which it is replicated"),
+  isEncrypted: z.boolean().optional(),
 });
 export type CopySetup = z.infer<typeof copySetupSchema>;
 
@@ -91,6 +93,7 @@ export const upkeepOperations = [
         .boolean()
         .optional()
         .describe("gives both nodes a new secret, with which they authenticate each other"),
+      encrypt: z.boolean().optional().describe("by IPsec; missing: unchanged"),
     }),
     cancellation: "short",
     commands: "commands.none-drbd-settings",
@@ -213,9 +216,12 @@ export const upkeepTasks = {
       ...layoutSchema.shape,
       settings: diskSettingsSchema,
       secret: peerSecretSchema.optional(),
+      key: peerSecretSchema.optional(),
     }),
     result: nothing,
   },
+  /** Encrypts the replication with this key; null: no longer. */
+  "drbd.set-key": { input: z.strictObject({ ...named, key: peerSecretSchema.nullable() }), result: nothing },
   /** Changes the hosts, disks and addresses in the file, and connects to the other copy. */
   "drbd.set-copies": { input: z.strictObject({ ...named, copies }), result: nothing },
   /** Records the other server's new disk, so that both have the same file. */

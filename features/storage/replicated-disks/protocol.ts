@@ -1,5 +1,6 @@
 import { z } from "zod";
 import {
+  ipsecPackages,
   newDiskOperations,
   newDiskPackages,
   newDiskTasks,
@@ -274,7 +275,7 @@ export const replicatedDiskProtocol = {
   api: { ...replicatedDiskApi, ...spaceApi },
   operations: [...replicatedDiskOperations, ...newDiskOperations, ...upkeepOperations, ...spaceOperations],
   tasks: { ...replicatedDiskTasks, ...newDiskTasks, ...upkeepTasks, ...spaceTasks },
-  packages: newDiskPackages,
+  packages: [...newDiskPackages, ...ipsecPackages],
   report: drbdReport,
   state: { replicatedDisks: z.array(replicatedDiskSchema).default([]) },
   attention: replicatedDiskAttention,

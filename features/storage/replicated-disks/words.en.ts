@@ -41,6 +41,7 @@ export const replicatedDisks = {
     sameSize: "The new volume or file gets the size of the other node's disk: {size}.",
     noRoom: "The other node's disk has {size}, which does not fit into this free space.",
     network: "Replication network",
+    encrypt: "Encrypt the replication (IPsec)",
     networkHint: "Writes wait for this network, so choose a fast one between the nodes.",
     source: "Existing data",
     noSource: "None: both disks are empty",
@@ -97,6 +98,7 @@ export const replicatedDisks = {
     neverCompared: "Last comparison: never",
   },
   settings: {
+    encrypt: "Encrypt the replication (IPsec)",
     newSecret: "Set a new secret with which the nodes authenticate each other",
     title: "Replication settings of {disk}",
     action: "Apply Settings",
@@ -203,6 +205,13 @@ export const replicatedDiskPhrases = {
   "attention.disk-settings": "The disk of {disk} has unsafe settings.",
   "attention.disk-no-secret":
     "The nodes do not authenticate each other. Set a secret in Replication Settings.",
+  "disk.no-ipsec-package":
+    "The replication cannot be encrypted: the package sources of {node} lack strongSwan. The RHEL family has it in EPEL. Add such a source, or use a private network.",
+  "disk.no-ipsec-other-ipsec":
+    "The replication cannot be encrypted: another IPsec service runs on {node}. Stop it, or use a private network.",
+  "disk.no-ipsec-kernel":
+    "The replication cannot be encrypted: the kernel of {node} has no IPsec. Install its extra modules, or use a private network.",
+  "attention.disk-not-encrypted": "Its data crosses the clients' network in clear text.",
   "attention.disk-kernel-name":
     "{device} on {node} can mean another disk after a restart. Drain that node, and enter a name from /dev/disk/by-id or by-path in /etc/drbd.d/{drbd}.res on both nodes.",
   "attention.disk-settings-differ":
@@ -249,6 +258,8 @@ export const replicatedDiskPhrases = {
     "{device} is erased, but its snapshots still hold the data. To delete them with the volume, choose Delete Kept Copy on the Storage page.",
   "step.shrink": "Check and shrink the file system of {device} on {node}",
   "step.set-secret": "Set a new secret on both nodes",
+  "step.remove-key": "Stop encrypting the replication",
+  "step.set-key": "Give both nodes a new key for IPsec",
   "step.extend-volume": "Enlarge the volume or file on {node}",
   "disk.choose-by-hand":
     "The console cannot choose among more than two DRBD nodes. Nothing was changed. To keep the data of {node}, follow Resolve a split brain by hand in the manual. The name of the disk in DRBD is {drbd}.",

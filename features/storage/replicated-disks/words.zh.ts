@@ -46,6 +46,7 @@ const replicatedDisks: typeof en = {
     sameSize: "新逻辑卷或文件的容量与另一节点的磁盘相同：{size}。",
     noRoom: "另一节点的磁盘容量为 {size}，此空闲空间不足。",
     network: "复制网络",
+    encrypt: "加密复制流量（IPsec）",
     networkHint: "写入需要等待此网络，请选择节点之间速度快的网络。",
     source: "现有数据",
     noSource: "无：两块磁盘均为空",
@@ -99,6 +100,7 @@ const replicatedDisks: typeof en = {
     neverCompared: "上次校验：从未校验",
   },
   settings: {
+    encrypt: "加密复制流量（IPsec）",
     newSecret: "设置用于节点相互验证身份的新密钥",
     title: "{disk} 的复制设置",
     action: "应用设置",
@@ -197,6 +199,13 @@ const replicatedDiskPhrases: Record<keyof typeof enPhrases, string> = {
     "{node} 无法访问任何最新副本。请连接拥有最新副本的节点，或修复磁盘后运行 `drbdadm attach {drbd}`。",
   "attention.disk-settings": "{disk} 的磁盘设置存在隐患。",
   "attention.disk-no-secret": "节点之间未进行身份验证。请在“复制设置”中设置密钥。",
+  "disk.no-ipsec-package":
+    "无法加密复制流量：{node} 的软件源中没有 strongSwan。RHEL 系列可从 EPEL 获得。请添加这样的软件源，或改用专用网络。",
+  "disk.no-ipsec-other-ipsec":
+    "无法加密复制流量：{node} 上正在运行另一个 IPsec 服务。请停止它，或改用专用网络。",
+  "disk.no-ipsec-kernel":
+    "无法加密复制流量：{node} 的内核不支持 IPsec。请安装其附加内核模块，或改用专用网络。",
+  "attention.disk-not-encrypted": "其数据以明文形式通过客户端所在的网络。",
   "attention.disk-kernel-name":
     "重启后 {node} 上的 {device} 可能指向其他磁盘。请排空该节点，并在两个节点的 /etc/drbd.d/{drbd}.res 中改用 /dev/disk/by-id 或 by-path 下的名称。",
   "attention.disk-settings-differ": "两个节点报告的设置不一致。如果持续如此，请重新应用复制设置。",
@@ -235,6 +244,8 @@ const replicatedDiskPhrases: Record<keyof typeof enPhrases, string> = {
     "{device} 已清除，但其快照中仍有数据。如需连同逻辑卷一起删除，请在“存储”页面选择“删除保留的副本”。",
   "step.shrink": "检查并缩小 {node} 上 {device} 的文件系统",
   "step.set-secret": "在两个节点上设置新密钥",
+  "step.remove-key": "停止加密复制流量",
+  "step.set-key": "为两个节点设置新的 IPsec 密钥",
   "step.extend-volume": "扩大 {node} 上的逻辑卷或文件",
   "disk.choose-by-hand":
     "控制台无法在两个以上的 DRBD 节点之间选择。未做任何更改。要保留 {node} 的数据，请按手册中的“手动处理脑裂”操作。该磁盘在 DRBD 中的名称是 {drbd}。",

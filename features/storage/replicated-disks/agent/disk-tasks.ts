@@ -20,6 +20,7 @@ import {
   requireNotConfigured,
 } from "@/features/storage/replicated-disks/agent/disk-check";
 import { drbdadm } from "@/features/storage/replicated-disks/agent/drbdadm";
+import { checkEncryption } from "@/features/storage/replicated-disks/agent/encryption";
 import {
   forgetDisk,
   hasMetadata,
@@ -38,6 +39,7 @@ import { isConnected, volumesOf } from "@/features/storage/replicated-disks/agen
 import { drbdFile } from "@/features/storage/replicated-disks/compiler/drbd-file";
 import {
   newDiskSettings,
+  withKey,
   withSecret,
   withSettings,
 } from "@/features/storage/replicated-disks/compiler/edit-drbd-file";
@@ -52,6 +54,7 @@ const makeCopy: Executor<"drbd.make-copy"> = async ({
   copies,
   hasData,
   secret = null,
+  key = null,
 }) => {
   const device = copies.find(({ hostname }) => hostname === os.hostname())?.device;
   if (!device) throw problemError({ code: "disk.no-copy", params: { disk: drbd, node: os.hostname() } });
@@ -66,7 +69,7 @@ const makeCopy: Executor<"drbd.make-copy"> = async ({
     drbd,
     withSecret(
       withSettings(
-        drbdFile(drbd, minor, port, copies, version),
+        withKey(drbdFile(drbd, minor, port, copies, version), key),
         newDiskSettings(version),
         await readMemory(),
       ),
@@ -160,6 +163,7 @@ const removeCopy: Executor<"drbd.remove-copy"> = async ({ drbd, device, isLate }
 /** Executors of the tasks that make a replicated disk. */
 export const newDiskExecutors = {
   "drbd.check-disk": checkDisk,
+  "drbd.check-encryption": checkEncryption,
   "drbd.shrink": makeRoomForMetadata,
   "drbd.make-copy": makeCopy,
   "drbd.format": format,

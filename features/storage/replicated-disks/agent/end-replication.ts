@@ -2,6 +2,7 @@ import { rm } from "node:fs/promises";
 import { readDrbdSignature } from "@/agent/disks/drbd-signature";
 import { forgetComparison } from "@/features/storage/replicated-disks/agent/comparisons";
 import { drbdadm } from "@/features/storage/replicated-disks/agent/drbdadm";
+import { stopEncrypting } from "@/features/storage/replicated-disks/agent/encryption";
 import { noteNetwork } from "@/features/storage/replicated-disks/agent/noted-network";
 import { fileOf, ownDisks, readOwnFile, setupIn } from "@/features/storage/replicated-disks/agent/own-file";
 import { isDrbdLoaded } from "@/features/storage/replicated-disks/agent/read-drbd";
@@ -40,7 +41,9 @@ export const hasMetadata = async (device: string): Promise<boolean> =>
 
 /** Removes the files of a disk that the console made. Its device is not changed. */
 export async function forgetDisk(drbd: string): Promise<void> {
-  await switchRefill((await setupIn((await readOwnFile(drbd)) ?? "")).device, "disable");
+  const file = (await readOwnFile(drbd)) ?? "";
+  await switchRefill((await setupIn(file)).device, "disable");
+  await stopEncrypting(drbd, file);
   await rm(fileOf(drbd), { force: true });
   await forgetComparison(drbd);
   await noteNetwork(drbd, null);

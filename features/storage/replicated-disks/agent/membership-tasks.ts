@@ -15,6 +15,7 @@ import { drbdFile } from "@/features/storage/replicated-disks/compiler/drbd-file
 import {
   layoutIn,
   withCopies,
+  withKey,
   withSecret,
   withSettings,
 } from "@/features/storage/replicated-disks/compiler/edit-drbd-file";
@@ -30,6 +31,7 @@ const prepareCopy: Executor<"drbd.prepare-copy"> = async ({
   copies,
   settings,
   secret = null,
+  key = null,
 }) => {
   if (!copies.some(({ hostname }) => hostname === os.hostname()))
     throw problemError({ code: "disk.no-copy", params: { disk: drbd, node: os.hostname() } });
@@ -44,7 +46,7 @@ const prepareCopy: Executor<"drbd.prepare-copy"> = async ({
   await writeOwnFile(
     drbd,
     withSecret(
-      withSettings(drbdFile(drbd, minor, port, copies, version), settings, await readMemory()),
+      withSettings(withKey(drbdFile(drbd, minor, port, copies, version), key), settings, await readMemory()),
       secret,
     ),
   );
@@ -82,9 +84,16 @@ const setSecret: Executor<"drbd.set-secret"> = async ({ drbd, secret }) => {
   return {};
 };
 
+/** strongSwan keeps its present connection, and uses a new key for the next one. */
+const setKey: Executor<"drbd.set-key"> = async ({ drbd, key }) => {
+  await writeOwnFile(drbd, withKey(await requireOwnFile(drbd), key));
+  return {};
+};
+
 /** Executors of the tasks with which a disk follows its nodes. */
 export const membershipExecutors = {
   "drbd.prepare-copy": prepareCopy,
   "drbd.set-copies": setCopies,
   "drbd.set-secret": setSecret,
+  "drbd.set-key": setKey,
 } as const;

@@ -2,10 +2,19 @@ import { createHash } from "node:crypto";
 import { readdir, readFile, realpath } from "node:fs/promises";
 import os from "node:os";
 import { basename } from "node:path";
+import { isDeepStrictEqual } from "node:util";
 import { writeAtomically } from "@/agent/write-atomically";
+import { encrypt, stopEncrypting } from "@/features/storage/replicated-disks/agent/encryption";
 import { MADE_HERE } from "@/features/storage/replicated-disks/compiler/drbd-file";
-import { deviceIn, secretIn, settingsIn } from "@/features/storage/replicated-disks/compiler/edit-drbd-file";
+import {
+  deviceIn,
+  keyIn,
+  layoutIn,
+  secretIn,
+  settingsIn,
+} from "@/features/storage/replicated-disks/compiler/edit-drbd-file";
 import { FENCE_PEER_FILE, fencePeerScript } from "@/features/storage/replicated-disks/compiler/fence-peer";
+import { ipsecOf } from "@/features/storage/replicated-disks/compiler/ipsec-files";
 import { peerSecretSchema } from "@/features/storage/replicated-disks/protocol-new-disk";
 import type { CopySetup } from "@/features/storage/replicated-disks/protocol-upkeep";
 import { problemError } from "@/protocol/phrase";
@@ -41,8 +50,17 @@ export async function requireOwnFile(drbd: string): Promise<string> {
   return text;
 }
 
-export const writeOwnFile = (drbd: string, text: string): Promise<void> =>
-  writeAtomically(fileOf(drbd), text, 0o600);
+export async function writeOwnFile(drbd: string, text: string): Promise<void> {
+  const former = (await readOwnFile(drbd)) ?? "";
+  // The file never claims an encryption that is missing, and always tells what is left to remove.
+  if (keyIn(text) === null) await stopEncrypting(drbd, former);
+  else if (!isDeepStrictEqual(ipsecOf(former, os.hostname()), ipsecOf(text, os.hostname())))
+    await encrypt(drbd, text).catch(async (thrown) => {
+      await (keyIn(former) === null ? stopEncrypting(drbd, text) : encrypt(drbd, former));
+      throw thrown;
+    });
+  await writeAtomically(fileOf(drbd), text, 0o600);
+}
 
 export async function setupIn(file: string): Promise<CopySetup> {
   const device = deviceIn(file, os.hostname()) ?? "";
@@ -51,6 +69,8 @@ export async function setupIn(file: string): Promise<CopySetup> {
     deviceBytes: await bytesOf(device),
     settings: settingsIn(file),
     secretId: idOf(secretIn(file)),
+    address: layoutIn(file)?.copies.find(({ hostname }) => hostname === os.hostname())?.address,
+    isEncrypted: keyIn(file) !== null,
   };
 }
 

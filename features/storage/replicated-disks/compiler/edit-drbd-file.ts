@@ -5,7 +5,7 @@ import {
   type Memory,
   slowResyncOptions,
 } from "@/features/storage/replicated-disks/compiler/fast-resync";
-import type { Copy } from "@/features/storage/replicated-disks/protocol-new-disk";
+import { type Copy, IPSEC_KEY_LINE } from "@/features/storage/replicated-disks/protocol-new-disk";
 import {
   COMPARE_EVERY_MAX_DAYS,
   COPY_LIMIT_MAX_MIB,
@@ -105,6 +105,12 @@ export function withSecret(file: string, secret: string | null): string {
   const lines = secret === null ? "" : `\n    cram-hmac-alg sha256;\n    shared-secret "${secret}";`;
   return file.replace(AUTHENTICATION, "").replace(/^\s*net\s*\{/m, `$&${lines}`);
 }
+
+/** null: the disk is replicated in clear text. */
+export const keyIn = (file: string): string | null => IPSEC_KEY_LINE.exec(file)?.[1] ?? null;
+
+export const withKey = (file: string, key: string | null): string =>
+  file.replace(IPSEC_KEY_LINE, "").replace("\n", key === null ? "\n" : `\n# Key for IPsec: ${key}\n`);
 
 export const deviceIn = (file: string, hostname: string): string | null =>
   deviceLine(hostname).exec(file)?.[2] ?? null;

@@ -93,6 +93,12 @@ describe("the newest copy is not decided by a node's opinion of itself (L2)", ()
     },
   );
 
+  it("after a power cut of both, the node that is away only may have newer data", () => {
+    expect(conclusionOf(well, ["off", "off"], ["off", alone("Consistent")]).troubles).toMatchObject([
+      { phrase: { fallback: "Data is down. It waits for alpha, which may have newer data." } },
+    ]);
+  });
+
   it("a node that returns alone makes the group wait for the other one, in one red row", () => {
     const told = conclusionOf(well, cut, ["off", "off"], ["off", alone("Consistent")]);
     expect(told).toMatchObject({ state: "old-only", standings: "newest behind", behindSince: NOW - 20_000 });

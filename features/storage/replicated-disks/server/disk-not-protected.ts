@@ -5,7 +5,7 @@ import {
   type ReplicatedDisk,
   undecidedStates,
 } from "@/features/storage/replicated-disks/protocol";
-import { type DataCopy, newestCopyOf } from "@/protocol/application";
+import { type DataCopy, isSurelyNewest, newestCopyOf } from "@/protocol/application";
 import type { AttentionRemedy } from "@/protocol/attention";
 import { phrase } from "@/protocol/phrase";
 import type { Phrase } from "@/protocol/problem";
@@ -42,7 +42,10 @@ function awaitedNode(disk: ReplicatedDisk, situation: Situation): Told | null {
     const isChoosable = disk.state === "old-only";
     return {
       level: "down",
-      phrase: phrase(newest ? "attention.disk-waits" : "attention.disk-waits-perhaps", params),
+      phrase: phrase(
+        newest && isSurelyNewest(newest, dataSet) ? "attention.disk-waits" : "attention.disk-waits-perhaps",
+        params,
+      ),
       causes: isChoosable ? [phrase("attention.disk-start-newest")] : [],
       lacks: awaited,
       remedies: [

@@ -2,7 +2,7 @@ import { clusterDisksOf } from "@/compiler/editing/cluster-disks";
 import { groupsOnDisk } from "@/features/storage/replicated-disks/model/drbd-resources";
 import { type Copy, newDiskPackages } from "@/features/storage/replicated-disks/protocol-new-disk";
 import type { InspectedCopy } from "@/features/storage/replicated-disks/server/inspect-copies";
-import { newSecret } from "@/features/storage/replicated-disks/server/peer-secret";
+import { newSecret, prepareEncryption } from "@/features/storage/replicated-disks/server/peer-secret";
 import type { Definition } from "@/protocol/definition";
 import { fileSystemPackages, fileSystemSchema } from "@/protocol/file-system";
 import { phrase, problemError } from "@/protocol/phrase";
@@ -59,17 +59,26 @@ export async function prepareCopy(
     .flatMap(({ fileSystem }) => fileSystemSchema.safeParse(fileSystem).data ?? [])
     .map((fileSystem) => fileSystemPackages[fileSystem]);
   await installOn(run, [node], [...newDiskPackages, ...tools]);
+  if (source.isEncrypted) await prepareEncryption(run, [node]);
   await run.step(phrase("step.prepare-copy", { disk, node: node.name }), { node: node.name }, async () => {
     // The former server may still know the old secret.
     const secret = source.secretId ? newSecret() : null;
+    const key = source.isEncrypted ? newSecret() : undefined;
     if (secret) await run.task(source.node, "drbd.set-secret", { drbd }, 260);
-    await run.task(node, "drbd.prepare-copy", {
-      drbd,
-      ...layout,
-      copies,
-      settings,
-      ...(secret && { secret }),
-    });
+    await run.task(
+      node,
+      "drbd.prepare-copy",
+      {
+        drbd,
+        ...layout,
+        copies,
+        settings,
+        ...(secret && { secret }),
+        key,
+      },
+      260,
+    );
+    if (key) await run.task(source.node, "drbd.set-key", { drbd, key }, 260);
     if (secret) await run.task(source.node, "drbd.set-secret", { drbd, secret }, 260);
   });
   return copies;

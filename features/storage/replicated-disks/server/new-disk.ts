@@ -5,7 +5,7 @@ import {
   type NewDisk,
   withReplicatedDisk,
 } from "@/features/storage/replicated-disks/compiler/with-replicated-disk";
-import { newDiskPackages } from "@/features/storage/replicated-disks/protocol-new-disk";
+import { needsEncryption, newDiskPackages } from "@/features/storage/replicated-disks/protocol-new-disk";
 import {
   type CheckedCopy,
   checkDisks,
@@ -14,7 +14,7 @@ import {
   requireDifferentDisks,
 } from "@/features/storage/replicated-disks/server/check-new-disk";
 import { makeSpace, SPACE_TASK_S } from "@/features/storage/replicated-disks/server/new-space";
-import { newSecret } from "@/features/storage/replicated-disks/server/peer-secret";
+import { newSecret, prepareEncryption } from "@/features/storage/replicated-disks/server/peer-secret";
 import {
   findHandedOver,
   undoCopy,
@@ -47,7 +47,9 @@ export const newDiskOperations = (
     isResumable: true,
     check: checkFields,
     async execute(run, given, parts) {
-      const request: Request = given.source ? { ...given, fileSystem: "ext4" } : given;
+      const { networks } = (await parts.definitions.load(given.clusterId)).definition;
+      const { encrypt = needsEncryption(networks.find(({ name }) => name === given.network)) } = given;
+      const request: Request = { ...given, encrypt, ...(given.source && { fileSystem: "ext4" }) };
       const wanted = await run.once("request", () => checkRequest(request, parts));
       const check = async (copies: typeof wanted) => {
         const checked = await checkDisks(run, request, copies);
@@ -63,11 +65,9 @@ export const newDiskOperations = (
         return checked;
       };
       let copies = await run.once("disks", async () => {
-        await installOn(
-          run,
-          wanted.map(({ node }) => node),
-          [...newDiskPackages, fileSystemPackages[request.fileSystem]],
-        );
+        const nodes = wanted.map(({ node }) => node);
+        await installOn(run, nodes, [...newDiskPackages, fileSystemPackages[request.fileSystem]]);
+        if (encrypt) await prepareEncryption(run, nodes);
         for (const { node, space } of wanted) if (space) await undoEarlierAttempt(run, node, request.name);
         return check(wanted);
       });
@@ -129,6 +129,7 @@ async function createDisk(
     copies.flatMap(({ ports }) => ports),
   );
   const secret = newSecret();
+  const key = request.encrypt ? newSecret() : undefined;
   const described = copies.map(({ hostname, device, address }) => ({ hostname, device, address }));
 
   const rollback = new Rollback();
@@ -147,8 +148,8 @@ async function createDisk(
         run.task(
           node,
           "drbd.make-copy",
-          { drbd: group, minor, port, copies: described, hasData, secret },
-          130,
+          { drbd: group, minor, port, copies: described, hasData, secret, key },
+          260,
         ),
       );
     }

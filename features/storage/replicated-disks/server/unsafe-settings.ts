@@ -1,7 +1,10 @@
 import { dataName } from "@/compiler/applications/data-name";
 import { drbdResources } from "@/features/storage/replicated-disks/model/drbd-resources";
+import { needsEncryption } from "@/features/storage/replicated-disks/protocol-new-disk";
+import type { CopySetup } from "@/features/storage/replicated-disks/protocol-upkeep";
 import { isKernelName } from "@/protocol/disk-names";
 import { phrase } from "@/protocol/phrase";
+import { isInSubnet } from "@/protocol/subnet";
 import type { FindTrouble } from "@/server/attention/situation";
 
 /** Faults in DRBD's files that do no harm yet. They count also while DRBD does not run. */
@@ -17,8 +20,14 @@ export const unsafeSettings: FindTrouble = ({ definition, hosts, changing }) =>
       .map(({ node, device }) => phrase("attention.disk-kernel-name", { node, device, drbd }));
     // An operation changes the nodes one after the other.
     const differ = !changing && new Set(setups.map((each) => JSON.stringify(each.settings))).size > 1;
+    const isExposed = ({ address, isEncrypted }: CopySetup) =>
+      !isEncrypted &&
+      definition.networks.some(
+        (network) => needsEncryption(network) && address && isInSubnet(address, network.subnet),
+      );
     const settings = [
       ...(setups.some(({ secretId }) => secretId === null) ? [phrase("attention.disk-no-secret")] : []),
+      ...(setups.some(isExposed) ? [phrase("attention.disk-not-encrypted")] : []),
       ...(differ ? [phrase("attention.disk-settings-differ")] : []),
     ];
     if (devices.length + settings.length === 0) return [];

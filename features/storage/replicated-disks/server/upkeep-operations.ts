@@ -5,7 +5,7 @@ import type { upkeepOperations as entries } from "@/features/storage/replicated-
 import { checkResource } from "@/features/storage/replicated-disks/server/data-operations";
 import { growDisk } from "@/features/storage/replicated-disks/server/grow-disk";
 import { inspectCopies, ownerOf } from "@/features/storage/replicated-disks/server/inspect-copies";
-import { renewSecret } from "@/features/storage/replicated-disks/server/peer-secret";
+import { renewSecret, setEncryption } from "@/features/storage/replicated-disks/server/peer-secret";
 import { replaceDisk } from "@/features/storage/replicated-disks/server/replace-disk";
 import type { TypeOf } from "@/protocol/operation-entry";
 import { phrase, problemError } from "@/protocol/phrase";
@@ -28,10 +28,13 @@ export const upkeepOperations = (
         request.settings;
       // The nodes report the setting only while it is on.
       const wanted = { ...others, ...(fastResync && { fastResync }) };
-      if (request.newSecret) {
-        await renewSecret(run, drbd, copies);
-        if (copies.every(({ settings }) => isDeepStrictEqual(settings, wanted))) return;
-      }
+      const { encrypt = copies.some(({ isEncrypted }) => isEncrypted), newSecret } = request;
+      const setsKey =
+        (encrypt && newSecret) || copies.some(({ isEncrypted = false }) => isEncrypted !== encrypt);
+      if (setsKey) await setEncryption(run, drbd, copies, encrypt);
+      if (newSecret) await renewSecret(run, drbd, copies);
+      if ((setsKey || newSecret) && copies.every(({ settings }) => isDeepStrictEqual(settings, wanted)))
+        return;
       // Nodes with different modes do not connect, so both change or neither does.
       const rollback = new Rollback();
       try {

@@ -4,13 +4,13 @@ import { useLocale, useTranslations } from "use-intl";
 import { useCluster, useConsole } from "@/components/console/use-console";
 import { OperationForm } from "@/components/dialogs/operation-form";
 import { useNewDiskFields } from "@/components/forms/new-disk-fields";
-import { Field, Select } from "@/components/ui/field";
+import { Checkbox, Field, Select } from "@/components/ui/field";
 import { NumberField } from "@/components/ui/number-field";
 import { sizeText } from "@/components/ui/size-text";
 import { VerbButton } from "@/components/verbs/verb-button";
 import { disksWithData, emptyDisks } from "@/features/storage/replicated-disks/model/empty-disks";
 import { MIB } from "@/features/storage/replicated-disks/model/growth";
-import { COPIES } from "@/features/storage/replicated-disks/protocol-new-disk";
+import { COPIES, needsEncryption } from "@/features/storage/replicated-disks/protocol-new-disk";
 import { SMALLEST_SPACE_MIB } from "@/features/storage/replicated-disks/protocol-space";
 import {
   type BackingChoice,
@@ -29,7 +29,11 @@ export function NewDisk({ clusterId }: { clusterId: string }) {
   const [source, setSource] = useState<string | null>(null);
   const [chosen, choose] = useState<Partial<Record<string, BackingChoice>>>({});
   const [entered, setEntered] = useState<number | null>(null);
-  const [network, setNetwork] = useState(networks[0]?.name ?? "");
+  const [network, setNetwork] = useState(
+    (networks.find((each) => !needsEncryption(each)) ?? networks[0])?.name ?? "",
+  );
+  const [wish, setWish] = useState<boolean>();
+  const encrypt = wish ?? needsEncryption(networks.find(({ name }) => name === network));
   const { fields, answers } = useNewDiskFields(clusterId, "Data", source ? "ext4" : undefined);
 
   const disksOf = ({ serverId }: { serverId: string }) => servers?.[serverId]?.report?.disks ?? [];
@@ -69,6 +73,7 @@ export function NewDisk({ clusterId }: { clusterId: string }) {
               disks,
               sizeMib,
               network,
+              encrypt,
               source,
             }
           : null
@@ -122,6 +127,7 @@ export function NewDisk({ clusterId }: { clusterId: string }) {
           ))}
         </Select>
       </Field>
+      <Checkbox label={t("encrypt")} checked={encrypt} onChange={(event) => setWish(event.target.checked)} />
     </OperationForm>
   );
 }

@@ -16,7 +16,9 @@ const USUAL_DAYS = 30;
 /** Mode, bandwidth limit and schedule of comparisons. */
 export function ReplicationSettings({ clusterId, resource }: DiskProps) {
   const t = useTranslations("replicatedDisks.settings");
-  const reported = useDisk({ clusterId, resource })?.copies.find(({ setup }) => setup)?.setup?.settings;
+  const setup = useDisk({ clusterId, resource })?.copies.find((copy) => copy.setup)?.setup;
+  const reported = setup?.settings;
+  const [encrypt, setEncrypt] = useState<boolean>();
   const [changes, setChanges] = useState<Partial<DiskSettings>>({});
   const [newSecret, setNewSecret] = useState(false);
   const change = (more: Partial<DiskSettings>) => setChanges({ ...changes, ...more });
@@ -27,7 +29,7 @@ export function ReplicationSettings({ clusterId, resource }: DiskProps) {
       action={t("action")}
       draft={
         settings && !holdsNoNumber(settings)
-          ? { type: "replicated-disk.configure", clusterId, resource, settings, newSecret }
+          ? { type: "replicated-disk.configure", clusterId, resource, settings, newSecret, encrypt }
           : null
       }
     >
@@ -72,6 +74,11 @@ export function ReplicationSettings({ clusterId, resource }: DiskProps) {
               onChange={(compareEveryDays) => change({ compareEveryDays })}
             />
           )}
+          <Checkbox
+            label={t("encrypt")}
+            checked={encrypt ?? setup?.isEncrypted === true}
+            onChange={(event) => setEncrypt(event.target.checked)}
+          />
           <Checkbox
             label={t("newSecret")}
             checked={newSecret}
