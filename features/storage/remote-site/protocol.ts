@@ -17,6 +17,10 @@ const linkSchema = z.strictObject({
   role: z.enum(["active", "standby"]),
   /** The operation that gave this end its role. Copies that it sent before then are gone. */
   term: idSchema,
+  asksFirst: z
+    .boolean()
+    .optional()
+    .describe("after a start of its cluster, it serves only if the other site is still its standby"),
   everyMinutes: everyMinutesSchema,
   peerClusterId: idSchema,
   /** The nodes of the other cluster. */
@@ -31,6 +35,9 @@ const linkSchema = z.strictObject({
 });
 export type Link = z.infer<typeof linkSchema>;
 export const remoteSiteJob = { name: "update-remote-site", schema: linkSchema } as const;
+
+/** Pacemaker keeps a ticket through failovers, and forgets it when all nodes have stopped. */
+export const ticketOf = (link: string): string => `understudy-site-${link}`;
 
 /** The other site's SSH server confines the key to the folder of copies. */
 export const destinationOf = ({ id, term, peers }: Link): Destination => ({
@@ -66,12 +73,17 @@ const remoteSiteReport = {
   receivedCopies: z.array(z.strictObject({ resource: z.string(), at: z.number() })).optional(),
   keptSiteFiles: z.array(keptFilesSchema.extend({ resource: z.string() })).optional(),
   siteFiles: z.array(filesTermSchema.extend({ resource: z.string() })).optional(),
+  waitingSites: z.array(z.string()).optional().describe("mounted disks whose link lacks its ticket"),
 } as const;
 
 const remoteLinkSchema = linkSchema.omit({ peers: true }).extend({
   resource: z.string(),
   /** At a standby site; null: none, or unknown. */
   receivedAt: z.number().nullable(),
+  isWaiting: z
+    .literal(true)
+    .optional()
+    .describe("its services wait until the other site confirms that it has not taken over"),
   files: filesTermSchema.optional().describe("missing: the disk is not mounted, or has no record"),
   kept: z
     .array(keptFilesSchema)
@@ -169,6 +181,8 @@ export const remoteSiteTasks = {
   },
   /** Deletes the link's keys on this node, and its term if the disk is mounted here. */
   "remote-site.forget": { input: ofLink, result: nothing },
+  /** Lets the link's services run until the cluster stops. */
+  "remote-site.grant": { input: z.strictObject({ id: idSchema }), result: nothing },
   "remote-site.read-term": {
     isParallel: true,
     input: ofLink,

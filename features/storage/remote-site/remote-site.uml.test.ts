@@ -74,6 +74,15 @@ const keysOn = (host: LabHost) =>
 const termOn = (host: LabHost) =>
   host.run(["sh", "-c", `cat ${mountPoint}/.snapshots/*.term`]).then(JSON.parse);
 
+async function waitsForOther() {
+  await stand.client.waitForState(
+    "the site waits for the other",
+    180,
+    ({ clusters }) => clusters[farId]?.remoteLinks[0]?.isWaiting,
+  );
+  expect(await serves(far)).toBe(false);
+}
+
 it("sites are linked only if they reach each other, and then the standby's recovery point is shown", async () => {
   const standby = { clusterId: farId, resource };
   await expect(
@@ -98,6 +107,9 @@ it("sites are linked only if they reach each other, and then the standby's recov
   await screen.dialog.getByLabel("Type far").fill("far");
   await screen.commit("Link Sites");
   expect(await serves(far)).toBe(false);
+  await expect(
+    stand.client.operate({ type: "resource.bring-online", clusterId: farId, resource: "Shop" }),
+  ).rejects.toThrow(/standby site/);
   expect(await keysOn(far)).toContain(
     `from="${stand.lab.host("alpha").addresses.public}",command="/usr/bin/rrsync`,
   );
@@ -183,6 +195,26 @@ it("a switch over a slow link survives restarts of agent and console, loses noth
   expect(await (await near()).run(["cat", file])).toBe("4");
 });
 
+it("after a start of its cluster, the active site serves once the other has confirmed, or a person has chosen it", async () => {
+  const standbys = stand.lab.hosts.filter(({ name }) => name !== far.name);
+  const setSsh = (verb: string) => Promise.all(standbys.map((host) => host.run(["systemctl", verb, "ssh"])));
+  const restart = async () => {
+    await far.run(["systemctl", "stop", "pacemaker"], { timeoutMs: 90_000 });
+    await far.run(["systemctl", "start", "pacemaker"], { timeoutMs: 90_000 });
+  };
+  await restart();
+  await until("the site serves again", 120, () => serves(far));
+  await setSsh("stop");
+  await restart();
+  await waitsForOther();
+  await stand.client.operate(
+    { type: "remote-site.switch", clusterId: farId, resource, force: true, reason: "Test" },
+    { seconds: 300 },
+  );
+  expect(await serves(far)).toBe(true);
+  await setSsh("start");
+});
+
 it("a lost site is taken over from the last copy on a stalled disk, through restarts of agent and console", async () => {
   await far.run(["dd", "if=/dev/urandom", `of=${image}`, "bs=1M", "count=16", "conv=fsync"]);
   // Without the record of the last copy, the next is due.
@@ -213,15 +245,19 @@ it("a lost site is taken over from the last copy on a stalled disk, through rest
   expect(await checksumOn(host)).toBe(checksum);
 });
 
-it("the lost site becomes the standby when it returns", async () => {
+it("the lost site does not serve when it returns, and becomes the standby", async () => {
   await far.start();
-  await until("the lost site serves again", 180, () => serves(far));
-  await stand.client.waitForState(
-    "the console sees it",
-    60,
-    ({ clusters }) => clusters[farId]?.groups.Data?.state === "online",
+  await waitsForOther();
+  await until("the console takes its service offline too", 60, async () =>
+    /Stopped/.test((await far.exec(["crm_resource", "-r", "Shop", "--meta", "-g", "target-role"])).stdout),
   );
-  await screen.shows(/Both sites of .* are active/, "both-sites-active");
+  expect(await far.run(["journalctl", "--boot", "--unit=pacemaker"])).not.toMatch(/start operation for Shop/);
+  await until(
+    "that operation has ended",
+    60,
+    async () => (await stand.client.state()).clusters[farId]?.resources.Shop?.state === "offline",
+  );
+  await screen.shows(/Both sites of .* count as active/, "both-sites-active");
   await expect(
     stand.client.operate({ type: "remote-site.switch", clusterId: farId, resource, reason: "Planned" }),
   ).rejects.toThrow(/became active after far/);

@@ -65,8 +65,14 @@ export const remoteSitePhrases = {
   "revised.site-removed": "removed the remote site of {resource}",
   "attention.site-behind": "The standby site has no current copy of {disk}.",
   "attention.both-active":
-    "Both sites of {disk} are active, and their data drifts apart. Choose the site whose data to keep.",
+    "Both sites of {disk} count as active, and only the later one serves. Choose the site whose data to keep.",
   "attention.both-standby": "No site of {disk} is active. Choose the site whose data to keep.",
+  "site.standby-offline":
+    "This is the standby site, so {resource} would serve old data beside the active site. Use Rehearse Switch, a switch or Choose Active Site.",
+  "outdated.site-ticket":
+    "{names}: after a takeover by the remote site, this site would serve old data when it returns.",
+  "attention.site-waits":
+    "The services of {disk} wait, because the other site has not confirmed that it is still the standby. If it has not taken over, choose this site.",
   "revised.site-nodes": "updated the nodes of the other site, {site}",
   "attention.site-lost":
     "The active site does not serve {disk}, or does not answer. If it is lost, take over at the standby site.",

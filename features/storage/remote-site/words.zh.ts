@@ -65,8 +65,14 @@ const remoteSitePhrases: typeof en.remoteSitePhrases = {
   "revised.site-standby": "将 {resource} 设为备用站点",
   "revised.site-removed": "解除了 {resource} 的异地容灾",
   "attention.site-behind": "备用站点上没有 {disk} 的最新副本。",
-  "attention.both-active": "{disk} 的两个站点都处于活动状态，数据正在分叉。请选择要保留哪个站点的数据。",
+  "attention.both-active":
+    "{disk} 的两个站点都被视为活动站点，只有较晚的那个提供服务。请选择要保留哪个站点的数据。",
   "attention.both-standby": "{disk} 没有活动站点。请选择要保留哪个站点的数据。",
+  "site.standby-offline":
+    "这里是备用站点，{resource} 会在活动站点之外用旧数据提供服务。请使用“演练切换”、计划切换或“选择活动站点”。",
+  "outdated.site-ticket": "{names}：远程站点接管后，本站点恢复时会用旧数据提供服务。",
+  "attention.site-waits":
+    "{disk} 的服务正在等待，因为另一个站点尚未确认它仍是备用站点。如果它没有接管，请选择本站点。",
   "revised.site-nodes": "更新了另一站点 {site} 的节点",
   "attention.site-lost": "活动站点未提供 {disk} 或没有响应。如果该站点已失效，请在备用站点接管。",
   "attention.site-wrong": "{disk} 的活动站点没有最新的文件。请选择要保留哪个站点的数据。",

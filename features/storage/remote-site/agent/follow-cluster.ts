@@ -1,15 +1,10 @@
 import type { ClusterFollower } from "@/agent/tasks/cluster-follower";
-import { clusterDisksOf } from "@/compiler/editing/cluster-disks";
-import { settingsOf } from "@/compiler/editing/disk-settings";
 import { acceptFrom, forgetLinks } from "@/features/storage/remote-site/agent/link-keys";
-import { remoteSiteJob } from "@/features/storage/remote-site/protocol";
+import { linkedDisks } from "@/features/storage/remote-site/compiler/site-tickets";
 
 export const siteFollower: ClusterFollower = {
   async follow(cluster) {
-    const ends = clusterDisksOf(cluster).flatMap((disk) => {
-      const link = settingsOf(disk, remoteSiteJob);
-      return link ? [{ disk, link }] : [];
-    });
+    const ends = linkedDisks(cluster);
     await forgetLinks((id) => !ends.some(({ link }) => link.id === id));
     for (const { disk, link } of ends)
       await acceptFrom(disk, link.id, link.role === "standby" ? link.peers : []);

@@ -4,6 +4,7 @@ import { siteFollower } from "@/features/storage/remote-site/agent/follow-cluste
 import { readKeptSiteFiles } from "@/features/storage/remote-site/agent/kept-files";
 import { readReceivedCopies } from "@/features/storage/remote-site/agent/received-copies";
 import { remoteSiteExecutors } from "@/features/storage/remote-site/agent/remote-site-tasks";
+import { askSitesCommand, readWaitingSites } from "@/features/storage/remote-site/agent/site-ticket";
 import { remoteSiteCommand } from "@/features/storage/remote-site/agent/update-command";
 
 export const remoteSiteAgent = {
@@ -12,7 +13,8 @@ export const remoteSiteAgent = {
     receivedCopies: { units: [], read: readReceivedCopies },
     keptSiteFiles: { units: [], read: readKeptSiteFiles },
     siteFiles: { units: [], read: readSiteFiles },
+    waitingSites: { units: [], read: readWaitingSites },
   },
   followers: { "remote-site": siteFollower },
-  commands: [remoteSiteCommand],
+  commands: [remoteSiteCommand, askSitesCommand],
 } as const satisfies FeatureAgent;

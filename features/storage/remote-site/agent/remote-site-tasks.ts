@@ -16,6 +16,7 @@ import { readFilesTerm, writeFilesTerm } from "@/features/storage/remote-site/ag
 import { deleteKept, keepFiles } from "@/features/storage/remote-site/agent/kept-files";
 import { acceptFrom, forgetLinks, requireRrsync } from "@/features/storage/remote-site/agent/link-keys";
 import { copiesFolder } from "@/features/storage/remote-site/agent/received-copies";
+import { grantTicket } from "@/features/storage/remote-site/agent/site-ticket";
 import type { remoteSiteTasks } from "@/features/storage/remote-site/protocol";
 import { SNAPSHOT_FOLDER } from "@/features/storage/snapshots/protocol";
 import { problemError } from "@/protocol/phrase";
@@ -64,6 +65,7 @@ export const remoteSiteExecutors: { [Type in keyof typeof remoteSiteTasks]: Exec
     if (await isMounted(disk)) await writeFilesTerm(disk, id, null);
     return {};
   },
+  "remote-site.grant": ({ id }) => grantTicket(id).then(() => ({})),
   async "remote-site.read-term"({ id, resource }) {
     const disk = await mountedDisk(resource);
     return { files: await readFilesTerm(disk, id), isHalfApplied: await isHalfApplied(disk.mountPoint, id) };

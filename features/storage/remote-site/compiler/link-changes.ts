@@ -1,13 +1,11 @@
-import { clusterDisksOf } from "@/compiler/editing/cluster-disks";
-import { settingsOf } from "@/compiler/editing/disk-settings";
-import { remoteSiteJob } from "@/features/storage/remote-site/protocol";
+import { linkedDisks } from "@/features/storage/remote-site/compiler/site-tickets";
 import type { Definition } from "@/protocol/definition";
 
 const linksOf = (definition: Definition) =>
-  clusterDisksOf(definition).flatMap((disk) => {
-    const link = settingsOf(disk, remoteSiteJob);
-    return link ? [{ id: link.id, ends: JSON.stringify([disk.device, link.peerClusterId, link.peers]) }] : [];
-  });
+  linkedDisks(definition).map(({ disk, link }) => ({
+    id: link.id,
+    ends: JSON.stringify([disk.device, link.peerClusterId, link.peers]),
+  }));
 
 /** Whether a link gets another disk, or other servers and keys. The safety check refuses new links and changed roles. */
 export function changesLink(before: Definition, after: Definition): boolean {

@@ -72,6 +72,9 @@ export function siteCopies(one: SiteEnd, other: SiteEnd): { copies: DataCopy[]; 
     return dataCopy({ place, isPresent, standing, servedLast: false, writtenAt: at, behindSince: at });
   });
   const isServed =
-    newest?.isPresent && newest.link?.role === "active" && newest.link.files?.role !== "standby";
+    newest?.isPresent &&
+    newest.link?.role === "active" &&
+    !newest.link.isWaiting &&
+    newest.link.files?.role !== "standby";
   return { copies, needsChoice: !isServed };
 }

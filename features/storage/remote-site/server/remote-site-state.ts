@@ -22,6 +22,7 @@ export const remoteLinksPart: StatePart<RemoteLink[]> = (definition, { nodes, ch
         ...shown,
         resource: disk.resource,
         receivedAt: received?.at ?? null,
+        ...(nodes.some(({ host }) => host?.waitingSites?.includes(disk.resource)) && { isWaiting: true }),
         ...(kept.length > 0 && { kept }),
         ...(files && { files: { term: files.term, role: files.role } }),
       },

@@ -40,13 +40,14 @@ export function watchRemoteSites({ clusters }: Pick<FeatureParts, "clusters">): 
 }
 
 function complaintsOf(
-  { role, disk, everyMinutes }: RemoteLink & { disk: string },
+  { role, disk, everyMinutes, isWaiting }: RemoteLink & { disk: string },
   { link: other, isPresent }: SiteEnd,
   needsChoice: boolean,
   run: LastRun | undefined,
   now: number,
 ): Phrase[] {
   if (role === other?.role) return [phrase(`attention.both-${role}`, { disk })];
+  if (isWaiting) return [phrase("attention.site-waits", { disk })];
   if (needsChoice) return [phrase(isPresent ? "attention.site-wrong" : "attention.site-lost", { disk })];
   if (role === "standby") return [];
   const isCurrent = run && other?.receivedAt && !isBehind(run, everyMinutes * 60_000, now);

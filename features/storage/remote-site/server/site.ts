@@ -2,6 +2,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import { type ClusterDisk, clusterDisksOf } from "@/compiler/editing/cluster-disks";
 import { groupsOf } from "@/compiler/editing/cluster-objects";
 import { settingsOf, withDiskSettings } from "@/compiler/editing/disk-settings";
+import { withSiteTickets } from "@/features/storage/remote-site/compiler/site-tickets";
 import {
   destinationOf,
   type FilesTerm,
@@ -14,7 +15,7 @@ import type { Definition } from "@/protocol/definition";
 import { phrase, problemError } from "@/protocol/phrase";
 import { revisionReason } from "@/protocol/revision-summary";
 import { commandNode } from "@/server/operations/engine/command-node";
-import { type ClusterParts, connectedNodes } from "@/server/operations/engine/commander";
+import { type ClusterParts, commander, connectedNodes } from "@/server/operations/engine/commander";
 import type { ExecutorParts } from "@/server/operations/engine/operation-kind";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
 import { changeAtOnce } from "@/server/operations/steps/change-at-once";
@@ -118,19 +119,34 @@ export class Site<Parts extends ClusterParts = ExecutorParts> {
     return this.turnServices("online", wanted);
   }
 
-  /** Only a standby accepts copies. null: the link ends. */
-  async setRole(role: Link["role"] | null): Promise<void> {
+  /** Lets the services run until the cluster stops. */
+  async grantTicket(): Promise<void> {
+    const on = await commander(this.run, this.parts, await this.parts.definitions.load(this.place.clusterId));
+    await this.run.task(on, "remote-site.grant", { id: this.link.id });
+  }
+
+  /** Only a standby accepts copies. null: the link ends. `isAlone`: it has no standby that could take over. */
+  async setRole(role: Link["role"] | null, { isAlone = false } = {}): Promise<void> {
     const { run, link } = this;
     const {
       clusterId,
       disk: { resource },
     } = this.place;
     await this.acceptCopies(role === "standby");
+    const asksFirst = role === "active" && !isAlone;
+    if (asksFirst) await this.grantTicket();
     await changeAtOnce(run, this.parts, {
       clusterId,
       reason: revisionReason(`revised.site-${role ?? "removed"}`, { resource }),
       change: (before) =>
-        withDiskSettings(before, resource, remoteSiteJob, role && { ...link, role, term: run.id }),
+        withSiteTickets(
+          withDiskSettings(
+            before,
+            resource,
+            remoteSiteJob,
+            role && { ...link, role, asksFirst, term: run.id },
+          ),
+        ),
     });
     if (role !== null) return;
     for (const node of this.#connected) await run.task(node, "remote-site.forget", this.#ofLink);

@@ -22,8 +22,12 @@ export const switchSites: Executor<"remote-site.switch"> = async (run, request, 
   const keepsCopies = await run.once("switch", async () => {
     if (isResumed && !request.force && !(await site.peer()))
       throw problemError({ code: "site.switch-interrupted" });
-    if (role === "active") await keepActive(run, site, await site.requirePeer(), request.force);
-    else if (request.force) return (await takeOver(run, site)) === "own-files";
+    if (role === "active") {
+      const peer = await (request.force ? site.peer() : site.requirePeer());
+      if (peer) await keepActive(run, site, peer, request.force);
+      // The person vouches that the other site has not taken over.
+      if (request.force) await site.grantTicket();
+    } else if (request.force) return (await takeOver(run, site)) === "own-files";
     else await switchTo(run, site, await site.requirePeer());
     return false;
   });
@@ -151,7 +155,7 @@ async function takeOver(run: Run, site: Site): Promise<Source> {
     }
   });
   await site.writeTerm({ term: numberOf(files) + 2, role: "active" });
-  await site.setRole("active");
+  await site.setRole("active", { isAlone: true });
   return source;
 }
 

@@ -48,7 +48,8 @@ export function ChooseSite({ clusterId, resource }: { clusterId: string; resourc
         const [id, chosen, other] =
           place === here.name ? [clusterId, link, there.link] : [peerClusterId, there.link, link];
         if (!chosen) return null;
-        const force = chosen.role === "standby" || numberOf(chosen.files) < numberOf(other?.files);
+        const force =
+          chosen.role === "standby" || chosen.isWaiting || numberOf(chosen.files) < numberOf(other?.files);
         return { type: "remote-site.switch", clusterId: id, resource: chosen.resource, force, reason };
       }}
     />
