@@ -47,6 +47,8 @@ export const paths = {
   /** With watchdog fencing: SBD's options file as it was when SBD started. */
   sbdStartedWith: "/run/understudy-sbd-started",
   /** With watchdog fencing: overrides the delay of Corosync's start. */
+  watchdogChoice: "/run/understudy-watchdog",
+  watchdogTests: "/var/lib/understudy/watchdog-tests.json",
   startDelay: "/run/understudy-start-delay",
   authkey: "/etc/corosync/authkey",
   cib: "/var/lib/pacemaker/cib",
@@ -55,5 +57,7 @@ export const paths = {
   /** Key and certificates with which a node connects to a witness (corosync-qdevice-net-certutil). */
   witnessOnNode: "/etc/corosync/qdevice/net/nssdb",
   /** Of a server that is a witness (corosync-qnetd-certutil). */
+  /** On a witness: a folder of certificates for each server that it votes for. */
+  witnessClients: "/var/lib/understudy/witness-clients",
   witnessServing: "/etc/corosync/qnetd/nssdb",
 } as const;

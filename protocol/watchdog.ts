@@ -20,8 +20,9 @@ export const sbdStateSchema = z.strictObject({
   disks: z.array(z.string()),
   /** Whether Understudy wrote these settings. */
   ours: z.boolean(),
-  /** The timeout of the watchdog that the running SBD holds open. null: it holds none. Missing: unknown. */
+  /** The timeout of the watchdog that the running SBD holds open. null: it holds none that resets. Missing: unknown. */
   watchdogSeconds: z.number().int().nullable().optional(),
+  isWatchdogTested: z.boolean().optional().describe("it has reset this server in a test"),
 });
 export type SbdState = z.infer<typeof sbdStateSchema>;
 
@@ -33,5 +34,6 @@ export const watchdogStateSchema = z.strictObject({
     .describe("after which a lost node counts as reset; null: each node derives it"),
   without: z.array(z.string()).describe("running nodes whose watchdog would not reset them in time"),
   unknown: z.array(z.string()).describe("nodes that do not run, or do not report their watchdog"),
+  untested: z.array(z.string()).optional().describe("nodes whose watchdog has never reset them in a test"),
 });
 export type WatchdogState = z.infer<typeof watchdogStateSchema>;

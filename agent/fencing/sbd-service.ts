@@ -1,7 +1,7 @@
 import { mkdir, readFile } from "node:fs/promises";
 import { dirname } from "node:path";
 import { optionsFileIn, optionsFileOf } from "@/agent/distribution/system-paths";
-import { readArmedSeconds } from "@/agent/fencing/armed-watchdog";
+import { readArmedWatchdog } from "@/agent/fencing/armed-watchdog";
 import {
   disksInSettings,
   hasSbdSettings,
@@ -27,8 +27,7 @@ export async function readSbd(shown = showUnits([sbdUnit])): Promise<SbdState | 
   const block = blockOf(await shown, sbdUnit);
   const file = optionsFileIn(block);
   const sbd = parseSbd(block, file ? await readSettings(file).catch(() => "") : "");
-  const watchdogSeconds = sbd?.active ? await readArmedSeconds() : undefined;
-  return sbd && watchdogSeconds !== undefined ? { ...sbd, watchdogSeconds } : sbd;
+  return sbd?.active ? { ...sbd, ...(await readArmedWatchdog()) } : sbd;
 }
 
 /** Whether SBD runs without a disk, and so resets this server when it loses quorum. */

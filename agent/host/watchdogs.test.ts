@@ -14,6 +14,7 @@ afterEach(() => rm(folder, { recursive: true }));
 async function kernel(
   found: Record<string, { identity?: string; device?: true; nowayout?: string }>,
   more: string[] = [],
+  files: Record<string, string> = {},
 ) {
   const write = async (path: string, text = "") => {
     await mkdir(dirname(join(folder, path)), { recursive: true });
@@ -26,6 +27,7 @@ async function kernel(
     if (device) await write(`sys/class/watchdog/${name}/device`);
   }
   for (const path of more) await write(path);
+  for (const [path, text] of Object.entries(files)) await write(path, text);
   return readWatchdogs(folder);
 }
 
@@ -60,4 +62,19 @@ it("what a container sees of its machine's, without the device, is none", async 
 
 it("a kernel without any has none", async () => {
   expect(await readWatchdogs(folder)).toEqual([]);
+});
+
+const both = { watchdog0: { identity: "iTCO_wdt" }, watchdog1: { identity: "Software Watchdog" } };
+
+it.each([
+  ["the TCO timer of a virtual machine", { "proc/cpuinfo": "flags\t\t: fpu hypervisor sse\n" }],
+  ["a device that failed its test", { "var/lib/understudy/watchdog-tests.json": '{"iTCO_wdt":"failed"}' }],
+])("%s counts as no watchdog", async (_, files) => {
+  expect(await kernel(both, ["dev/watchdog0", "dev/watchdog1"], files)).toMatchObject([{ software: true }]);
+});
+
+it("a management board's watchdog comes first, although the kernel does not list it", async () => {
+  const files = { "sys/module/ipmi_watchdog/parameters/action": "reset" };
+  const found = await kernel({ watchdog1: both.watchdog1 }, ["dev/watchdog", "dev/watchdog1"], files);
+  expect(found.map(({ device }) => device)).toEqual(["/dev/watchdog", "/dev/watchdog1"]);
 });

@@ -10,7 +10,7 @@ const MODULES = "/usr/lib/ocf/lib/understudy";
 export const PROGRAMS = dirname(paths.program);
 /** Their conditions say whether there is anything to do. */
 const startsAtBoot = /-(update|split)\.service$|\.path$/;
-const NETWORK_WATCH = "understudy-network-watch.service";
+const startsWithPacemaker = /-(network-watch|quorum-guard|ask-sites)\.service$/;
 const DISPATCHER = "/usr/lib/NetworkManager/dispatcher.d";
 const HELPERS = [
   "alert",
@@ -37,8 +37,9 @@ function unitsOf(files: string[], format: PackageFormat): (Entry | Promise<Entry
   const links = files
     .map((file) => basename(file))
     .flatMap((name) => {
-      const wantedBy =
-        name === NETWORK_WATCH ? "pacemaker.service" : startsAtBoot.test(name) && "multi-user.target";
+      const wantedBy = startsWithPacemaker.test(name)
+        ? "pacemaker.service"
+        : startsAtBoot.test(name) && "multi-user.target";
       return wantedBy ? [{ path: join(folder, `${wantedBy}.wants`, name), target: `../${name}` }] : [];
     });
   return [...files.map((file) => fileIn(folder, file, 0o644)), ...links];
@@ -81,7 +82,7 @@ export async function listClusterFiles(bundle: string, format: PackageFormat): P
       { path: join(DISPATCHER, basename(file)), target: `no-wait.d/${basename(file)}` },
     ]),
     ...shared.map((name) => fileIn(`${MODULES}/understudy`, join(python, name), 0o644)),
-    ...unitsOf([part(NETWORK_WATCH), ...ofFeatures("units")], format),
+    ...unitsOf([part("understudy-network-watch.service"), ...ofFeatures("units")], format),
   ]);
   if (format === "deb") return [...entries, ...(await listUpdateSettings())];
   return [...entries.map(withChosenPython), await fileIn(paths.interpreters, part("python3"))];

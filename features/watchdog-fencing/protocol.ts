@@ -1,6 +1,6 @@
 import { z } from "zod";
 import type { FeatureProtocol } from "@/protocol/feature-protocol";
-import { idSchema, textSchema, typedNameSchema } from "@/protocol/names";
+import { idSchema, nodeNameSchema, textSchema, typedNameSchema } from "@/protocol/names";
 import { operationEntry } from "@/protocol/operation-entry";
 import { watchdogSchema } from "@/protocol/watchdog";
 
@@ -34,7 +34,21 @@ const operations = [
     cancellation: "engine",
     commands: "commands.none-watchdog",
   }),
+  /** Lets the watchdog of an idle node run out, which resets its server. */
+  operationEntry({
+    request: z.strictObject({
+      ...onCluster,
+      type: z.literal("watchdog-fencing.test"),
+      node: nodeNameSchema,
+      confirmName: typedNameSchema.describe("the node's name"),
+      reason: textSchema.max(500).default(""),
+    }),
+    cancellation: "engine",
+    commands: "commands.none-watchdog",
+  }),
 ] as const;
+
+export const resultSchema = z.enum(["passed", "failed", "interrupted"]);
 
 const tasks = {
   /** Answers the watchdog that would fence this server. Loads softdog if there is none. */
@@ -49,6 +63,15 @@ const tasks = {
   },
   /** Removes that configuration. SBD runs until Corosync stops. */
   "watchdog.leave": { input: none, result: none },
+  /** Starts the best watchdog and does not feed it. */
+  "watchdog.test": { input: z.strictObject({ id: idSchema, skipsFailed: z.boolean() }), result: none },
+  "watchdog.read-test": {
+    input: z.strictObject({ id: idSchema }),
+    result: z.strictObject({
+      watchdog: z.string(),
+      result: resultSchema.nullable().describe("null: it runs"),
+    }),
+  },
 } as const;
 
 export const watchdogPackages = ["sbd"] as const;

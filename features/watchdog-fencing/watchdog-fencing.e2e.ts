@@ -30,7 +30,7 @@ test("two servers without a fence device fail over with the console's machine as
   signedIn: page,
   stand,
 }) => {
-  test.setTimeout(800_000);
+  test.setTimeout(1_200_000);
   const { lab, client } = stand;
   const nodes = lab.hosts;
   const dialog = page.getByRole("dialog");
@@ -124,6 +124,54 @@ test("two servers without a fence device fail over with the console's machine as
     expect(await bootIdOf(lab.host(node))).not.toBe(boot);
     expect(await priorityOf(lab.host(node), "corosync-qdevice")).toBe("RR 99");
     await expect(page.locator("main [data-watchdog=up]")).toBeVisible(SLOW);
+  });
+
+  await test.step("a watchdog is never tested until it has reset its idle node, and one that fails is not used", async () => {
+    const [owner, node] =
+      (await fetchPage(address)) === "served by alpha" ? ["alpha", "bravo"] : ["bravo", "alpha"];
+    const host = lab.host(node);
+    const line = page.locator("main [data-watchdog]");
+    const testOf = (name: string) =>
+      client.operate(
+        { type: "watchdog-fencing.test", clusterId, node: name, confirmName: name },
+        { seconds: 300 },
+      );
+    await expect(line).toContainText("Never tested on alpha, bravo");
+    await expect(testOf(owner)).rejects.toMatchObject({ problem: { code: "watchdog.not-idle" } });
+    const [running, boot] = [await nginxPid(lab.host(owner)), await bootIdOf(host)];
+
+    await client.operate({ type: "node.stop-service", clusterId, node });
+    await host.run(["modprobe", "--remove", "softdog"]);
+    await host.run(["modprobe", "softdog", "soft_noboot=1"]);
+    await expect(testOf(node)).rejects.toMatchObject({ problem: { code: "watchdog.none" } });
+    expect([await bootIdOf(host), await isSbdActive(host)]).toEqual([boot, false]);
+
+    await host.run(["modprobe", "--remove", "softdog"]);
+    await page.goto(`${url}/nodes/${node}`);
+    await chooseCommand(page, "Action", "Test Watchdog");
+    await dialog.getByRole("textbox", { name: /Why/ }).fill("test");
+    await dialog.getByLabel(`Type ${node}`).fill(node);
+    await seen(page, "test-watchdog");
+    await commitDangerous(dialog, "Reset the Server", stand);
+    await operationSucceeds(dialog, 300_000);
+    await seen(page, "watchdog-tested");
+    expect(await bootIdOf(host)).not.toBe(boot);
+    expect(await nginxPid(lab.host(owner))).toBe(running);
+    await waitSettled(stand, clusterId);
+    await page.goto(url);
+    await expect(line).toContainText(new RegExp(`Armed on all nodes.*Never tested on ${owner}:`), SLOW);
+  });
+
+  await test.step("an owner that is cut off while its controller hangs resets before the other takes over", async () => {
+    const [node, other] =
+      (await fetchPage(address)) === "served by alpha" ? ["alpha", "bravo"] : ["bravo", "alpha"];
+    const boot = await bootIdOf(lab.host(node));
+    await lab.host(node).run(["pkill", "-STOP", "--full", "/pacemaker-controld$"]);
+    await lab.partition([node]);
+    await servedBy(address, other, 120);
+    expect(await bootIdOf(lab.host(node))).not.toBe(boot);
+    await lab.heal();
+    await waitSettled(stand, clusterId);
   });
 
   await test.step("switching it off leaves nothing on the nodes", async () => {

@@ -2,8 +2,17 @@ export const watchdog = {
   verbs: {
     "watchdog-on": "Watchdog Fencing…",
     "watchdog-off": "Switch Watchdog Off…",
+    "watchdog-test": "Test Watchdog…",
+  },
+  test: {
+    title: "Test the watchdog of {node}",
+    action: "Reset the Server",
+    does: "This stops the cluster service on {node} and lets its watchdog run out. The server is reset without a shutdown, so stop its other programs first.",
+    meanwhile:
+      "Nothing can fail over to {node} until it is back. A watchdog that does not reset it is no longer used.",
   },
   line: {
+    untested: "Never tested on {nodes}: choose Test Watchdog in the node’s menu.",
     name: "Watchdog fencing:",
     up: "Armed on all nodes",
     unreachable: "Not armed on {nodes}",
@@ -70,11 +79,18 @@ export const phrases = {
   "step.watchdog-configure": "Configure watchdog fencing on {node}",
   "step.watchdog-verify": "Check that SBD holds every watchdog with a timeout of {seconds} s",
   "step.watchdog-leave": "Remove watchdog fencing from {node}",
+  "step.watchdog-test": "Let the watchdog of {node} run out, and wait for the server",
   "watchdog.awaited":
     "The other nodes are waiting for the watchdog of {node}. Try again when it has been fenced.",
   "watchdog.left-over":
     "Its set-up on the nodes does not match the configuration. Repair it, or switch it off.",
   "watchdog.found": "{identity}",
+  "watchdog.not-back":
+    "{node} has not returned within {minutes} minutes. Switch it on, then choose Start Cluster Service.",
+  "watchdog.not-idle": "The test resets {node}, which runs {groups}. Move them to another node first.",
+  "watchdog.not-on": "This cluster has no watchdog fencing. Switch it on first.",
+  "watchdog.failed": "{watchdog} did not reset the server in time, and is no longer used",
+  "watchdog.passed": "{watchdog} has reset the server",
   "watchdog.softdog.why": "A software watchdog cannot reset a server whose kernel hangs completely.",
   "watchdog.softdog.remedy":
     "If the hardware or hypervisor offers a watchdog, enable it and restart the server. Then choose Check and Repair in Watchdog Fencing.",
@@ -83,13 +99,13 @@ export const phrases = {
   "watchdog.loopback-blocked":
     "This server blocks UDP on its loopback interface, so Corosync might never notice that it is alone. Allow loopback traffic in its firewall.",
   "watchdog.none":
-    "This server has no watchdog and cannot load softdog, so it cannot reset itself. Enable the watchdog of the hardware or hypervisor. A container needs a fence device.",
+    "This server has no watchdog that resets it, not even softdog. Enable the watchdog of the hardware or hypervisor. A container needs a fence device.",
   "watchdog.unstoppable":
     "The watchdog {device} cannot be stopped (nowayout), so every stop of the cluster service would reset this server. Load its driver with nowayout=0.",
   "watchdog.in-use":
     "Another program uses the watchdog {device}, so SBD could not start. Stop that program, or unset systemd's RuntimeWatchdogSec.",
   "watchdog.not-armed":
-    "SBD does not hold a watchdog with the right timeout on {nodes}. See 'journalctl -u sbd' there.",
+    "SBD holds no watchdog that would reset {nodes} in time. Choose Check and Repair in Watchdog Fencing, or see 'journalctl -u sbd' there.",
   "watchdog.still-armed":
     "SBD still runs on {nodes}, and resets a node that loses quorum. Choose Switch Watchdog Off again.",
   "watchdog.console-is-node":
@@ -117,6 +133,7 @@ export const phrases = {
 export const operations = {
   "watchdog-fencing/enable": "Switch watchdog fencing on",
   "watchdog-fencing/disable": "Switch watchdog fencing off",
+  "watchdog-fencing/test": "Test a watchdog",
 };
 
 export const settings = {

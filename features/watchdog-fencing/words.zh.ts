@@ -4,8 +4,16 @@ const watchdog: typeof en.watchdog = {
   verbs: {
     "watchdog-on": "看门狗隔离…",
     "watchdog-off": "关闭看门狗隔离…",
+    "watchdog-test": "测试看门狗…",
+  },
+  test: {
+    title: "测试 {node} 的看门狗",
+    action: "复位服务器",
+    does: "此操作会停止 {node} 上的群集服务，并让其看门狗超时。服务器将不经关机直接复位，请先停止其上的其他程序。",
+    meanwhile: "{node} 恢复之前，无法向它故障转移。未能复位服务器的看门狗将不再使用。",
   },
   line: {
+    untested: "{nodes} 从未测试：请在节点菜单中选择“测试看门狗”。",
     name: "看门狗隔离：",
     up: "所有节点均已生效",
     unreachable: "{nodes} 上未生效",
@@ -68,9 +76,15 @@ const phrases: Record<keyof typeof en.phrases, string> = {
   "step.watchdog-configure": "在 {node} 上配置看门狗隔离",
   "step.watchdog-verify": "检查 SBD 是否已接管所有看门狗，且超时为 {seconds} 秒",
   "step.watchdog-leave": "从 {node} 移除看门狗隔离",
+  "step.watchdog-test": "让 {node} 的看门狗超时，并等待服务器恢复",
   "watchdog.awaited": "其他节点正在等待 {node} 的看门狗。请在它被隔离后重试。",
   "watchdog.left-over": "节点上的设置与群集配置不一致。请修复或将其关闭。",
   "watchdog.found": "{identity}",
+  "watchdog.not-back": "{node} 在 {minutes} 分钟内没有恢复。请为它上电，然后选择“启动群集服务”。",
+  "watchdog.not-idle": "测试会复位 {node}，而其上正在运行 {groups}。请先将它们移到其他节点。",
+  "watchdog.not-on": "此群集未启用看门狗隔离。请先启用。",
+  "watchdog.failed": "{watchdog} 未能及时复位服务器，将不再使用",
+  "watchdog.passed": "{watchdog} 已复位服务器",
   "watchdog.softdog.why": "内核完全挂起时，软件看门狗无法重启服务器。",
   "watchdog.softdog.remedy":
     "如果硬件或虚拟化平台提供看门狗，请启用并重启服务器，然后在“看门狗隔离”中选择“检查并修复”。",
@@ -78,12 +92,13 @@ const phrases: Record<keyof typeof en.phrases, string> = {
   "watchdog.loopback-blocked":
     "此服务器阻止了回环接口上的 UDP，Corosync 可能无法发现自己已被孤立。请在防火墙中放行回环流量。",
   "watchdog.none":
-    "此服务器没有看门狗，也无法加载 `softdog`，因此不能自行重启。请启用硬件或虚拟化平台的看门狗。容器需要使用隔离设备。",
+    "此服务器没有能使其复位的看门狗，连 softdog 也不可用。请启用硬件或虚拟机管理程序的看门狗。容器需要隔离设备。",
   "watchdog.unstoppable":
     "看门狗 {device} 无法停止（`nowayout`），每次停止群集服务都会重启此服务器。请用 `nowayout=0` 加载其驱动。",
   "watchdog.in-use":
     "看门狗 {device} 已被其他程序占用，SBD 将无法启动。请停止该程序，或取消 systemd 的 `RuntimeWatchdogSec`。",
-  "watchdog.not-armed": "{nodes} 上的 SBD 未以正确的超时接管看门狗。请在该节点查看 `journalctl -u sbd`。",
+  "watchdog.not-armed":
+    "SBD 没有持有能及时复位 {nodes} 的看门狗。请在“看门狗隔离”中选择“检查并修复”，或查看该节点上的“journalctl -u sbd”。",
   "watchdog.still-armed": "SBD 仍在 {nodes} 上运行，节点失去仲裁时会被重启。请再次选择“关闭看门狗隔离”。",
   "watchdog.console-is-node":
     "控制台运行在节点 {node} 上，那里的见证会与该节点同时故障。仅有两台机器无法安全地切换数据。请加入任意一台小型机器作为见证，或添加隔离设备。",
@@ -109,6 +124,7 @@ const phrases: Record<keyof typeof en.phrases, string> = {
 const operations: typeof en.operations = {
   "watchdog-fencing/enable": "启用看门狗隔离",
   "watchdog-fencing/disable": "关闭看门狗隔离",
+  "watchdog-fencing/test": "测试看门狗",
 };
 
 const settings: typeof en.settings = {

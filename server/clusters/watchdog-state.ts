@@ -12,7 +12,10 @@ export function watchdogState(
   if (seconds === 0) return undefined;
   const those = (answer: boolean | null) =>
     nodes.filter((node) => resetsWithin(seconds, node) === answer).map((node) => node.definition.name);
-  return { seconds, without: those(false), unknown: those(null) };
+  const untested = nodes
+    .filter(({ host }) => host?.sbd?.isWatchdogTested === false)
+    .map((node) => node.definition.name);
+  return { seconds, without: those(false), unknown: those(null), ...(untested.length > 0 && { untested }) };
 }
 
 function resetsWithin(seconds: number | null, { host, view }: NodeEvidence): boolean | null {

@@ -1,16 +1,12 @@
 import { readFile } from "node:fs/promises";
 import { basename } from "node:path";
 import { disableSbd, enableSbd, readSbd } from "@/agent/fencing/sbd-service";
-import { readWatchdogs } from "@/agent/host/watchdogs";
-import { runCommand } from "@/agent/run-command";
 import type { Executor } from "@/agent/tasks/task-context";
 import { ifMissing } from "@/common/if-missing";
+import { chooseWatchdog } from "@/features/watchdog-fencing/agent/choose-watchdog";
 import { isLoopbackOpen } from "@/features/watchdog-fencing/agent/loopback";
-import {
-  keepWatchdogUnits,
-  removeWatchdogUnits,
-  SOFTDOG,
-} from "@/features/watchdog-fencing/agent/watchdog-units";
+import { readTestResult, testWatchdog } from "@/features/watchdog-fencing/agent/test-watchdog";
+import { keepWatchdogUnits, removeWatchdogUnits } from "@/features/watchdog-fencing/agent/watchdog-units";
 import { problemError } from "@/protocol/phrase";
 import type { Watchdog } from "@/protocol/watchdog";
 
@@ -19,20 +15,10 @@ async function prepareWatchdog(): Promise<Watchdog> {
   if (sbd && (sbd.disks.length > 0 || ((sbd.enabled || sbd.active) && !sbd.ours)))
     throw problemError({ code: "watchdog.other-sbd" });
   if (!(await isLoopbackOpen())) throw problemError({ code: "watchdog.loopback-blocked" });
-  const watchdog = (await readWatchdogs())[0] ?? (await loadSoftdog());
+  const watchdog = await chooseWatchdog();
   const params = { device: watchdog.device };
   if (watchdog.unstoppable) throw problemError({ code: "watchdog.unstoppable", params });
   if (!sbd?.active && (await isInUse(watchdog))) throw problemError({ code: "watchdog.in-use", params });
-  return watchdog;
-}
-
-async function loadSoftdog(): Promise<Watchdog> {
-  // A container shares the kernel of its host, whose modules are not its own to load.
-  const { exitCode } = await runCommand("systemd-detect-virt", ["--container"], { accept: "any" });
-  if (exitCode === 0) throw problemError({ code: "watchdog.none" });
-  const { stderr } = await runCommand("modprobe", SOFTDOG, { accept: "any" });
-  const [watchdog] = await readWatchdogs();
-  if (!watchdog) throw problemError({ code: "watchdog.none", detail: { text: stderr.trim() } });
   return watchdog;
 }
 
@@ -67,4 +53,6 @@ export const watchdogExecutors = {
   "watchdog.prepare": prepareWatchdog,
   "watchdog.configure": configure,
   "watchdog.leave": leave,
+  "watchdog.test": testWatchdog,
+  "watchdog.read-test": readTestResult,
 } as const;

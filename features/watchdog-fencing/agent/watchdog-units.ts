@@ -5,18 +5,19 @@ import { sbdUnit } from "@/agent/fencing/sbd-service";
 import { startDelaySettings } from "@/agent/fencing/start-delay";
 import { removeUnitSettings, writeUnitSettings } from "@/agent/host/unit-settings";
 import { paths } from "@/agent/paths";
+import { chooseWatchdogCommand, driverOf } from "@/features/watchdog-fencing/agent/choose-watchdog";
 import type { Watchdog } from "@/protocol/watchdog";
 
-export const SOFTDOG = ["softdog", "nowayout=0"];
 const units = ["corosync", "corosync-qdevice", "pacemaker", "sbd"] as const;
 
 /** Sorts after `understudy.conf`, whose restarts it overrides. */
 const fileOf = (unit: string) => `/etc/systemd/system/${unit}.service.d/watchdog-understudy.conf`;
 
 /** Makes sure that systemd does not rescue a node that the others will count as reset. Takes effect when systemd reloads. */
-export async function keepWatchdogUnits({ software }: Watchdog, startDelaySeconds: number): Promise<void> {
+export async function keepWatchdogUnits(watchdog: Watchdog, startDelaySeconds: number): Promise<void> {
   // Not in modules-load.d, which skips a module that the distribution has blacklisted.
-  const load = software ? `ExecStartPre=-/sbin/modprobe ${SOFTDOG.join(" ")}\n` : "";
+  const driver = await driverOf(watchdog);
+  const load = driver ? `ExecStartPre=-/sbin/modprobe ${driver} nowayout=0\n` : "";
   const settings = {
     corosync: `[Service]
 # A restart would stop SBD, which then disarms the watchdog.
@@ -45,7 +46,9 @@ After=corosync.service
 # Pacemaker kills SBD's main process to fence its own node. The other processes then reset it at once.
 Restart=no
 KillMode=process
-${load}ExecStartPre=-/bin/cp ${await optionsFileOf(sbdUnit)} ${paths.sbdStartedWith}
+${load}ExecStartPre=-${paths.node} ${paths.program} ${chooseWatchdogCommand.name}
+EnvironmentFile=-${paths.watchdogChoice}
+ExecStartPre=-/bin/cp ${await optionsFileOf(sbdUnit)} ${paths.sbdStartedWith}
 `,
   };
   for (const unit of units)

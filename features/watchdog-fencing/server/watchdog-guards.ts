@@ -26,6 +26,7 @@ export function checkRequest(request: OperationRequest, definition: Definition, 
       requireNotAwaited(state, request.node);
       break;
     case "node.stop-service":
+    case "watchdog-fencing.test":
       requireNotAwaited(state, request.node);
       requireManaged(state, request.node);
       requireQuorumWithout(state, request.node);

@@ -14,6 +14,7 @@ import {
 } from "@/features/watchdog-fencing/server/arm-watchdogs";
 import { newWitnessOf } from "@/features/watchdog-fencing/server/choose-witness";
 import { isIdle } from "@/features/watchdog-fencing/server/idle-cluster";
+import { requireIdle, testWatchdog } from "@/features/watchdog-fencing/server/test-watchdog";
 import { undoInterrupted } from "@/features/watchdog-fencing/server/undo-interrupted";
 import { requireMembers, requireWitnessVotes } from "@/features/watchdog-fencing/server/watchdog-guards";
 import type { ClusterState, ConsoleState } from "@/protocol/console-state";
@@ -30,7 +31,10 @@ import { requireConfirmed } from "@/server/operations/executors/remove-cluster";
 import { changeDefinition } from "@/server/operations/steps/change-definition";
 import { requireRestartable } from "@/server/operations/steps/restart-engines";
 
-type Kinds = Pick<OperationKinds, "watchdog-fencing.enable" | "watchdog-fencing.disable">;
+type Kinds = Pick<
+  OperationKinds,
+  "watchdog-fencing.enable" | "watchdog-fencing.disable" | "watchdog-fencing.test"
+>;
 
 export const watchdogOperations = ({ live }: Pick<FeatureOperationParts, "live">): Kinds => ({
   "watchdog-fencing.enable": {
@@ -74,6 +78,12 @@ export const watchdogOperations = ({ live }: Pick<FeatureOperationParts, "live">
       const { stored, on } = await changeDefinition(run, parts, clusterId, summary, () => wanted);
       await disarmWatchdogs(run, stored.definition, { on, secrets: stored.secrets });
     },
+  },
+  "watchdog-fencing.test": {
+    check: ({ node, confirmName }) =>
+      atField("confirmName", "name.not-confirmed", () => requireConfirmed(node, confirmName)),
+    foresee: async ({ clusterId, node }, parts) => requireIdle(parts.stateOf(clusterId), node),
+    execute: testWatchdog,
   },
 });
 

@@ -10,11 +10,19 @@ const ownTorture = {
 export const watchdogCases = {
   requests: (clusterId) => ({
     "watchdog-fencing.enable": { good: { clusterId }, bad: { ...badCluster, witnessServerId: notIds } },
+    "watchdog-fencing.test": {
+      good: { clusterId, node: "alpha", confirmName: "alpha" },
+      bad: { ...badCluster, node: notTexts, confirmName: notTexts, reason: notTexts },
+    },
     "watchdog-fencing.disable": {
       good: { clusterId },
       bad: { ...badCluster, confirmNoFencing: notNull(notTexts), reason: notTexts },
     },
   }),
-  dialogsElsewhere: { "watchdog-on": tried, "watchdog-off": tried },
-  secondMonth: { "watchdog-fencing.enable": ownTorture, "watchdog-fencing.disable": ownTorture },
+  dialogsElsewhere: { "watchdog-on": tried, "watchdog-off": tried, "watchdog-test": tried },
+  secondMonth: {
+    "watchdog-fencing.enable": ownTorture,
+    "watchdog-fencing.disable": ownTorture,
+    "watchdog-fencing.test": ownTorture,
+  },
 } satisfies FeatureCases;

@@ -8,7 +8,7 @@ export function WatchdogLine({ cluster }: { cluster: ClusterState }) {
   const t = useTranslations("watchdog.line");
   const { watchdog, enabled } = cluster.fencing;
   if (!watchdog || enabled === false) return null;
-  const { seconds, without, unknown } = watchdog;
+  const { seconds, without, unknown, untested } = watchdog;
   const state = without.length > 0 ? "unreachable" : unknown.length > 0 ? "unknown" : "up";
   const nodes = (without.length > 0 ? without : unknown).join(", ");
   return (
@@ -16,6 +16,7 @@ export function WatchdogLine({ cluster }: { cluster: ClusterState }) {
       {t("name")}
       <StateBadge kind="witness" state={state} label={t(state, { nodes })} />
       {seconds === null ? null : t("wait", { seconds })}
+      {untested ? <span className="text-ink">{t("untested", { nodes: untested.join(", ") })}</span> : null}
     </p>
   );
 }

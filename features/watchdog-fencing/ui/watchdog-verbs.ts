@@ -1,6 +1,6 @@
 import { clusterReady } from "@/components/verbs/availability";
 import type { Verb } from "@/components/verbs/verb";
-import { clusterDialog } from "@/components/verbs/verb-actions";
+import { clusterDialog, nodeDialog } from "@/components/verbs/verb-actions";
 
 const common = {
   on: ["cluster", "fence-devices"],
@@ -27,6 +27,18 @@ export const watchdogVerbs: readonly Verb[] = [
     concerns: ({ cluster }) => cluster?.watchdogFencing === true,
     run: clusterDialog("watchdog-off", () =>
       import("@/features/watchdog-fencing/ui/watchdog-off").then((m) => m.WatchdogOff),
+    ),
+  },
+  {
+    id: "watchdog-test",
+    label: "watchdog.verbs.watchdog-test",
+    asks: "watchdog-fencing.test",
+    on: ["node"],
+    section: "state",
+    unavailable: clusterReady,
+    concerns: ({ cluster }) => cluster?.watchdogFencing === true,
+    run: nodeDialog("watchdog-test", () =>
+      import("@/features/watchdog-fencing/ui/test-watchdog").then((m) => m.TestWatchdog),
     ),
   },
 ];

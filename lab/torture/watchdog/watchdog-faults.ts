@@ -71,6 +71,22 @@ const watchdogFaults = {
     },
     resets: 1,
   },
+  // SBD reads the quorum from the CIB, which the controller writes.
+  "hung-controller-and-partition": {
+    async make({ lab, host }) {
+      await host.run(["pkill", "-STOP", "--full", "/pacemaker-controld$"]);
+      await lab.partition([host.name]);
+    },
+    resets: 1,
+  },
+  // A living SBD resets its node itself, so only this shows that the device does.
+  "hung-sbd-and-partition": {
+    async make({ lab, host }) {
+      await host.run(["systemctl", "kill", "--signal=STOP", "sbd", "pacemaker"]);
+      await lab.partition([host.name]);
+    },
+    resets: 1,
+  },
 } satisfies Record<string, WatchdogFault>;
 
 type Round = WatchdogFault & { name: string; on: Target };
