@@ -176,6 +176,19 @@ test("tree, menus and search offer what concerns the object", async ({
     await expect(page.getByLabel("Search the manual")).toBeVisible();
   });
 
+  await test.step("F1 opens the section about the page, and the top bar's search leads into the manual", async () => {
+    await page.goto(`${stand.console.url}/notifications`);
+    await expect(page.getByRole("heading", { name: "Notifications" }).first()).toBeVisible();
+    await page.keyboard.press("F1");
+    await expect(page.locator("#set-up-notifications")).toBeInViewport();
+    await page.keyboard.press("Control+K");
+    await dialog.getByRole("combobox").fill("does not join");
+    await page.keyboard.press("Enter");
+    await expect(page.getByRole("heading", { name: "A server does not join" })).toBeVisible();
+    await seen(page, "manual-from-search");
+    await page.getByLabel("Search the manual").fill("");
+  });
+
   await test.step("a task is two clicks from the manual's contents, and the search finds Chinese words", async () => {
     const contents = page.getByRole("navigation", { name: "Chapters" });
     await contents.getByText("People and security").click();

@@ -3,6 +3,8 @@ import { useState } from "react";
 import { useTranslations } from "use-intl";
 import { useFound } from "@/components/frame/use-found";
 import type { Place } from "@/components/place/place";
+import { useGo } from "@/components/place/use-place";
+import { Button } from "@/components/ui/button";
 import { Dialog } from "@/components/ui/dialog";
 import { Input } from "@/components/ui/field";
 
@@ -27,8 +29,11 @@ function Search({ targets, close }: Props) {
   const [text, setText] = useState("");
   const [at, setAt] = useState(0);
   const entries = useFound(text, targets);
+  const go = useGo();
+  const words = text.trim();
+  const searchManual = () => go({ kind: "manual", query: { search: words } });
   const take = (index: number) => {
-    const run = entries[index]?.run;
+    const run = entries[index] ? entries[index].run : searchManual;
     if (!run) return;
     close();
     run();
@@ -77,6 +82,11 @@ function Search({ targets, close }: Props) {
         ))}
         {entries.length === 0 ? <p className="p-2 text-ink-soft">{t("searchEmpty")}</p> : null}
       </div>
+      {words === "" ? null : (
+        <Button className="mt-2" onClick={() => take(entries.length)}>
+          {t("searchManual")}
+        </Button>
+      )}
     </div>
   );
 }

@@ -1,9 +1,10 @@
 "use client";
+import { useSearchParams } from "next/navigation";
 import { useEffect, useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import { useTranslations } from "use-intl";
 import { ChapterView } from "@/components/help/chapter-view";
-import { searchManual } from "@/components/help/manual";
+import { searchManual, sectionFor } from "@/components/help/manual";
 import { ManualContents } from "@/components/help/manual-contents";
 import { reference, useManual } from "@/components/help/use-manual";
 import { Field, Input } from "@/components/ui/field";
@@ -18,6 +19,13 @@ export function ManualPage({ only }: { only?: string }) {
     setQuery(words);
     text.current?.scrollTo(0, 0);
   };
+  const asked = useSearchParams();
+  const [words, topic] = [asked.get("search"), asked.get("topic")];
+  const ofTopic = topic && sectionFor(manual, [topic])?.id;
+  useEffect(() => {
+    if (words) setQuery(words);
+    if (ofTopic && !location.hash) document.getElementById(ofTopic)?.scrollIntoView();
+  }, [words, ofTopic]);
   useEffect(() => {
     const target = () => document.getElementById(location.hash.slice(1));
     // The browser finds no target while the page loads, or while a search hides it.

@@ -2,7 +2,10 @@ import { clusterPages, consolePages } from "@/features/pages";
 
 /** Where the reader is: one address per object. `list`s have no name. */
 export type Place =
-  | { kind: "dashboard" | "servers" | "operations" | "past-clusters" | SinglePage }
+  | {
+      kind: "dashboard" | "servers" | "operations" | "past-clusters" | SinglePage;
+      query?: Record<string, string>;
+    }
   | { kind: "server" | "operation" | "past-cluster"; id: string }
   | { kind: "cluster" | ClusterList | ClusterBranch; clusterId: string }
   | { kind: ClusterObject; clusterId: string; name: string }
@@ -84,7 +87,11 @@ const segmentOf = (list: ClusterList | ClusterBranch) => (list === "operations-o
 /** The address of a place. */
 export function addressOf(place: Place): string {
   if ("id" in place) return `/${place.kind}s/${encodeURIComponent(place.id)}`;
-  if (!("clusterId" in place)) return place.kind === "dashboard" ? "/" : `/${place.kind}`;
+  if (!("clusterId" in place))
+    return (
+      (place.kind === "dashboard" ? "/" : `/${place.kind}`) +
+      (place.query ? `?${new URLSearchParams(place.query)}` : "")
+    );
   const cluster = `/clusters/${encodeURIComponent(place.clusterId)}`;
   if (place.kind === "cluster") return cluster;
   if (place.kind === "history") {

@@ -70,7 +70,10 @@ export const pageVerbs: readonly Verb[] = [
       section: "help",
       ...(kind === "manual" && { shortcut: "F1" }),
       unavailable: always,
-      run: () => ({ do: "go", place: { kind } }),
+      run: ({ place }) => ({
+        do: "go",
+        place: { kind, ...(kind === "manual" && place && { query: { topic: place.kind } }) },
+      }),
     }),
   ),
   {

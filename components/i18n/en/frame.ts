@@ -22,6 +22,7 @@ export const frame = {
     "The disk with the console's data is full. Clusters keep running, but changes may not be saved. Free some space on the console's machine.",
   search: "Search",
   searchHint: "Object or command…",
+  searchManual: "Look It Up in the Manual",
   searchEmpty: "Nothing found with this name.",
   language: "中文",
   languageLabel: "Language: 中文",

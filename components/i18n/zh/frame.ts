@@ -22,6 +22,7 @@ export const frame: typeof en = {
     "存放控制台数据的磁盘已满。群集继续运行，但更改可能无法保存。请在控制台所在的计算机上释放磁盘空间。",
   search: "搜索",
   searchHint: "对象或命令…",
+  searchManual: "在手册中查找",
   searchEmpty: "没有此名称的对象。",
   language: "EN",
   languageLabel: "语言：English",
