@@ -7,6 +7,8 @@ import type { Definition } from "@/protocol/definition";
 
 /** Newer versions of Pacemaker prefer the second name; older ones do not know it. */
 export const fencingOptionNames = ["stonith-enabled", "fencing-enabled"] as const;
+/** Without it, Pacemaker takes a node that it has not seen since its start for switched off. */
+export const STARTUP_FENCING = "startup-fencing";
 const HIGHEST = Number.POSITIVE_INFINITY;
 
 type OptionSet = NameValueSet | NativePart;
@@ -31,6 +33,14 @@ type State = "on" | "off" | "perhaps";
  * score or both names of the option say different things, or it is said in a form that is not understood here.
  */
 export function fencingState(definition: Definition): State {
+  const states = [switchState(definition), startupState(definition)];
+  return states.includes("off") ? "off" : states.includes("perhaps") ? "perhaps" : "on";
+}
+
+export const startupState = (definition: Definition): State =>
+  stateOf(fencingSayings(definition, [STARTUP_FENCING]));
+
+export function switchState(definition: Definition): State {
   const sayings = fencingSayings(definition);
   const [old, renamed] = fencingOptionNames.map((name) =>
     sayings.filter(({ option }) => option === null || option === name),
@@ -40,7 +50,7 @@ export function fencingState(definition: Definition): State {
   return stateOf(old) === stateOf(renamed) ? stateOf(old) : "perhaps";
 }
 
-export function stateOf(sayings: readonly Saying[]): State {
+function stateOf(sayings: readonly Saying[]): State {
   const ranks = [...new Set(sayings.map(({ rank }) => rank))].sort((a, b) => (a === b ? 0 : b > a ? 1 : -1));
   const seen = new Set<boolean>();
   for (const rank of ranks) {

@@ -1,5 +1,5 @@
 import { CLUSTER_OPTIONS_SET } from "@/compiler/editing/cluster-properties";
-import { fencingOptionNames } from "@/compiler/editing/fencing-state";
+import { fencingOptionNames, STARTUP_FENCING } from "@/compiler/editing/fencing-state";
 import { valuesOf, withValue } from "@/compiler/editing/name-values";
 import type { Definition } from "@/protocol/definition";
 
@@ -11,7 +11,9 @@ export function withFencingEnabled(definition: Definition, enabled: boolean): De
   const names = renamed in valuesOf(before) ? [name, renamed] : [name];
   const clusterOptions = names.reduce(
     (sets, each) => withValue(sets, CLUSTER_OPTIONS_SET, each, String(enabled)),
-    before,
+    enabled && STARTUP_FENCING in valuesOf(before)
+      ? withValue(before, CLUSTER_OPTIONS_SET, STARTUP_FENCING, null)
+      : before,
   );
   return { ...definition, configuration: { ...configuration, clusterOptions } };
 }

@@ -114,7 +114,7 @@ function fencingOptions(now: Definition, wanted: Definition) {
     ? ["no-quorum-policy", "fence-reaction", "have-watchdog"]
     : [];
   const clusterOptions = Object.keys({ ...values, ...valuesOf(theirs) })
-    .filter((name) => /^(stonith|fencing)-/.test(name) || ofWatchdog.includes(name))
+    .filter((name) => /^(stonith-|fencing-|startup-fencing$)/.test(name) || ofWatchdog.includes(name))
     .reduce((sets, name) => withValue(sets, CLUSTER_OPTIONS_SET, name, values[name] ?? null), theirs);
   const result = { ...wanted, configuration: { ...wanted.configuration, clusterOptions } };
   // Rules or several sets may still say otherwise: then all current sets are kept.

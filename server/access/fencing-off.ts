@@ -1,12 +1,15 @@
-import { fencingOptionNames, fencingSayings, fencingState, stateOf } from "@/compiler/editing/fencing-state";
+import {
+  fencingOptionNames,
+  fencingSayings,
+  STARTUP_FENCING,
+  startupState,
+  switchState,
+} from "@/compiler/editing/fencing-state";
 import type { Definition } from "@/protocol/definition";
 
-/** Without it, Pacemaker takes a node that it has not seen since its start for switched off. */
-const STARTUP = ["startup-fencing"];
-
 const options = [
-  { names: fencingOptionNames, read: fencingState },
-  { names: STARTUP, read: (definition: Definition) => stateOf(fencingSayings(definition, STARTUP)) },
+  { names: fencingOptionNames, read: switchState },
+  { names: [STARTUP_FENCING], read: startupState },
 ];
 
 /** Whether a change switches fencing off, or may do so: a set of options with a rule counts if it is new or changed. */

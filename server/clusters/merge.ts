@@ -1,3 +1,4 @@
+import { startupState } from "@/compiler/editing/fencing-state";
 import type { ClusterState } from "@/protocol/console-state";
 import type { Definition } from "@/protocol/definition";
 import type { ShownFenceTest } from "@/protocol/fencing";
@@ -265,7 +266,7 @@ export function mergeCluster(input: MergeInput): ClusterState {
     ...states,
     dc: chosen?.pacemaker.dc ?? null,
     fencing: {
-      enabled: chosen?.pacemaker.fencingEnabled ?? null,
+      enabled: chosen ? chosen.pacemaker.fencingEnabled && startupState(definition) === "on" : null,
       devices,
       history: fencingHistory(evidence),
       ...(watchdog && { watchdog }),
