@@ -62,7 +62,7 @@ export const attention = {
   "attention.fence-device-untested":
     "Fence device {device} has not been tested since its last change. If it does not answer, failover hangs.",
   "attention.fence-device-silent":
-    "Fence device {device} did not answer {nodes} in its last test. Failover may hang.",
+    "Fence device {device} did not answer about {targets} in its last test, when asked by {nodes}. Failover may hang.",
   "attention.fence-delay-short":
     "{device} answers slowly. The fencing delay for {node} must be at least {needed} s, but is {delay} s. If the two nodes lose contact, both may be fenced, and all services stop.",
   "attention.timing-unfit":

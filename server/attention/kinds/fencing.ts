@@ -104,14 +104,19 @@ export const fenceDeviceUntested: FindTrouble = ({ cluster }) =>
         )
         .map(({ name, test }) => {
           const silent = test?.current ? test.answers.filter(({ power }) => power === null) : [];
-          const from = [...new Set(silent.map((answer) => answer.from))].join(", ");
+          const namesOf = (end: "from" | "target") =>
+            [...new Set(silent.map((answer) => answer[end]))].join(", ");
           return {
             kind: "fence-device-untested",
             level: "at-risk",
             about: { kind: "fence-device", name },
             phrase:
               silent.length > 0
-                ? phrase("attention.fence-device-silent", { device: name, nodes: from })
+                ? phrase("attention.fence-device-silent", {
+                    device: name,
+                    nodes: namesOf("from"),
+                    targets: namesOf("target"),
+                  })
                 : phrase("attention.fence-device-untested", { device: name }),
             causes: [],
             since: null,

@@ -3,8 +3,9 @@ import { fenceDevicesOf } from "@/compiler/editing/cluster-objects";
 import { withoutWitness } from "@/compiler/editing/edit-witness";
 import { dangersOfChange } from "@/compiler/safety/check-safety";
 import { strandedAddresses } from "@/compiler/safety/stranded-addresses";
+import { isExternalFenceType } from "@/protocol/names";
 import type { RequestOf } from "@/protocol/operation";
-import { phrase } from "@/protocol/phrase";
+import { phrase, problemError } from "@/protocol/phrase";
 import { revisionReason } from "@/protocol/revision-summary";
 import { surroundingsOf } from "@/protocol/surroundings";
 import { prepareForNode } from "@/server/applications/lifecycle-steps";
@@ -13,16 +14,13 @@ import { requireNoDrift } from "@/server/operations/checks/require-no-drift";
 import { requireQuorumToAdd } from "@/server/operations/checks/require-quorum";
 import { requireConfWritable, requireSupported } from "@/server/operations/checks/require-supported";
 import { tellDangers } from "@/server/operations/checks/tell-dangers";
-import {
-  type ClusterParts,
-  commander,
-  connectedNodes,
-  participantsOf,
-} from "@/server/operations/engine/commander";
+import { commander, connectedNodes, participantsOf } from "@/server/operations/engine/commander";
+import type { StoredDefinition } from "@/server/operations/engine/definition-book";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
 import { Rollback } from "@/server/operations/engine/rollback";
 import { clusterExists, installEngine } from "@/server/operations/executors/create-cluster";
 import { removeFromServers } from "@/server/operations/executors/remove-cluster";
+import { askFenceDevice, type FenceTestParts } from "@/server/operations/executors/test-fence-device";
 import { attachAgain, requireWitnessAgent, restoreWitness } from "@/server/operations/steps/attach-witness";
 import { authkeyOf } from "@/server/operations/steps/authkey-of";
 import { checkFenceDevices } from "@/server/operations/steps/check-fence-devices";
@@ -34,7 +32,7 @@ import {
   distributeMembers,
 } from "@/server/operations/steps/membership-steps";
 
-type Parts = ClusterParts & { hostnameOf(serverId: string): string };
+type Parts = FenceTestParts & { hostnameOf(serverId: string): string };
 
 /** cluster.add-node: the new server gets the configuration, all others the new membership, then it starts. */
 export async function addNode(
@@ -79,6 +77,12 @@ export async function addNode(
     { ...stored.secrets, ...request.secrets },
     connected,
   );
+  const tests = await testFencingOf(
+    run,
+    parts,
+    { definition, secrets: { ...stored.secrets, ...request.secrets } },
+    added.name,
+  );
   // The installation may have taken minutes.
   const on = await requireReady();
   const change = { clusterId: stored.clusterId, before: stored.definition, after: definition };
@@ -86,6 +90,7 @@ export async function addNode(
   const present = { clusterId: stored.clusterId, nodes: participantsOf(stored.definition), on };
   const aside = await detachWitness(run, stored.definition, present, parts);
   const settings = new Rollback();
+  let saved: StoredDefinition;
   try {
     for (const { prepareServer } of parts.nodeSettings) await prepareServer?.(run, added, definition);
     await distributeMembers(run, withoutWitness(definition), present.nodes, on, {
@@ -98,7 +103,7 @@ export async function addNode(
     const whole = await attachAgain(run, definition, { ...present, nodes, replaces }, parts);
     for (const { apply } of parts.nodeSettings)
       settings.add(await apply(run, stored.definition, whole, { on, secrets: stored.secrets }));
-    await run.step(phrase("step.store"), {}, () =>
+    saved = await run.step(phrase("step.store"), {}, () =>
       parts.definitions.save(stored, {
         definition: whole,
         secrets: request.secrets,
@@ -116,4 +121,32 @@ export async function addNode(
     throw thrown;
   }
   await follow();
+  for (const { device, test } of tests) await parts.recordFenceTest(saved, device, test);
+}
+
+/** These cut a node off from its disks, and call it off until it has joined. */
+const RESERVING = ["fence_scsi", "fence_mpath"];
+
+/** A node that cannot be fenced would block the failover of whatever it owns. One device that knows it is enough. */
+async function testFencingOf(
+  run: OperationRun,
+  parts: Parts,
+  wanted: Pick<StoredDefinition, "definition" | "secrets">,
+  node: string,
+) {
+  const devices = fenceDevicesOf(wanted.definition).filter(
+    ({ type, plugs }) => node in plugs && !isExternalFenceType(type) && !RESERVING.includes(type),
+  );
+  const tests = [];
+  for (const { name: device } of devices)
+    tests.push({
+      device,
+      test: { at: Date.now(), by: run.user, answers: await askFenceDevice(run, parts, wanted, device) },
+    });
+  const isKnown = tests.some(({ test }) =>
+    test.answers.every(({ from, target, power }) => target !== node || from === node || power === "on"),
+  );
+  if (devices.length === 0 || isKnown) return tests;
+  const plugs = devices.map(({ plugs }) => plugs[node]).join(", ");
+  throw problemError({ code: "add-node.not-fenceable", params: { node, plugs } });
 }

@@ -8,7 +8,7 @@ import type { StoredDefinition } from "@/server/operations/engine/definition-boo
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
 import { checkFenceDevices } from "@/server/operations/steps/check-fence-devices";
 
-interface Parts extends ClusterParts {
+export interface FenceTestParts extends ClusterParts {
   /** Keeps what came of it. */
   recordFenceTest(stored: StoredDefinition, device: string, test: FenceTest): Promise<void>;
 }
@@ -21,9 +21,24 @@ type Answer = FenceTest["answers"][number];
 export async function testFenceDevice(
   run: OperationRun,
   { clusterId, device: name }: RequestOf<"fencing.test">,
-  parts: Parts,
+  parts: FenceTestParts,
 ): Promise<void> {
   const stored = await parts.definitions.load(clusterId);
+  const answers = await askFenceDevice(run, parts, stored, name);
+  await run.step(phrase("step.keep-test"), {}, () =>
+    parts.recordFenceTest(stored, name, { at: Date.now(), by: run.user, answers }),
+  );
+  const failed = answers.filter(({ power }) => power === null).length;
+  if (failed > 0) throw checkFailed(failed, answers.length);
+}
+
+/** Every node's answer about every plug. */
+export async function askFenceDevice(
+  run: OperationRun,
+  parts: ClusterParts,
+  stored: Pick<StoredDefinition, "definition" | "secrets">,
+  name: string,
+): Promise<Answer[]> {
   const { definition, secrets } = stored;
   const device = requireFenceDevice(stored, name);
   // A device made with other tools may have its password in a template.
@@ -68,12 +83,7 @@ export async function testFenceDevice(
       };
     }
   };
-  const answers = await Promise.all(asks.map(ask));
-  await run.step(phrase("step.keep-test"), {}, () =>
-    parts.recordFenceTest(stored, name, { at: Date.now(), by: run.user, answers }),
-  );
-  const failed = answers.filter(({ power }) => power === null).length;
-  if (failed > 0) throw checkFailed(failed, answers.length);
+  return Promise.all(asks.map(ask));
 }
 
 /** @throws ProblemError also where it does not know whether the plug is on */

@@ -53,7 +53,8 @@ export const attention: Record<keyof typeof english, string> = {
   "attention.fence-device-failed": "隔离设备 {device} 不工作。如果某个节点崩溃，它的组将一直中断。",
   "attention.fence-device-replaced": "隔离设备 {device} 不工作。其节点仍可由其他设备隔离。",
   "attention.fence-device-untested": "隔离设备 {device} 自上次更改后尚未测试。如果它不响应，故障转移将停滞。",
-  "attention.fence-device-silent": "隔离设备 {device} 在上次测试中未响应 {nodes}。故障转移可能停滞。",
+  "attention.fence-device-silent":
+    "隔离设备 {device} 在上次测试中未回答 {nodes} 对 {targets} 的查询。故障转移可能停滞。",
   "attention.fence-delay-short":
     "{device} 应答缓慢。{node} 的隔离延迟至少应为 {needed} 秒，目前为 {delay} 秒。两个节点互相失联时，可能双双被隔离，所有服务都会停止。",
   "attention.timing-unfit": "当前的检测时间对这些主机来说太短。工作正常的节点也可能被判定为失联并隔离。",
