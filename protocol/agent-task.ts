@@ -250,10 +250,30 @@ export const agentTasks = {
     input: z.strictObject({ clusterName: witnessedNameSchema, authority: pemSchema }),
     result: z.strictObject({ request: base64Schema }),
   },
-  /** On a witness: signs the request of a node of that cluster. */
+  /** On a witness: signs the request of a node of that cluster, and registers the certificate. */
   "witness.sign-certificate": {
-    input: z.strictObject({ clusterName: witnessedNameSchema, request: base64Schema }),
+    input: z.strictObject({ clusterName: witnessedNameSchema, serverId: idSchema, request: base64Schema }),
     result: z.strictObject({ certificate: base64Schema }),
+  },
+  /** On a node: its certificate for the witness; null: it has none. */
+  "witness.read-certificate": {
+    isParallel: true,
+    input: nothing,
+    result: z.strictObject({ certificate: base64Schema.nullable() }),
+  },
+  /** On a witness: notes whose certificate this is, so that it can be revoked while that server is off. */
+  "witness.register-certificate": {
+    input: z.strictObject({
+      clusterName: witnessedNameSchema,
+      serverId: idSchema,
+      certificate: base64Schema,
+    }),
+    result: z.strictObject({ isRevoked: z.boolean() }),
+  },
+  /** On a witness: refuses all certificates of that server from now on. Connected clusters are not interrupted. */
+  "witness.revoke": {
+    input: z.strictObject({ serverId: idSchema }),
+    result: z.strictObject({ isKnown: z.boolean().describe("false: it has registered none") }),
   },
   /** On a node whose corosync.conf names the witness: takes the certificate, if one is given, and connects. */
   "witness.connect": {

@@ -1,3 +1,4 @@
+import { X509Certificate } from "node:crypto";
 import { existsSync } from "node:fs";
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -21,6 +22,14 @@ export async function requestCertificate(clusterName: string, authority: string)
 /** The signed certificate (DER) joins its key. */
 export const takeCertificate = (certificate: Buffer): Promise<void> =>
   withFile(certificate, (path) => certutil(["-M", "-c", path]));
+
+/** DER; null: this node has no key for a witness, or no certificate for it yet. */
+export async function readCertificate(): Promise<Buffer | null> {
+  if (!existsSync(paths.witnessOnNode)) return null;
+  const args = ["-L", "-a", "-d", paths.witnessOnNode, "-n", "Cluster Cert"];
+  const { exitCode, stdout } = await runCommand("certutil", args, { accept: "any" });
+  return exitCode === 0 ? new X509Certificate(stdout).raw : null;
+}
 
 const certutil = (args: string[]) => runCommand("corosync-qdevice-net-certutil", args, { timeoutMs: 60_000 });
 

@@ -46,8 +46,11 @@ import { waitTiming } from "@/agent/tasks/wait-timing";
 import {
   connectToWitness,
   disconnectFromWitness,
+  readWitnessCertificate,
+  registerWitnessCertificate,
   requestWitnessCertificate,
   retireWitness,
+  revokeAtWitness,
   serveAsWitness,
   signWitnessCertificate,
 } from "@/agent/tasks/witness";
@@ -83,6 +86,9 @@ export const executors: { [T in TaskType]: Executor<T> } = {
   "witness.serve": serveAsWitness,
   "witness.request-certificate": requestWitnessCertificate,
   "witness.sign-certificate": signWitnessCertificate,
+  "witness.read-certificate": readWitnessCertificate,
+  "witness.register-certificate": registerWitnessCertificate,
+  "witness.revoke": revokeAtWitness,
   "witness.connect": connectToWitness,
   "witness.disconnect": disconnectFromWitness,
   "witness.retire": retireWitness,

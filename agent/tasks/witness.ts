@@ -1,6 +1,7 @@
 import { readCmap } from "@/agent/corosync/cmap";
 import {
   raiseQdevicePriority,
+  readCertificate,
   removeWitnessKeys,
   requestCertificate,
   resetQdevicePriority,
@@ -17,6 +18,7 @@ import {
   stopQnetd,
 } from "@/agent/corosync/qnetd";
 import { witnessVotes } from "@/agent/corosync/quorum-tool";
+import { registerClient, revokeClient } from "@/agent/corosync/witness-clients";
 import { type Executor, waitUntil } from "@/agent/tasks/task-context";
 import { problemError } from "@/protocol/phrase";
 
@@ -50,11 +52,26 @@ export const requestWitnessCertificate: Executor<"witness.request-certificate"> 
 const oldName = (cluster: string, inMemory: string) =>
   problemError({ code: "witness.old-name", params: { cluster, inMemory } });
 
-export const signWitnessCertificate: Executor<"witness.sign-certificate"> = async ({
-  clusterName,
-  request,
-}) => ({
-  certificate: (await signCertificate(clusterName, Buffer.from(request, "base64"))).toString("base64"),
+export const signWitnessCertificate: Executor<"witness.sign-certificate"> = async (input) => {
+  const certificate = await signCertificate(input.clusterName, Buffer.from(input.request, "base64"));
+  await registerClient(input.serverId, input.clusterName, certificate);
+  return { certificate: certificate.toString("base64") };
+};
+
+export const readWitnessCertificate: Executor<"witness.read-certificate"> = async () => ({
+  certificate: (await readCertificate())?.toString("base64") ?? null,
+});
+
+export const registerWitnessCertificate: Executor<"witness.register-certificate"> = async (input) => ({
+  isRevoked: await registerClient(
+    input.serverId,
+    input.clusterName,
+    Buffer.from(input.certificate, "base64"),
+  ),
+});
+
+export const revokeAtWitness: Executor<"witness.revoke"> = async ({ serverId }) => ({
+  isKnown: await revokeClient(serverId),
 });
 
 export const connectToWitness: Executor<"witness.connect"> = async ({ certificate, seconds }, context) => {

@@ -37,6 +37,8 @@ export const operations = {
     "{node} still knows {evicted}. When it is back, the cluster may start nothing until you choose Restore Configuration in the warning about its corosync.conf.",
   "add-node.nodes-away":
     "The agents on {nodes} are not connected. A node that does not know the new one would disturb the whole cluster when it returns. Nothing was changed. Start these servers and their agents first, or evict the nodes.",
+  "add-node.not-fenceable":
+    "No fence device tells all other nodes that {node} is switched on, so its crash would block the failover. It was not added. Check what the device calls it ({plugs}), and the device's address and password.",
   "membership.loses-quorum":
     "The cluster would lose quorum during this change and stop its applications, because it can count on no vote from {nodes}. No node was added or evicted. Bring {nodes} up first, or evict {nodes}.",
   "membership.loses-witness":
@@ -47,11 +49,6 @@ export const operations = {
     "The other nodes have no quorum without {node}, so applications would stop during this change. No node was added or evicted. If a quorum device is down, start it. Otherwise correct the votes in corosync.conf, as “Evict a node” in the manual describes.",
   "remove.not-stopped":
     "{resources} could not be stopped before the nodes. Only the node that stops last is certain to have the last writes.",
-  "remove.unreachable": "{node} is not connected and still has this cluster's configuration",
-  "remove.unreachable.why":
-    "When the server comes back, it starts the cluster again without the other nodes.",
-  "remove.unreachable.remedy":
-    "When {node} is back, remove the cluster's configuration there before you use the server.",
   "step.stop-pacemaker": "Stop Pacemaker on {node}",
   "step.stop-engine": "Stop Corosync and Pacemaker on {node}",
   "step.reload": "Update the membership on all nodes",
@@ -217,6 +214,9 @@ export const operations = {
   "step.witness-disconnect": "Disconnect {node} from the witness",
   "step.witness-retire": "Stop the witness service on {node} if no other cluster uses it",
   "step.witness-again": "Reconnect the witness",
+  "witness.revokes-later":
+    "The witness does not answer. It revokes the key when its agent connects again; keep {node} off until then.",
+  "step.witness-revoke": "Revoke the key of {node} at the witness",
   "witness.stopped": "stopped: no cluster uses it any more",
   "witness.serves-others": "still running: other clusters use it",
   "witness.not-retired": "The witness service on {node} could not be stopped",
@@ -224,7 +224,8 @@ export const operations = {
     "Its agent is not connected, or a node is still connected to the witness. The service does no harm and no longer votes in this cluster.",
   "witness.not-retired.remedy":
     "When that server is back, stop corosync-qnetd there unless something else uses it.",
-  "witness.may-vote-for": "The witness service may still be running, and {node} keeps its key for it",
+  "witness.may-vote-for":
+    "The console cannot revoke the key of {node}: it did not set up this witness, or has not seen {node} since its own upgrade",
   "witness.may-vote-for.why":
     "If {node} starts with its old configuration, it can get the witness's vote, fence the other nodes and start the applications a second time.",
   "witness.may-vote-for.remedy":
@@ -245,6 +246,7 @@ export const operations = {
   "section.witness": "Witness",
   "step.write-key": "Write the new key on {node}",
   "step.take-key": "Activate the new key on all nodes at the same time",
+  "key.replaced-later": "The console replaces the cluster key as soon as all nodes are up.",
   "section.undo": "Undo",
   "section.clean-up": "Clean up",
   "step.fence-reboot": "Restart {node} by fencing{reason}",

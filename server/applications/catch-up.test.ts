@@ -3,7 +3,7 @@ import { afterEach, expect, it, vi } from "vitest";
 import { PROTOCOL_VERSION } from "@/protocol/agent-protocol";
 import type { Operation } from "@/protocol/operation";
 import { type OperationEnds, startCatchUp } from "@/server/applications/catch-up";
-import type { CatchUpParts } from "@/server/applications/evicted-servers";
+import type { CatchUpParts } from "@/server/applications/departures";
 import { ALPHA, sampleDefinition } from "@/server/clusters/sample-reports";
 
 afterEach(() => vi.useRealTimers());
@@ -53,6 +53,7 @@ it("a busy server gets one catch-up at a time, and after a silence only if its c
       secrets: () => new Promise(() => {}),
     },
     operations: { changeOf: () => null },
+    database: { prisma: { departure: { findMany: async () => [] } } },
   } as unknown as CatchUpParts;
   const [, stop] = startCatchUp(parts, new EventEmitter());
   const countAfter = async (event: () => void) => {

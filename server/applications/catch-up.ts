@@ -2,7 +2,7 @@ import { randomUUID } from "node:crypto";
 import type { EventEmitter } from "node:events";
 import { PROTOCOL_VERSION } from "@/protocol/agent-protocol";
 import type { Operation } from "@/protocol/operation";
-import { type CatchUpParts, cleanUpIfEvicted } from "@/server/applications/evicted-servers";
+import { type CatchUpParts, cleanUpIfLeft, renewKeys, revokeMissed } from "@/server/applications/departures";
 import { FOLLOW_SECONDS, followInput } from "@/server/applications/follow-task";
 import { requireNoDrift } from "@/server/operations/checks/require-no-drift";
 import { participantsOf } from "@/server/operations/engine/commander";
@@ -20,7 +20,10 @@ export type OperationEnds = EventEmitter<{ ended: [Operation] }>;
 /** Whether the nodes may not have followed the definition that this operation leaves. */
 const leavesNodesBehind = ({ type, steps }: Operation): boolean =>
   type === "cluster.take-over-changes" ||
-  steps.some(({ title, state }) => title.code === "step.follow-cluster" && state !== "succeeded");
+  steps.some(
+    ({ title, state }) =>
+      ["step.follow-cluster", "step.take-key"].includes(title.code) && state !== "succeeded",
+  );
 
 /** A server gets the changes of its cluster's applications that it has missed, at the latest when its agent connects (L5). */
 export function startCatchUp(parts: CatchUpParts, operationEnds: OperationEnds): Ending {
@@ -78,7 +81,8 @@ async function catchUp(parts: CatchUpParts, serverId: string): Promise<void> {
   const cluster = clusters.ofServer(serverId);
   // Another release's agent connects again when it is updated.
   if (hub.greetingOf(serverId)?.protocol !== PROTOCOL_VERSION) return;
-  if (!cluster) return cleanUpIfEvicted(parts, serverId);
+  await revokeMissed(parts, serverId);
+  if (!cluster) return cleanUpIfLeft(parts, serverId);
   const { id: clusterId, definition, revision, creationOperationId } = cluster;
   const nodes = participantsOf(definition);
   const node = nodes.find((each) => each.serverId === serverId);
@@ -91,4 +95,5 @@ async function catchUp(parts: CatchUpParts, serverId: string): Promise<void> {
   if (operations.changeOf(clusterId) || clusters.ofServer(serverId)?.revision !== revision)
     throw new Error("The cluster has changed meanwhile");
   await run.task(node, "cluster.follow", followInput(definition, node.name), FOLLOW_SECONDS);
+  await renewKeys(run, parts, { clusterId, definition }, node);
 }

@@ -1,22 +1,80 @@
 import { expect, it } from "vitest";
-import { engineNameOf } from "@/compiler/corosync-conf/engine-name";
-import { cleanUpIfEvicted } from "@/server/applications/evicted-servers";
-import { sampleDefinition } from "@/server/clusters/sample-reports";
+import { cleanUpIfLeft, renewKeys, revokeMissed } from "@/server/applications/departures";
+import { ALPHA, sampleDefinition } from "@/server/clusters/sample-reports";
+import { OperationRun } from "@/server/operations/engine/operation-run";
 
-function lookAtServer(change: object | null) {
-  const existingCluster = { corosyncConf: true, name: engineNameOf(sampleDefinition) };
-  const parts = {
-    clusters: {
-      report: () => ({ host: { existingCluster } }),
-      all: () => [{ id: "c", definition: sampleDefinition }],
-    },
-    operations: { changeOf: () => change },
-    database: { require() {}, prisma: { operation: { findMany: async () => [] } } },
+const departure = {
+  serverId: "left",
+  clusterId: "c",
+  clusterName: "pair",
+  keyFingerprint: "old",
+  witnessId: "w",
+};
+const up = { state: "up", agent: "connected" };
+
+function scene({ key = "old", change = null as object | null, isNode = false, nodes = [up, up] } = {}) {
+  const done: string[] = [];
+  const runTask = async (server: string, type: string) => {
+    if (type === "cluster.read-configuration") return { authkeyFingerprint: key };
+    done.push(`${server}: ${type}`);
   };
-  return cleanUpIfEvicted(parts as never, "server");
+  const parts = {
+    hub: { runTask },
+    clusters: {
+      report: () => ({ host: { existingCluster: { corosyncConf: true, name: "pair" } } }),
+      ofServer: () => isNode,
+      state: () => ({ seenBy: "alpha", nodes }),
+    },
+    operations: { changeOf: () => change, request: async ({ type }: { type: string }) => done.push(type) },
+    database: { prisma: { departure: { findMany: async () => [departure], deleteMany: async () => {} } } },
+    executorParts: { lifecycles: {}, participant: (serverId: string) => ({ name: serverId, serverId }) },
+    log: { info() {} },
+  } as never;
+  const run = new OperationRun(ALPHA, "console", { runTask } as never, () => {});
+  const renew = () =>
+    renewKeys(
+      run,
+      parts,
+      { clusterId: "c", definition: sampleDefinition },
+      { name: "alpha", serverId: ALPHA },
+    );
+  return { done, parts, renew };
 }
 
-it("a server that returns before its eviction is recorded must be looked at again (L5)", async () => {
-  await expect(lookAtServer({ type: "node.evict" })).rejects.toThrow("is changing");
-  await expect(lookAtServer(null)).resolves.toBeUndefined();
+it.each([
+  ["old", ["left: cluster.remove"]],
+  ["of another cluster with that name", []],
+])(
+  "a server that left is cleaned only if it has the key that it left with: %s (L8)",
+  async (key, expected) => {
+    const { done, parts } = scene({ key });
+    await cleanUpIfLeft(parts, "left");
+    expect(done).toEqual(expected);
+  },
+);
+
+it("a server that returns while its cluster changes must be looked at again (L5)", () =>
+  expect(cleanUpIfLeft(scene({ change: { type: "node.evict" } }).parts, "left")).rejects.toThrow(
+    "is changing",
+  ));
+
+it.each([
+  [false, ["w: witness.revoke"]],
+  [true, []],
+])(
+  "a witness that returns revokes a server's key unless it is a node after all: %s (L12)",
+  async (isNode, expected) => {
+    const { done, parts } = scene({ isNode });
+    await revokeMissed(parts, "w");
+    expect(done).toEqual(expected);
+  },
+);
+
+it("a cluster key that a server took with it is replaced when all nodes are up (L12)", async () => {
+  await expect(scene({ nodes: [up, { state: "down", agent: "silent" }] }).renew()).rejects.toThrow(
+    "all nodes are up",
+  );
+  const [shared, replaced] = [scene(), scene({ key: "new" })];
+  await Promise.all([shared.renew(), replaced.renew()]);
+  expect([shared.done, replaced.done]).toEqual([["cluster.replace-key"], []]);
 });

@@ -1,74 +1,103 @@
 import { randomUUID } from "node:crypto";
 import { engineNameOf } from "@/compiler/corosync-conf/engine-name";
-import { stepSchema } from "@/protocol/step";
+import type { Definition } from "@/protocol/definition";
+import { isVoting } from "@/protocol/voting";
 import { prepareApplications } from "@/server/applications/lifecycle-steps";
+import type { Database } from "@/server/database/database";
 import type { FeatureParts } from "@/server/feature-parts";
 import type { ClusterParts } from "@/server/operations/engine/commander";
-import { OperationRun } from "@/server/operations/engine/operation-run";
+import { OperationRun, type Participant } from "@/server/operations/engine/operation-run";
+import { connectToWitness } from "@/server/operations/steps/attach-witness";
+import type { Departure } from "@/server/operations/steps/revoke-servers";
 
 export type CatchUpParts = Pick<FeatureParts, "hub" | "clusters" | "operations" | "database" | "log"> & {
   executorParts: ClusterParts;
 };
 
-/**
- * A server that was off when it was evicted comes back with the cluster's configuration and keys. They are removed as the
- * eviction would have done. Its data stays.
- */
-export async function cleanUpIfEvicted(parts: CatchUpParts, serverId: string): Promise<void> {
-  const { hub, clusters, operations, log, executorParts } = parts;
-  const found = clusters.report(serverId).host?.existingCluster;
-  if (!found?.corosyncConf) return;
-  const clusterName = found.name ?? "";
-  for (const { id } of clusters.all().filter(({ definition }) => engineNameOf(definition) === clusterName)) {
-    // An eviction that is still running has not recorded yet that it found the server off.
-    if (operations.changeOf(id)) throw new Error("A cluster that may have evicted the server is changing");
-    if (!(await missedEviction(parts, id, serverId))) continue;
-    // Other tools or an operation may be adding the server again.
-    const state = clusters.state(id);
-    if (!state?.seenBy || state.drift || operations.changeOf(id) || clusters.ofServer(serverId))
-      throw new Error("The cluster that evicted the server is changing, or does not answer");
-    // Names repeat, so only the key proves that it is this cluster's configuration (L8).
-    const keyOf = async (server: string) =>
-      (await hub.runTask(server, "cluster.read-configuration", {})).authkeyFingerprint;
-    const own = await keyOf(serverId);
-    if (!own || own !== (await keyOf(state.nodes[state.seenBy]?.serverId ?? ""))) continue;
+const REQUESTER = "(a server left)";
+
+export async function recordDeparture({ prisma }: Database, departure: Departure): Promise<void> {
+  const { serverId } = departure;
+  await prisma.departure.upsert({ where: { serverId }, create: departure, update: departure });
+}
+
+/** Without those whose server is a node after all, because the operation failed. */
+async function departuresOf(
+  { database, clusters }: CatchUpParts,
+  where: Partial<Departure>,
+): Promise<Departure[]> {
+  const all = await database.prisma.departure.findMany({ where });
+  return all.filter(({ serverId }) => !clusters.ofServer(serverId));
+}
+
+const keyOf = async ({ hub }: CatchUpParts, serverId: string): Promise<string | null> =>
+  (await hub.runTask(serverId, "cluster.read-configuration", {})).authkeyFingerprint;
+
+/** A witness may have been off when servers left. */
+export async function revokeMissed(parts: CatchUpParts, witnessId: string): Promise<void> {
+  for (const { serverId } of await departuresOf(parts, { witnessId }))
+    await parts.hub.runTask(witnessId, "witness.revoke", { serverId });
+}
+
+/** Removes the cluster's configuration and keys from a server that was off when it left. Its data stays. */
+export async function cleanUpIfLeft(parts: CatchUpParts, serverId: string): Promise<void> {
+  const { hub, clusters, database, log, executorParts } = parts;
+  const [departure] = await departuresOf(parts, { serverId });
+  if (!departure) return;
+  const { clusterId, clusterName } = departure;
+  if (await isUnchanged(parts, departure)) {
+    if (clusters.ofServer(serverId)) return;
     const run = new OperationRun(randomUUID(), "console", hub, () => {});
     const node = executorParts.participant(serverId);
     const finish = await prepareApplications(run, executorParts, "cleanEvictedServer", { node });
     await run.task(node, "cluster.remove", { clusterName, seconds: 60 }, 90);
     await finish();
-    for (const { state: outcome, finding, problem } of run.steps)
-      if (outcome !== "succeeded")
-        log.warn({ server: serverId, finding, problem }, "something stays on an evicted server");
-    log.info({ server: serverId, cluster: id }, "removed the configuration from an evicted server");
+    for (const { state, finding, problem } of run.steps)
+      if (state !== "succeeded")
+        log.warn({ server: serverId, finding, problem }, "something stays on a server that left");
+    log.info({ server: serverId, cluster: clusterId }, "removed the configuration from a server that left");
   }
+  await database.prisma.departure.deleteMany({ where: { serverId } });
 }
 
-/** Whether the last eviction of the server found it off. */
-async function missedEviction(
-  { clusters, database }: CatchUpParts,
-  clusterId: string,
-  serverId: string,
-): Promise<boolean> {
-  database.require();
-  const { prisma } = database;
-  const evictions = await prisma.operation.findMany({
-    where: { clusterId, type: "node.evict" },
-    select: { subject: true, startedAt: true, steps: true },
-    orderBy: { requestedAt: "desc" },
-  });
-  for (const { subject, startedAt, steps } of evictions) {
-    const before = await prisma.definitionRevision.findFirst({
-      where: { clusterId, at: { lte: startedAt ?? new Date(0) } },
-      orderBy: { revision: "desc" },
-      select: { revision: true },
-    });
-    const { nodes } = before ? await clusters.revision(clusterId, before.revision) : { nodes: [] };
-    if (!nodes.some((node) => node.name === subject && node.serverId === serverId)) continue;
-    return stepSchema
-      .array()
-      .parse(steps)
-      .some(({ finding }) => finding?.code === "application.cleaned-later");
+/** Whether the server still has the configuration of the cluster that it left. Names repeat, so its key must prove it (L8). */
+async function isUnchanged(parts: CatchUpParts, departure: Departure): Promise<boolean> {
+  const { serverId, clusterId, clusterName, keyFingerprint } = departure;
+  const found = parts.clusters.report(serverId).host?.existingCluster;
+  if (!found?.corosyncConf || (found.name ?? "") !== clusterName) return false;
+  const own = await keyOf(parts, serverId);
+  const state = parts.clusters.state(clusterId);
+  if (!state) return keyFingerprint === null || own === keyFingerprint;
+  // Other tools or an operation may be adding the server again.
+  if (!state.seenBy || state.drift || parts.operations.changeOf(clusterId))
+    throw new Error("The cluster that the server left is changing, or does not answer");
+  return own === (keyFingerprint ?? (await keyOf(parts, state.nodes[state.seenBy]?.serverId ?? "")));
+}
+
+/** A node gets a new key for the witness if its own was revoked, and a new cluster key if a server that left still has it. */
+export async function renewKeys(
+  run: OperationRun,
+  parts: CatchUpParts,
+  { clusterId, definition }: { clusterId: string; definition: Definition },
+  node: Participant,
+): Promise<void> {
+  const { serverId } = node;
+  await parts.database.prisma.departure.deleteMany({ where: { serverId } });
+  const { certificate = null } = definition.witness
+    ? await run.task(node, "witness.read-certificate", {})
+    : {};
+  if (definition.witness && certificate) {
+    const witness = parts.executorParts.participant(definition.witness.serverId);
+    const input = { clusterName: engineNameOf(definition), serverId, certificate };
+    const { isRevoked } = await run.task(witness, "witness.register-certificate", input);
+    if (isRevoked) await connectToWitness(run, definition, node, parts.executorParts);
   }
-  return false;
+  const known = (await departuresOf(parts, { clusterId })).flatMap(
+    ({ keyFingerprint }) => keyFingerprint ?? [],
+  );
+  if (known.length === 0 || !known.includes((await keyOf(parts, serverId)) ?? "")) return;
+  const nodes = Object.values(parts.clusters.state(clusterId)?.nodes ?? {});
+  if (!nodes.every(({ state, agent }) => isVoting(state) && agent === "connected"))
+    throw new Error("The cluster's key can be replaced only when all nodes are up");
+  await parts.operations.request({ id: randomUUID(), type: "cluster.replace-key", clusterId }, REQUESTER);
 }

@@ -140,7 +140,7 @@ export const dialogs = {
     text: "The node {node} keeps its name, addresses and groups, and gets another server. That server must have the host name {node} and the node's addresses.",
     same: "If it is the same machine, joined again after it lost its key, the cluster already runs there: nothing restarts.",
     new: "If it is another machine, it gets the cluster's configuration and starts as {node}. {node} must be down first.",
-    old: "The console forgets the old server. Keep it switched off, or remove Corosync from it: if it starts again, it disrupts the cluster as a second {node}.",
+    old: "The old server loses its keys, so it can never act as {node} again. It stays under Servers, and is cleaned if it returns.",
     server: "New server",
     choose: "Choose a server",
     none: "No connected server is free. Join the new server to this console first: File ▸ Join Server.",

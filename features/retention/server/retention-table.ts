@@ -73,6 +73,7 @@ export const retentionTable: Readonly<Record<Prisma.ModelName, Rule>> = {
   ResourceDependency: "owner",
   FenceDevice: "owner",
   FenceTest: "owner",
+  Departure: "owner",
   QuietTime: "owner",
   Acknowledgement: "owner",
   DrillSchedule: "owner",

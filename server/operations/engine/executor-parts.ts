@@ -17,7 +17,7 @@ const RECORDS_WAIT_MS = 3000;
 export function executorParts(
   clusters: Clusters,
   servers: ServerRegistry,
-  others: Pick<ExecutorParts, "nodeSettings" | "lifecycles" | "agentPackage" | "agentOf">,
+  others: Pick<ExecutorParts, "nodeSettings" | "lifecycles" | "agentPackage" | "agentOf" | "recordDeparture">,
 ): ExecutorParts {
   const participant = (serverId: string) => ({ name: servers.require(serverId).hostname, serverId });
   return {

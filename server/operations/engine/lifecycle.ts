@@ -14,7 +14,7 @@ export interface LifecycleEvents {
   addNode: Change & { node: Participant };
   /** The node may be off. */
   evictNode: Change & { node: Participant };
-  /** A server that was off at its eviction is back, and still has the cluster's configuration. Its agent runs `ClusterFollower.leave`. */
+  /** A server that was off when it left is back, and still has the cluster's configuration. Its agent runs `ClusterFollower.leave`. */
   cleanEvictedServer: { node: Participant };
   /** `isNewMachine`: false if the same machine has only joined the console again. */
   replaceServer: Change & { node: Participant; isNewMachine: boolean };

@@ -66,6 +66,7 @@ function scene(
     // Told one look later than the tasks know it.
     nodeState: () => (seen++ === 0 ? ("joining" as const) : ("up" as const)),
     fenceChecksOf: () => ({}),
+    recordDeparture: async () => {},
     clusterMade: () => {},
     definitions: {
       create: async () => void book.push("created"),

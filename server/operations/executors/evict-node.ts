@@ -21,14 +21,14 @@ import { removeFromServers, requireConfirmed } from "@/server/operations/executo
 import { attachAgain, requireWitnessAgent, restoreWitness } from "@/server/operations/steps/attach-witness";
 import { detachWitness, finishDetach, requireDetachable } from "@/server/operations/steps/detach-witness";
 import { away, dismiss } from "@/server/operations/steps/membership-steps";
-import { warnMayVoteFor } from "@/server/operations/steps/release-witness";
+import { announceCleanUp, type RevokingParts, revokeServers } from "@/server/operations/steps/revoke-servers";
 import { waitSeconds } from "@/server/operations/steps/wait-seconds";
 
 /** node.evict: its groups move away, it leaves the membership, and its server forgets the cluster. */
 export async function evictNode(
   run: OperationRun,
   request: RequestOf<"node.evict">,
-  parts: ClusterParts,
+  parts: RevokingParts,
 ): Promise<void> {
   const stored = await parts.definitions.load(request.clusterId);
   requireConfirmed(request.node, request.confirmName);
@@ -50,11 +50,13 @@ export async function evictNode(
   if (isDetached) requireDetachable(isDismissed ? definition : stored.definition, cluster.clusterId, parts);
   const change = { clusterId: stored.clusterId, before: stored.definition, after: definition };
   const follow = await prepareForNode(run, parts, "evictNode", { ...change, node: evicted });
+  const isCleanedNow = run.isConnected(evicted);
+  const left = isCleanedNow ? [] : [evicted];
+  const replaceKey = await revokeServers(run, parts, stored, left);
   const current = isDetached ? withoutWitness(stored.definition) : stored.definition;
   const aside = await detachWitness(run, current, { ...cluster, on }, parts);
   const rollback = new Rollback();
   rollback.add(() => restoreWitness(run, current, { ...cluster, on }, parts));
-  const isCleanedNow = run.isConnected(evicted);
   try {
     if (isCleanedNow && !isDismissed)
       await drain(run, parts, stored, { on, node: evicted.name, before: state }, rollback);
@@ -73,13 +75,9 @@ export async function evictNode(
   } catch (thrown) {
     // The node may still be stopping. Without its vote, attaching the witness could cost the others their quorum.
     if (stored.definition.witness) await warnWithoutWitness(run, evicted.name);
-    if (isDetached && !isCleanedNow) await warnMayVoteFor(run, evicted.name);
     throw thrown;
   }
   if (isDetached) await finishDetach(run, stored.definition, cluster, parts);
-  // A witness outside the definition comes from other tools, or from a failed attach.
-  const witnessStays = definition.witness || (state?.witness && !stored.definition.witness);
-  if (!isCleanedNow && witnessStays) await warnMayVoteFor(run, evicted.name);
   const whole = await attachAgain(run, definition, { ...cluster, on, nodes: rest }, parts);
   for (const { applyWhereConnected } of parts.nodeSettings)
     await applyWhereConnected?.(run, stored.definition, whole);
@@ -90,12 +88,9 @@ export async function evictNode(
       reason: withUserReason(revisionReason("revised.node-evicted", { node: evicted.name }), request.reason),
     }),
   );
+  await replaceKey();
   await nameDataLeftBehind(run, state, evicted.name);
-  if (!isCleanedNow)
-    await run.check(phrase("step.clean-up", { node: evicted.name }), { node: evicted.name }, async () => ({
-      state: "warning",
-      finding: phrase("application.cleaned-later", { node: evicted.name }),
-    }));
+  await announceCleanUp(run, left);
   for (const { name: node } of missing)
     await run.check(phrase("step.write-configuration", { node }), { node }, async () => ({
       state: "warning",

@@ -35,6 +35,7 @@ interface Situation {
   withVote?: string[];
   isShared?: boolean;
   cannotSave?: boolean;
+  isUnregistered?: boolean;
 }
 
 /** Servers that keep their corosync.conf from one operation to the next. */
@@ -64,6 +65,7 @@ function cluster({ definition = witnessed, files, away, failsOnce, betaStopped, 
     if (type === "cluster.write-configuration") files[name] = input.corosyncConf;
     if (type === "cluster.remove") [files[name], nodes[name]] = ["", { state: "down" }];
     changes.push(`${name}: ${type}`);
+    if (type === "witness.revoke") return { isKnown: !about.isUnregistered };
     return type === "witness.retire" ? { stopped: true } : {};
   };
   const hub = { isConnected: (id: string) => nameOf(id) !== away, runTask };
@@ -75,6 +77,7 @@ function cluster({ definition = witnessed, files, away, failsOnce, betaStopped, 
         changes.push("saved");
       },
     },
+    recordDeparture: async () => {},
     lifecycles: {},
     nodeSettings: [],
     namesAtWitness: () => (about.isShared ? ["other"] : []),
@@ -236,28 +239,30 @@ describe("an eviction", () => {
       { definition: trio, files: { alpha: conf(trio), gamma: conf(trio) }, isShared: true },
     ],
     ["cannot be stopped", { files: { alpha: without }, failsOnce: "witness.retire" }],
+    ["is left by a failure", { files: { alpha: without }, failsOnce: "cib.apply" }],
     [
-      "is left from a failed attach",
-      { files: { alpha: without }, definition: sampleDefinition, withVote: ["alpha"] },
+      "returns before a failure",
+      { definition: trio, files: { alpha: conf(trio), gamma: conf(trio) }, cannotSave: true },
     ],
-  ])("warns that a witness which %s may vote for the lost node", async (_, situation) => {
-    const { warnings, evict } = cluster({ ...situation, away: "beta" });
+  ])("begins by revoking the lost node's key at a witness which %s (L12)", async (_, situation) => {
+    const { changes, warnings, evict } = cluster({ ...situation, away: "beta" });
+    await evict().catch(() => {});
+    expect(changes[0]).toBe("witness: witness.revoke");
+    expect(warnings).not.toContain("witness.may-vote-for");
+  });
+
+  it.each<[string, Partial<Situation>, string]>([
+    ["has never seen that key", { isUnregistered: true }, "witness.may-vote-for"],
+    [
+      "is not in the definition",
+      { files: { alpha: without }, definition: sampleDefinition, withVote: ["alpha"] },
+      "witness.may-vote-for",
+    ],
+    ["does not answer", { failsOnce: "witness.revoke" }, "witness.revokes-later"],
+  ])("says so if the witness %s", async (_, situation, warning) => {
+    const { warnings, evict } = cluster({ files: { alpha: withIt }, ...situation, away: "beta" });
     await evict();
-    expect(warnings.filter((code) => code === "witness.may-vote-for")).toHaveLength(1);
-  });
-
-  it("warns of that too if it fails before it has stopped the witness", async () => {
-    const { warnings, evict } = cluster({ files: { alpha: without }, away: "beta", failsOnce: "cib.apply" });
-    await expect(evict()).rejects.toMatchObject(refusal("refused"));
-    expect(warnings).toContain("witness.may-vote-for");
-  });
-
-  it("warns of that too if it fails after it has started the witness again", async () => {
-    const files = { alpha: conf(trio), gamma: conf(trio) };
-    const { changes, warnings, evict } = cluster({ definition: trio, files, away: "beta", cannotSave: true });
-    await expect(evict()).rejects.toMatchObject(refusal("refused"));
-    expect(changes).toContain("alpha: witness.connect");
-    expect(warnings).toContain("witness.may-vote-for");
+    expect(warnings).toEqual([warning, "application.cleaned-later"]);
   });
 
   it("counts the shorter list of nodes when it is repeated after the node has left it", async () => {

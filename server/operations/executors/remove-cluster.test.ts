@@ -3,9 +3,10 @@ import { compile } from "@/compiler/compile";
 import { withReplicatedDisk } from "@/features/storage/replicated-disks/compiler/with-replicated-disk";
 import type { AgentHub } from "@/server/agents/agent-hub";
 import { ALPHA, BETA, sampleDefinition } from "@/server/clusters/sample-reports";
-import { type ClusterParts, participantsOf } from "@/server/operations/engine/commander";
+import { participantsOf } from "@/server/operations/engine/commander";
 import { OperationRun } from "@/server/operations/engine/operation-run";
 import { destroyCluster, removeFromServers } from "@/server/operations/executors/remove-cluster";
+import type { RevokingParts } from "@/server/operations/steps/revoke-servers";
 
 /** A run whose agents do everything they are asked; `away` is not connected, or has another release's agent. */
 function runWithout(away?: string, hasOtherAgent = false) {
@@ -30,14 +31,15 @@ it("a destroyed cluster is cleaned up on its servers, which is not shown as a ro
     nodeSettings: [],
     lifecycles: {},
     stateOf: () => null,
-  } as unknown as ClusterParts;
+    recordDeparture: async ({ serverId }: { serverId: string }) => void removed.push(serverId),
+  } as unknown as RevokingParts;
   const request = { id: ALPHA, type: "cluster.destroy", clusterId: ALPHA, reason: "" } as const;
   await destroyCluster(run, { ...request, confirmName: sampleDefinition.name }, parts);
   expect(stepsOf(run)).toEqual([
     ["section.clean-up", "step.clean-up", "succeeded"],
     ["section.clean-up", "step.clean-up", "warning"],
   ]);
-  expect(removed).toEqual([ALPHA]);
+  expect(removed).toEqual([BETA, ALPHA]);
 });
 
 it("a cluster is not destroyed while a node runs with another release's agent (L3)", async () => {
@@ -45,7 +47,11 @@ it("a cluster is not destroyed while a node runs with another release's agent (L
   const parts = { definitions: { load: async () => ({ clusterId: ALPHA, definition: sampleDefinition }) } };
   const request = { id: ALPHA, type: "cluster.destroy", clusterId: ALPHA, reason: "" } as const;
   await expect(
-    destroyCluster(run, { ...request, confirmName: sampleDefinition.name }, parts as unknown as ClusterParts),
+    destroyCluster(
+      run,
+      { ...request, confirmName: sampleDefinition.name },
+      parts as unknown as RevokingParts,
+    ),
   ).rejects.toMatchObject({ problem: { code: "agent.not-understood", params: { server: "beta" } } });
   expect(run.steps).toEqual([]);
 });
@@ -87,7 +93,7 @@ describe("a cluster with replicated data", () => {
       stateOf: () => ({
         applications: { Data: { dataSets: [{ resource: "Data-Copy", places: "nodes", copies }] } },
       }),
-    } as unknown as ClusterParts;
+    } as unknown as RevokingParts;
     const request = { id: ALPHA, type: "cluster.destroy", clusterId: ALPHA, reason: "" } as const;
     await destroyCluster(run, { ...request, confirmName: definition.name }, parts);
     return { tasks, warnings: run.steps.flatMap(({ finding }) => finding?.code ?? []) };

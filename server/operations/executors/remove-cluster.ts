@@ -3,9 +3,10 @@ import type { Definition } from "@/protocol/definition";
 import type { RequestOf } from "@/protocol/operation";
 import { phrase, problemError } from "@/protocol/phrase";
 import { prepareApplications } from "@/server/applications/lifecycle-steps";
-import { type ClusterParts, participantsOf } from "@/server/operations/engine/commander";
+import { participantsOf } from "@/server/operations/engine/commander";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
 import { retire } from "@/server/operations/steps/release-witness";
+import { announceCleanUp, type RevokingParts, revokeServers } from "@/server/operations/steps/revoke-servers";
 import { stopPacemakerFirst } from "@/server/operations/steps/stop-pacemaker-first";
 import { stopWriters } from "@/server/operations/steps/stop-writers";
 
@@ -54,7 +55,7 @@ export async function removeFromServers(
 export async function destroyCluster(
   run: OperationRun,
   request: RequestOf<"cluster.destroy">,
-  parts: ClusterParts,
+  parts: RevokingParts,
 ): Promise<void> {
   const stored = await parts.definitions.load(request.clusterId);
   const { definition, clusterId } = stored;
@@ -67,21 +68,15 @@ export async function destroyCluster(
   const afterwards = [await prepareApplications(run, parts, "destroy", { clusterId, before: definition })];
   for (const { beforeDestroy } of parts.nodeSettings)
     if (beforeDestroy) afterwards.push(await beforeDestroy(run, definition, there));
+  // A server that is gone must not keep a cluster in the console for ever.
+  const left = nodes.filter((node) => !there.includes(node));
+  await revokeServers(run, parts, stored, left);
   await stopWriters(run, parts, stored);
   await stopPacemakerFirst(run, parts, definition, there, STOP_SECONDS);
   await removeFromServers(run, definition, there, "clean-up");
   for (const finish of afterwards) await finish();
-  const section = phrase("section.clean-up");
-  await retire(run, stored, parts, section);
-  // A server that is gone must not keep a cluster in the console for ever; this operation's record names it.
-  for (const { name } of nodes.filter((node) => !run.isConnected(node))) {
-    await run.check(phrase("step.clean-up", { node: name }), { node: name, section }, async () => ({
-      state: "warning",
-      finding: phrase("remove.unreachable", { node: name }),
-      why: phrase("remove.unreachable.why", { node: name }),
-      remedy: phrase("remove.unreachable.remedy", { node: name }),
-    }));
-  }
+  await retire(run, stored, parts, phrase("section.clean-up"));
+  await announceCleanUp(run, left);
   await parts.definitions.remove(clusterId);
 }
 

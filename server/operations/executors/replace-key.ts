@@ -22,7 +22,7 @@ const KEY_BYTES = 256;
  */
 export async function replaceKey(
   run: OperationRun,
-  request: RequestOf<"cluster.replace-key">,
+  request: Pick<RequestOf<"cluster.replace-key">, "clusterId">,
   parts: ClusterParts,
 ): Promise<void> {
   const stored = await parts.definitions.load(request.clusterId);

@@ -16,7 +16,7 @@ import { prepareForNode } from "@/server/applications/lifecycle-steps";
 import { requireDelayWrapper, usesDelayWrapper } from "@/server/operations/checks/require-delay-wrapper";
 import { requireNoDrift } from "@/server/operations/checks/require-no-drift";
 import { requireConfWritable, requireSupported } from "@/server/operations/checks/require-supported";
-import { type ClusterParts, commander } from "@/server/operations/engine/commander";
+import { commander } from "@/server/operations/engine/commander";
 import type { Afterwards } from "@/server/operations/engine/lifecycle";
 import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
 import { clusterExists, installEngine } from "@/server/operations/executors/create-cluster";
@@ -26,8 +26,9 @@ import { authkeyOf } from "@/server/operations/steps/authkey-of";
 import { changeDefinition } from "@/server/operations/steps/change-definition";
 import { checkFenceDevices } from "@/server/operations/steps/check-fence-devices";
 import { installOnServer } from "@/server/operations/steps/install-on-server";
+import { announceCleanUp, type RevokingParts, revokeServers } from "@/server/operations/steps/revoke-servers";
 
-export type ReplaceParts = ClusterParts & { forgetServer(serverId: string): Promise<void> };
+export type ReplaceParts = RevokingParts & { forgetServer(serverId: string): Promise<void> };
 
 /**
  * node.replace-server: the only way to give a node another server. If it is the same machine, which lost its key and joined
@@ -72,6 +73,8 @@ export async function replaceServer(
       isNewMachine: !runsAlready,
     });
   let follow: Afterwards;
+  // The same machine has nothing to be cleaned of, and the console refuses its old certificate from now on.
+  let dismissOld = () => parts.forgetServer(node.serverId);
   if (runsAlready) follow = await prepare();
   else {
     requireConfWritable(parts.stateOf(clusterId), node.name);
@@ -85,6 +88,8 @@ export async function replaceServer(
     await requireNoDrift(run, stored, on);
     await installEngine(run, joined, parts.stateOf(clusterId));
     follow = await prepare();
+    const replaceKey = await revokeServers(run, parts, stored, [node]);
+    dismissOld = () => replaceKey().then(() => announceCleanUp(run, [node]));
     try {
       await start(run, replaced, joined, on, parts);
     } catch (thrown) {
@@ -99,8 +104,7 @@ export async function replaceServer(
       reason: withUserReason(revisionReason("revised.server-replaced", { node: node.name }), request.reason),
     }),
   );
-  // The console refuses the certificate of the old server from now on.
-  await parts.forgetServer(node.serverId);
+  await dismissOld();
   await follow();
   // The adapters of a new machine may have other names, which applications may have to follow.
   const followed = (now: Definition) => withNodesFollowed(definition, now);

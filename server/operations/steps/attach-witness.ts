@@ -143,7 +143,8 @@ async function keyFor(
     { clusterName, authority },
     UNIT_RELOAD_SECONDS + 60,
   );
-  return (await run.task(witness, "witness.sign-certificate", { clusterName, request })).certificate;
+  const input = { clusterName, serverId: node.serverId, request };
+  return (await run.task(witness, "witness.sign-certificate", input)).certificate;
 }
 
 /** A new number of nodes or another name: the witness leaves before, and votes among what there is then. */

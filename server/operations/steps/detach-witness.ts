@@ -5,7 +5,7 @@ import type { Definition } from "@/protocol/definition";
 import { phrase, problemError } from "@/protocol/phrase";
 import { isVoting, votesNeeded } from "@/protocol/voting";
 import type { ClusterParts } from "@/server/operations/engine/commander";
-import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
+import type { OperationRun } from "@/server/operations/engine/operation-run";
 import { Rollback } from "@/server/operations/engine/rollback";
 import { type OnCluster, restoreWitness } from "@/server/operations/steps/attach-witness";
 import { distributeConf } from "@/server/operations/steps/link-steps";
@@ -44,7 +44,7 @@ export async function detachWitness(
   } catch (thrown) {
     throw await rollback.after(thrown);
   }
-  await retire(run, { clusterId, definition }, parts, section, lostNode(definition, nodes));
+  await retire(run, { clusterId, definition }, parts, section);
   return without;
 }
 
@@ -58,12 +58,8 @@ export async function finishDetach(
   const section = phrase("section.witness");
   // The earlier fault may recur. Its step shows it, and a client without a vote must not block the change.
   await disconnect(run, nodes, section).catch(() => {});
-  await retire(run, { clusterId, definition }, parts, section, lostNode(definition, nodes));
+  await retire(run, { clusterId, definition }, parts, section);
 }
-
-/** Only an eviction goes on without a node, and then without one at most. */
-const lostNode = (definition: Definition, present: Participant[]): string | undefined =>
-  definition.nodes.find(({ name }) => !present.some((node) => node.name === name))?.name;
 
 /** @throws ProblemError `witness.needed` */
 export function requireDetachable(definition: Definition, clusterId: string, parts: Parts): void {

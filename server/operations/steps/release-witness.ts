@@ -4,7 +4,7 @@ import { phrase } from "@/protocol/phrase";
 import type { Phrase } from "@/protocol/problem";
 import type { ClusterParts } from "@/server/operations/engine/commander";
 import type { StoredDefinition } from "@/server/operations/engine/definition-book";
-import type { Finding, OperationRun, Participant } from "@/server/operations/engine/operation-run";
+import type { OperationRun, Participant } from "@/server/operations/engine/operation-run";
 import { settleAll } from "@/server/operations/engine/settle-all";
 
 /** How long the nodes' connections to the witness may take to end. */
@@ -22,16 +22,12 @@ export const disconnect = (run: OperationRun, nodes: Participant[], section: Phr
       ),
   );
 
-/**
- * Stops the witness's service, unless another cluster uses it. An unreachable witness is only a warning.
- * @param lost a node that keeps its keys and its corosync.conf with the witness
- */
+/** Stops the witness's service, unless another cluster uses it. An unreachable witness is only a warning. */
 export async function retire(
   run: OperationRun,
   { clusterId, definition }: Pick<StoredDefinition, "clusterId" | "definition">,
   parts: Pick<ClusterParts, "participant" | "namesAtWitness">,
   section: Phrase,
-  lost?: string,
 ): Promise<void> {
   if (!definition.witness) return;
   const witness = parts.participant(definition.witness.serverId);
@@ -45,7 +41,6 @@ export async function retire(
       : await run
           .task(witness, "witness.retire", { clusterName, seconds: SECONDS }, SECONDS + 30)
           .catch(() => null);
-    if (lost && !ended?.stopped) return mayVoteFor(lost);
     if (!ended)
       return {
         state: "warning",
@@ -58,18 +53,4 @@ export async function retire(
       finding: ended.stopped ? phrase("witness.stopped") : phrase("witness.serves-others"),
     };
   });
-}
-
-/** The witness cannot revoke a key, and votes for a cluster's only client. */
-const mayVoteFor = (node: string): Finding => ({
-  state: "warning",
-  finding: phrase("witness.may-vote-for", { node }),
-  why: phrase("witness.may-vote-for.why", { node }),
-  remedy: phrase("witness.may-vote-for.remedy", { node }),
-});
-
-/** For a lost node that has left the cluster. An operation warns only once. */
-export async function warnMayVoteFor(run: OperationRun, node: string): Promise<void> {
-  if (run.steps.some(({ finding }) => finding?.code === "witness.may-vote-for")) return;
-  await run.check(phrase("section.witness"), { node }, async () => mayVoteFor(node));
 }

@@ -38,6 +38,8 @@ export const operations: Record<keyof typeof english, string> = {
     "{node} 的配置中仍有 {evicted}。它恢复后，请在有关其 corosync.conf 的警告中选择“还原配置”，在此之前群集可能不会启动任何资源。",
   "add-node.nodes-away":
     "{nodes} 上的代理未连接。不知道新节点的节点恢复后会干扰整个群集。未做任何更改。请先启动这些服务器及其代理，或逐出这些节点。",
+  "add-node.not-fenceable":
+    "没有隔离设备能向所有其他节点确认 {node} 已上电，因此它崩溃时会阻塞故障转移。该节点未被添加。请检查它在设备上的名称（{plugs}）以及设备的地址和密码。",
   "membership.loses-quorum":
     "无法计入 {nodes} 的投票，此更改期间群集会失去仲裁并停止应用程序。未添加或逐出任何节点。请先使 {nodes} 恢复正常运行，或将其逐出。",
   "membership.loses-witness":
@@ -47,9 +49,6 @@ export const operations: Record<keyof typeof english, string> = {
   "membership.needs-vote":
     "没有 {node} 时其他节点达不到仲裁，此更改期间应用程序会停止。未添加或逐出任何节点。如果仲裁设备已停止，请将其启动；否则请按手册中“逐出节点”一节修改 corosync.conf 中的投票设置。",
   "remove.not-stopped": "未能在停止节点之前停止 {resources}。只有最后停止的节点确定拥有最新写入的数据。",
-  "remove.unreachable": "{node} 未连接，其上仍有此群集的配置",
-  "remove.unreachable.why": "该服务器恢复后会再次启动群集，但没有其他节点。",
-  "remove.unreachable.remedy": "{node} 恢复后，请先删除其上的群集配置，再使用该服务器。",
   "step.stop-pacemaker": "在 {node} 上停止 Pacemaker",
   "step.stop-engine": "在 {node} 上停止 Corosync 和 Pacemaker",
   "step.reload": "更新所有节点上的成员列表",
@@ -204,12 +203,15 @@ export const operations: Record<keyof typeof english, string> = {
   "step.witness-disconnect": "断开 {node} 与见证的连接",
   "step.witness-retire": "若无其他群集使用，停止 {node} 上的见证服务",
   "step.witness-again": "重新连接见证",
+  "witness.revokes-later": "见证没有应答。其代理重新连接后会吊销该密钥；在此之前请让 {node} 保持关机。",
+  "step.witness-revoke": "在见证上吊销 {node} 的密钥",
   "witness.stopped": "已停止：不再有群集使用它",
   "witness.serves-others": "继续运行：其他群集仍在使用它",
   "witness.not-retired": "无法停止 {node} 上的见证服务",
   "witness.not-retired.why": "其代理未连接，或仍有节点连接到该见证。该服务没有害处，也不再在此群集中投票。",
   "witness.not-retired.remedy": "该服务器恢复后，如无其他用途，请在其上停止 `corosync-qnetd`。",
-  "witness.may-vote-for": "见证服务可能仍在运行，而 {node} 仍持有连接它的密钥",
+  "witness.may-vote-for":
+    "控制台无法吊销 {node} 的密钥：此见证不是由控制台设置的，或控制台升级后从未见到 {node}",
   "witness.may-vote-for.why":
     "如果 {node} 以旧配置启动，它可能获得见证的投票，进而隔离其他节点并再次启动应用程序。",
   "witness.may-vote-for.remedy":
@@ -228,6 +230,7 @@ export const operations: Record<keyof typeof english, string> = {
   "section.witness": "见证",
   "step.write-key": "在 {node} 上写入新密钥",
   "step.take-key": "在所有节点上同时启用新密钥",
+  "key.replaced-later": "所有节点都运行后，控制台会更换群集密钥。",
   "section.undo": "回滚",
   "section.clean-up": "清理",
   "step.fence-reboot": "通过隔离强制重启 {node}{reason}",
