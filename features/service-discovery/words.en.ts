@@ -59,6 +59,8 @@ export const phrases = {
     "systemd did not list its units, so the services are unknown. Check the server's load, then try again.",
   "data.left":
     "The data in {folder} does not fail over. Move it to a cluster disk, or synchronise the folder. For a protected service, stop protecting it and protect it again.",
+  "data.left-in-container":
+    "The container {name} has written to {folder} outside its volumes, which does not fail over. Give it a volume there, or a tmpfs if these files do not matter.",
   "data.running":
     "{program} runs with {name} = {value}, so a crash can lose acknowledged writes. Set it to {wanted}, also in the configuration file.",
   "data.override":

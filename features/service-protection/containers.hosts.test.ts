@@ -242,6 +242,15 @@ describe("Protect This Service, on containers", { timeout: 1_500_000 }, () => {
     expect(await differences("Notes")).toEqual([]);
   });
 
+  it("notices files that it writes outside its volumes", async () => {
+    const inside = (command: string) =>
+      alpha(`chroot /proc/$(podman inspect --format '{{.State.Pid}}' notes)/root /bin/busybox ${command}`);
+    await inside("sh -c '/bin/busybox mkdir /uploads; echo photo >/uploads/one'");
+    expect(await differences("Notes")).toEqual([expect.stringContaining("has written to /uploads")]);
+    await inside("rm -r /uploads");
+    expect(await differences("Notes")).toEqual([]);
+  });
+
   it("restarts a frozen container", async () => {
     await until("the check has had an answer from inside", 60, async () =>
       /"protocols": {[^}]*notes\.service /.test(await alpha("cat /run/resource-agents/*Notes-Check.memory")),

@@ -1,4 +1,5 @@
 import type { Findings } from "@/features/service-discovery/agent/findings";
+import { readWrittenInside } from "@/features/service-discovery/agent/host/containers";
 import type { Disk } from "@/features/service-discovery/agent/host/disk";
 import { isNodeState, isWithin, outermost } from "@/features/service-discovery/agent/places";
 import type { DataRisk } from "@/features/service-discovery/protocol";
@@ -37,4 +38,22 @@ export async function dataLeft(
   return outermost(left)
     .slice(0, MOST_NAMED)
     .map((folder) => ({ level: "warning", phrase: phrase("data.left", { folder }) }));
+}
+
+/** What containers have written outside their volumes. An engine that does not answer fails the check (L3). */
+export async function dataInContainers(
+  all: readonly Pick<Findings, "subject">[],
+  timeoutMs: number,
+): Promise<DataRisk[]> {
+  const risks: DataRisk[] = [];
+  for (const container of all.flatMap(({ subject }) => subject.container ?? [])) {
+    const folders = await readWrittenInside(container, timeoutMs);
+    if (!folders) throw new Error(`The files of the container ${container.Name} cannot be listed`);
+    for (const folder of folders.slice(0, MOST_NAMED))
+      risks.push({
+        level: "warning",
+        phrase: phrase("data.left-in-container", { name: container.Name, folder }),
+      });
+  }
+  return risks;
 }

@@ -1,6 +1,6 @@
 import type { Executor } from "@/agent/tasks/task-context";
 import { durabilityRisks } from "@/features/service-discovery/agent/check-durability";
-import { dataLeft } from "@/features/service-discovery/agent/data-left";
+import { dataInContainers, dataLeft } from "@/features/service-discovery/agent/data-left";
 import { examine } from "@/features/service-discovery/agent/examine";
 import { readSurvey } from "@/features/service-discovery/agent/host/survey";
 import { needsOf, readPackagesOf } from "@/features/service-discovery/agent/needs";
@@ -40,7 +40,11 @@ export const readNeeds: Executor<"services.needs"> = async (input, context) => {
   return {
     needs,
     risks: input.checksData
-      ? [...(await dataLeft(all, survey.disk, input.moving, mountPoints)), ...(await durabilityRisks(all))]
+      ? [
+          ...(await dataLeft(all, survey.disk, input.moving, mountPoints)),
+          ...(needs.containers ? await dataInContainers(all, context.remainingMs() / 2) : []),
+          ...(await durabilityRisks(all)),
+        ]
       : [],
     unknown: resources.filter((resource) => !known.includes(resource)).map(({ name }) => name),
   };
