@@ -22,10 +22,16 @@ export function separateSecrets(
   kept: Secrets,
 ): { definition: Definition; secrets: Secrets } {
   const { definition, secrets } = withoutSecrets(changed);
-  // A client may send back the dots that it was shown.
+  // A client may send back the dots that it was shown, also with more text beside them.
   const written = Object.entries(secrets).map(([owner, values]) => [
     owner,
-    Object.fromEntries(Object.entries(values).filter(([, value]) => value !== MASK)),
+    Object.fromEntries(
+      Object.entries(values).flatMap(([key, value]) => {
+        const former = kept[owner]?.[key];
+        if (!value.includes(MASK)) return [[key, value]];
+        return former === undefined ? [] : [[key, value.replace(MASK, () => former)]];
+      }),
+    ),
   ]);
   return { definition, secrets: mergeSecrets(kept, Object.fromEntries(written)) };
 }

@@ -31,6 +31,17 @@ it("the other options can be edited while dots stand for it", () => {
   );
 });
 
+it("text that is added to the dots is added to the password, and a URL keeps its own", () => {
+  const first = separateSecrets(withOptions("-e A=db://u:one@a -e B=db://u:two@b -e C=x?password=three"), {});
+  const edited = separateSecrets(
+    withOptions(`-e B=db://u:${MASK}@b -e C=x?password=${MASK};ssl`),
+    first.secrets,
+  );
+  expect(compile(edited.definition, edited.secrets).configuration).toContain(
+    "-e B=db://u:two@b -e C=x?password=three;ssl",
+  );
+});
+
 it("dots under another name are a missing password", () => {
   expect(missingSecrets(definition, withOptions(`-e PGPASSWORD=${MASK}`), secrets)).toMatchObject([
     { key: "run_opts.PGPASSWORD" },

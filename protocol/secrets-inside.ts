@@ -1,67 +1,97 @@
 import { isSecretName, MASK } from "@/protocol/secret-name";
 
 /** Names that programs use besides those of fence agents. */
-const moreNames = /pass(wd|word|phrase)|pwd$|secret|credential|api[_-]?key|private[_-]?key/i;
-export const mayBeSecret = (name: string): boolean => isSecretName(name) || moreNames.test(name);
+const moreNames = /pass(wd|word|phrase)?$|passw|pwd$|secret|credential|api[_-]?key|private[_-]?key/i;
+export const mayBeSecret = (name: string): boolean =>
+  isSecretName(name) || (moreNames.test(name) && !/bypass$/i.test(name));
 
 /** To the end of its word or quotes: hiding too much is harmless, because it is put back letter by letter. */
-const VALUE = String.raw`(?<=")(?:[^"\\]|\\.)+|(?<=')[^']+|(?:\\.|[^\s"'])(?:\\.|\S)*`;
-const NAME = String.raw`(?=[\w.-]{0,60}(?:pass|pwd|secret|token|key|community|credential))[\w.-]{1,80}`;
+const VALUE = /(?<=")(?:[^"\\]|\\.)+|(?<=')[^']+|(?:\\.|[^\s"'])(?:\\.|\S)*/y;
+const REST_IN_QUOTES = { '"': /(?:[^"\\]|\\.)+/y, "'": /[^']+/y };
+const IN_URL = /[^\s/]{1,500}(?=@)|(?!\d+\/)[^\s@]{1,200}(?=@)/y;
 
-/** What stands before a secret, and the secret. Each match begins at the start of a word, so the time grows only with the text. */
-const forms = new RegExp(
+/** What may stand before a secret. Each begins at the start of a word and has a bound, so the time grows only with the text. */
+const BEFORE = new RegExp(
   [
-    String.raw`(?<![\w+.-])[a-z][\w+.-]{0,30}://[^\s/:@]*:([^\s/]+)(?=@)`,
-    String.raw`(?<!\S)"(${NAME})=((?:[^"\\]|\\.)+)`,
-    `(?<!\\S)'(${NAME})=([^']+)`,
-    String.raw`(?<![\w.-])(${NAME})(?:=|":\s*(?=")|(?<=--\S{1,80})\s+(?!-))["']?(${VALUE})`,
-    String.raw`\b(?:Bearer|Basic) ([\w+/=.~•*-]{6,})`,
-    String.raw`\b(?:mysql|mariadb)[^|;&]{0,200}? -p["']?(${VALUE})`,
+    String.raw`(?<![\w+.-])[A-Za-z][\w+.-]{0,30}://(?<user>[^\s/:@]{0,100}):`,
+    String.raw`(?<=(?:^|[\s/])(?:mysql|mariadb)[\w-]{0,20})(?<client> )`,
+    String.raw`(?<!\S)(?<option>-p)(?!\d+:\d|assw)["']?`,
+    String.raw`\b(?<scheme>Bearer|Basic) (?=\S{6})`,
+    String.raw`(?<![\w.-])(?<=(?:^|\s)(?<quote>["'])|)(?<name>[\w.-]{1,80})(?:=|": ?(?=")|(?<=--[\w.-]{1,78}) (?!-))`,
   ].join("|"),
-  "gi",
+  "g",
 );
 
-/** A switch, a time, or where the secret is kept. */
-const isHarmless = (name: string, value: string): boolean =>
+/** Where the secret is kept, or a time. */
+const isHarmless = (name: string, begin: string): boolean =>
   !mayBeSecret(name) ||
   /[_.-](script|file|path|dir|stdin)$/i.test(name) ||
-  (!moreNames.test(name) && /^(\/|\d{1,6}$)/.test(value));
+  (!moreNames.test(name) && /^(\/|\d{1,6}(\s|$))/.test(begin));
 
-/**
- * Replaces the secrets inside a text, such as a container's options or a URL. `label` is the name before the secret, or
- * "password".
- */
-export function replaceSecretsInside(
-  text: string,
-  replace: (secret: string, label: string) => string,
-): string {
-  let [result, done] = ["", 0];
-  const search = new RegExp(forms);
+function readAt(form: RegExp, text: string, start: number): string | undefined {
+  form.lastIndex = start;
+  return form.exec(text)?.[0];
+}
+
+interface Found {
+  start: number;
+  secret: string;
+  /** Tells the secrets of one text apart. */
+  label: string;
+}
+
+function* scan(text: string): Generator<Found> {
+  const search = new RegExp(BEFORE);
+  let isOfClient = false;
   for (let match = search.exec(text); match; match = search.exec(text)) {
-    const [secret = "", name] = match
-      .slice(1)
-      .filter((group) => group !== undefined)
-      .reverse();
-    const start = search.lastIndex - secret.length;
-    // What follows a harmless name may contain a secret itself.
-    if (name !== undefined && isHarmless(name, secret)) search.lastIndex = start;
-    else {
-      result += text.slice(done, start) + replace(secret, name?.replace(/^-+/, "") ?? "password");
-      done = search.lastIndex;
+    const { user, client, option, scheme, quote, name } = match.groups ?? {};
+    let start = search.lastIndex;
+    let secret: string | undefined;
+    let label = name ?? scheme ?? "password";
+    if (client) isOfClient = true;
+    else if (user !== undefined) {
+      secret = readAt(IN_URL, text, start);
+      label = `${user}-${readAt(/[\w.-]{0,60}/y, text, start + (secret?.length ?? 0) + 1)}`;
+    } else if (scheme) secret = readAt(/[^\s"']+/y, text, start);
+    else if (option) secret = isOfClient ? readAt(VALUE, text, start) : undefined;
+    else if (name && !isHarmless(name, text.slice(start, start + 7))) {
+      const isWhollyQuoted = (quote === '"' || quote === "'") && match[0].endsWith("=");
+      if (!isWhollyQuoted && /["']/.test(text.charAt(start))) start += 1;
+      secret = readAt(isWhollyQuoted ? REST_IN_QUOTES[quote] : VALUE, text, start);
     }
+    if (secret === undefined) continue;
+    search.lastIndex = start + secret.length;
+    yield { start, secret, label: label.replace(/^-+|[^\w.-]/g, "") };
+  }
+}
+
+function replaced(text: string, all: Found[], replace: (secret: string, label: string) => string): string {
+  let [result, done] = ["", 0];
+  for (const { start, secret, label } of all) {
+    result += text.slice(done, start) + replace(secret, label);
+    done = start + secret.length;
   }
   return result + text.slice(done);
 }
 
+/** The same places must be found again when dots stand in them. Where that fails, the whole text is the secret. */
+function secretsIn(text: string): Found[] {
+  const found = [...scan(text)];
+  const again = found.length > 0 ? [...scan(replaced(text, found, () => MASK))] : [];
+  const isStable =
+    again.length === found.length &&
+    again.every(({ secret, label }, i) => secret === MASK && label === found[i]?.label);
+  return isStable && text !== MASK ? found : [{ start: 0, secret: text, label: "value" }];
+}
+
+/** Replaces the secrets inside a text, such as a container's options or a URL. */
+export const replaceSecretsInside = (
+  text: string,
+  replace: (secret: string, label: string) => string,
+): string => replaced(text, secretsIn(text), replace);
+
 export const maskSecretsInside = (text: string): string => replaceSecretsInside(text, () => MASK);
 
 /** The secrets of one parameter: its whole value, or those inside it. */
-export function secretsOfParameter(name: string, value: string): string[] {
-  if (isSecretName(name)) return [value];
-  const found: string[] = [];
-  replaceSecretsInside(value, (secret) => {
-    found.push(secret);
-    return secret;
-  });
-  return found;
-}
+export const secretsOfParameter = (name: string, value: string): string[] =>
+  isSecretName(name) ? [value] : secretsIn(value).map(({ secret }) => secret);

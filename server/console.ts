@@ -15,7 +15,7 @@ import { startAutomaticUpdates } from "@/server/agents/automatic-updates";
 import { createJoinRoutes } from "@/server/agents/join-routes";
 import { ServerRegistry } from "@/server/agents/server-registry";
 import { type OperationEnds, startCatchUp } from "@/server/applications/catch-up";
-import { recordDeparture } from "@/server/applications/departures";
+import { forgetDeparture, recordDeparture } from "@/server/applications/departures";
 import { createApprovals } from "@/server/approvals/approvals";
 import { keepExpiry } from "@/server/approvals/keep-expiry";
 import { reportEmergency } from "@/server/approvals/report-emergency";
@@ -232,6 +232,7 @@ export async function startConsole(
   const common = { database, hub, clusters, live, log, data: config, version: options.version };
   const operationEnds: OperationEnds = new EventEmitter();
   const clusterParts = executorParts(clusters, servers, {
+    forgetDeparture: (serverId) => forgetDeparture(database, serverId),
     recordDeparture: (departure) => recordDeparture(database, departure),
     nodeSettings: featureNodeSettings,
     lifecycles: inKindOrder<FeatureLifecycle>(mergedParts(serverFeatures, "lifecycles")),

@@ -133,7 +133,7 @@ test("two servers without a fence device fail over with the console's machine as
     const line = page.locator("main [data-watchdog]");
     const testOf = (name: string) =>
       client.operate(
-        { type: "watchdog-fencing.test", clusterId, node: name, confirmName: name },
+        { type: "watchdog-fencing.test", clusterId, node: name, confirmName: name, reason: "test" },
         { seconds: 300 },
       );
     await expect(line).toContainText("Never tested on alpha, bravo");

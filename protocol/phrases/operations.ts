@@ -246,6 +246,8 @@ export const operations = {
   "section.witness": "Witness",
   "step.write-key": "Write the new key on {node}",
   "step.take-key": "Activate the new key on all nodes at the same time",
+  "key.none":
+    "This cluster's heartbeat has no key, so nothing keeps the old server out of it. Keep that server off the network until it is cleaned.",
   "key.replaced-later": "The console replaces the cluster key as soon as all nodes are up.",
   "section.undo": "Undo",
   "section.clean-up": "Clean up",

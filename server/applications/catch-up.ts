@@ -20,10 +20,8 @@ export type OperationEnds = EventEmitter<{ ended: [Operation] }>;
 /** Whether the nodes may not have followed the definition that this operation leaves. */
 const leavesNodesBehind = ({ type, steps }: Operation): boolean =>
   type === "cluster.take-over-changes" ||
-  steps.some(
-    ({ title, state }) =>
-      ["step.follow-cluster", "step.take-key"].includes(title.code) && state !== "succeeded",
-  );
+  steps.some(({ title, state }) => title.code === "step.follow-cluster" && state !== "succeeded") ||
+  steps.some(({ finding }) => finding?.code === "key.replaced-later");
 
 /** A server gets the changes of its cluster's applications that it has missed, at the latest when its agent connects (L5). */
 export function startCatchUp(parts: CatchUpParts, operationEnds: OperationEnds): Ending {

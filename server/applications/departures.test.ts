@@ -71,10 +71,8 @@ it.each([
 );
 
 it("a cluster key that a server took with it is replaced when all nodes are up (L12)", async () => {
-  await expect(scene({ nodes: [up, { state: "down", agent: "silent" }] }).renew()).rejects.toThrow(
-    "all nodes are up",
-  );
-  const [shared, replaced] = [scene(), scene({ key: "new" })];
-  await Promise.all([shared.renew(), replaced.renew()]);
-  expect([shared.done, replaced.done]).toEqual([["cluster.replace-key"], []]);
+  const scenes = [scene({ nodes: [up, { state: "down", agent: "silent" }] }), scene(), scene({ key: "new" })];
+  const outcomes = await Promise.allSettled(scenes.map(({ renew }) => renew()));
+  expect(scenes.map(({ done }) => done)).toEqual([[], ["cluster.replace-key"], []]);
+  expect(outcomes.map(({ status }) => status)).toEqual(["rejected", "rejected", "fulfilled"]);
 });

@@ -7,6 +7,7 @@ import type { Database } from "@/server/database/database";
 import type { FeatureParts } from "@/server/feature-parts";
 import type { ClusterParts } from "@/server/operations/engine/commander";
 import { OperationRun, type Participant } from "@/server/operations/engine/operation-run";
+import { settleAll } from "@/server/operations/engine/settle-all";
 import { connectToWitness } from "@/server/operations/steps/attach-witness";
 import type { Departure } from "@/server/operations/steps/revoke-servers";
 
@@ -19,6 +20,10 @@ const REQUESTER = "(a server left)";
 export async function recordDeparture({ prisma }: Database, departure: Departure): Promise<void> {
   const { serverId } = departure;
   await prisma.departure.upsert({ where: { serverId }, create: departure, update: departure });
+}
+
+export async function forgetDeparture({ prisma }: Database, serverId: string): Promise<void> {
+  await prisma.departure.deleteMany({ where: { serverId } });
 }
 
 /** Without those whose server is a node after all, because the operation failed. */
@@ -57,7 +62,7 @@ export async function cleanUpIfLeft(parts: CatchUpParts, serverId: string): Prom
         log.warn({ server: serverId, finding, problem }, "something stays on a server that left");
     log.info({ server: serverId, cluster: clusterId }, "removed the configuration from a server that left");
   }
-  await database.prisma.departure.deleteMany({ where: { serverId } });
+  await forgetDeparture(database, serverId);
 }
 
 /** Whether the server still has the configuration of the cluster that it left. Names repeat, so its key must prove it (L8). */
@@ -74,30 +79,44 @@ async function isUnchanged(parts: CatchUpParts, departure: Departure): Promise<b
   return own === (keyFingerprint ?? (await keyOf(parts, state.nodes[state.seenBy]?.serverId ?? "")));
 }
 
-/** A node gets a new key for the witness if its own was revoked, and a new cluster key if a server that left still has it. */
+/** For a node of a cluster. Throws while something is left to do. */
 export async function renewKeys(
   run: OperationRun,
   parts: CatchUpParts,
   { clusterId, definition }: { clusterId: string; definition: Definition },
   node: Participant,
 ): Promise<void> {
-  const { serverId } = node;
-  await parts.database.prisma.departure.deleteMany({ where: { serverId } });
-  const { certificate = null } = definition.witness
-    ? await run.task(node, "witness.read-certificate", {})
-    : {};
-  if (definition.witness && certificate) {
-    const witness = parts.executorParts.participant(definition.witness.serverId);
-    const input = { clusterName: engineNameOf(definition), serverId, certificate };
-    const { isRevoked } = await run.task(witness, "witness.register-certificate", input);
-    if (isRevoked) await connectToWitness(run, definition, node, parts.executorParts);
-  }
-  const known = (await departuresOf(parts, { clusterId })).flatMap(
+  await forgetDeparture(parts.database, node.serverId);
+  await settleAll([registerAtWitness(run, parts, definition, node), replaceTakenKey(parts, clusterId, node)]);
+}
+
+/** A node whose key was revoked gets a new one. */
+async function registerAtWitness(
+  run: OperationRun,
+  { executorParts }: CatchUpParts,
+  definition: Definition,
+  node: Participant,
+): Promise<void> {
+  if (!definition.witness) return;
+  const { certificate } = await run.task(node, "witness.read-certificate", {});
+  if (!certificate) return;
+  const witness = executorParts.participant(definition.witness.serverId);
+  const input = { clusterName: engineNameOf(definition), serverId: node.serverId, certificate };
+  const { isRevoked } = await run.task(witness, "witness.register-certificate", input);
+  if (isRevoked) await connectToWitness(run, definition, node, executorParts);
+}
+
+async function replaceTakenKey(
+  parts: CatchUpParts,
+  clusterId: string,
+  { serverId }: Participant,
+): Promise<void> {
+  const taken = (await departuresOf(parts, { clusterId })).flatMap(
     ({ keyFingerprint }) => keyFingerprint ?? [],
   );
-  if (known.length === 0 || !known.includes((await keyOf(parts, serverId)) ?? "")) return;
+  if (taken.length === 0 || !taken.includes((await keyOf(parts, serverId)) ?? "")) return;
   const nodes = Object.values(parts.clusters.state(clusterId)?.nodes ?? {});
-  if (!nodes.every(({ state, agent }) => isVoting(state) && agent === "connected"))
-    throw new Error("The cluster's key can be replaced only when all nodes are up");
-  await parts.operations.request({ id: randomUUID(), type: "cluster.replace-key", clusterId }, REQUESTER);
+  if (nodes.every(({ state, agent }) => isVoting(state) && agent === "connected"))
+    await parts.operations.request({ id: randomUUID(), type: "cluster.replace-key", clusterId }, REQUESTER);
+  throw new Error("A server that left still has the cluster's key");
 }

@@ -6,6 +6,7 @@ const TYPES = [
   "database.create",
   "replicated-disk.create",
   "replicated-disk.replace",
+  "replicated-disk.configure",
   "application.add",
   "application.create",
   "farm.create",

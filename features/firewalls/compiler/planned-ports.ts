@@ -13,6 +13,7 @@ import {
 } from "@/features/firewalls/compiler/need";
 import { HEARTBEAT_PORT, neededPorts, TIME_PORT } from "@/features/firewalls/compiler/needed-ports";
 import {
+  encryptionPorts,
   ipsecPort,
   newCopyPorts,
   siteFlows,
@@ -126,6 +127,8 @@ function portsAfter(definition: Definition, request: OperationRequest, context: 
         ...ipsecPort(name, encrypt ? flows : []),
       ];
     }
+    case "replicated-disk.configure":
+      return request.encrypt ? encryptionPorts(definition, hostOf, request.resource) : [];
     case "replicated-disk.replace":
       return newCopyPorts(definition, hostOf, request);
   }

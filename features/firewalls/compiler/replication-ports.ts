@@ -71,6 +71,20 @@ function diskPorts({ nodes, networks }: Definition, hostOf: HostOf, name: string
 export const ipsecPort = (name: string, flows: Flow[]): Need[] =>
   flows.length > 0 ? [need(phrase("firewall.for.disk", { name }), portOf("udp", IPSEC_PORT), flows)] : [];
 
+const drbdNameOf = (definition: Definition, resource: string): string =>
+  applicationsOf(definition)
+    .flatMap(({ claims }) => claims)
+    .find(({ data }) => data === resource)?.id ?? "";
+
+/** For a disk that is replicated in clear text so far. */
+export function encryptionPorts(definition: Definition, hostOf: HostOf, resource: string): Need[] {
+  const name = drbdNameOf(definition, resource);
+  return ipsecPort(
+    name,
+    diskPorts(definition, hostOf, name).find(({ ports }) => ports?.protocol !== "udp")?.flows ?? [],
+  );
+}
+
 /** A node's first copy of a disk takes the port and the network of the remaining copy. */
 export function newCopyPorts(
   definition: Definition,
@@ -78,10 +92,7 @@ export function newCopyPorts(
   { resource, node }: { resource: string; node: string },
 ): Need[] {
   const { nodes, networks } = definition;
-  const name =
-    applicationsOf(definition)
-      .flatMap(({ claims }) => claims)
-      .find(({ data }) => data === resource)?.id ?? "";
+  const name = drbdNameOf(definition, resource);
   const disk = nodes
     .flatMap(({ serverId }) => hostOf(serverId)?.firewall?.disks ?? [])
     .find((each) => each.resource === name);

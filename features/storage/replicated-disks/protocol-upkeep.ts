@@ -220,6 +220,7 @@ export const upkeepTasks = {
     }),
     result: nothing,
   },
+  "drbd.try-key": { input: z.strictObject(named), result: nothing },
   /** Encrypts the replication with this key; null: no longer. */
   "drbd.set-key": { input: z.strictObject({ ...named, key: peerSecretSchema.nullable() }), result: nothing },
   /** Changes the hosts, disks and addresses in the file, and connects to the other copy. */

@@ -205,6 +205,7 @@ export const replicatedDiskPhrases = {
   "attention.disk-settings": "The disk of {disk} has unsafe settings.",
   "attention.disk-no-secret":
     "The nodes do not authenticate each other. Set a secret in Replication Settings.",
+  "disk.ipsec-blocked": "The nodes could not set up IPsec. Open UDP port {port} between them, and try again.",
   "disk.no-ipsec-package":
     "The replication cannot be encrypted: the package sources of {node} lack strongSwan. The RHEL family has it in EPEL. Add such a source, or use a private network.",
   "disk.no-ipsec-other-ipsec":

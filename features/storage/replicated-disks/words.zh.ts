@@ -199,6 +199,7 @@ const replicatedDiskPhrases: Record<keyof typeof enPhrases, string> = {
     "{node} 无法访问任何最新副本。请连接拥有最新副本的节点，或修复磁盘后运行 `drbdadm attach {drbd}`。",
   "attention.disk-settings": "{disk} 的磁盘设置存在隐患。",
   "attention.disk-no-secret": "节点之间未进行身份验证。请在“复制设置”中设置密钥。",
+  "disk.ipsec-blocked": "节点之间无法建立 IPsec 连接。请在它们之间开放 UDP 端口 {port}，然后重试。",
   "disk.no-ipsec-package":
     "无法加密复制流量：{node} 的软件源中没有 strongSwan。RHEL 系列可从 EPEL 获得。请添加这样的软件源，或改用专用网络。",
   "disk.no-ipsec-other-ipsec":

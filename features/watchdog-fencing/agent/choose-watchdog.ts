@@ -1,4 +1,4 @@
-import { readlink, writeFile } from "node:fs/promises";
+import { readFile, readlink, writeFile } from "node:fs/promises";
 import { basename } from "node:path";
 import { readWatchdogs } from "@/agent/host/watchdogs";
 import { paths } from "@/agent/paths";
@@ -35,12 +35,23 @@ export async function driverOf({ device, identity, software }: Watchdog): Promis
   );
 }
 
+export const isInUse = async ({ device }: Watchdog): Promise<boolean> =>
+  (await readFile(`/sys/class/watchdog/${basename(device)}/state`, "utf8").catch(ifMissing(""))).trim() ===
+  "active";
+
+async function readFreeWatchdogs(): Promise<Watchdog[]> {
+  const free: Watchdog[] = [];
+  for (const each of await readWatchdogs()) if (!each.unstoppable && !(await isInUse(each))) free.push(each);
+  return free;
+}
+
 /** Device numbers can change with a boot, and a device can be gone. Corosync would not start without SBD. */
 export const chooseWatchdogCommand = {
   name: "choose-watchdog",
   about: "tells SBD which watchdog to use; its unit runs it",
   async run(): Promise<string> {
-    const { device } = await chooseWatchdog();
+    // Without one, SBD must not start, and so keeps the node out of the cluster.
+    const { device } = await chooseWatchdog(readFreeWatchdogs).catch(() => ({ device: "/dev/no-watchdog" }));
     await writeFile(paths.watchdogChoice, `SBD_WATCHDOG_DEV=${device}\n`);
     return device;
   },

@@ -1,9 +1,6 @@
-import { readFile } from "node:fs/promises";
-import { basename } from "node:path";
 import { disableSbd, enableSbd, readSbd } from "@/agent/fencing/sbd-service";
 import type { Executor } from "@/agent/tasks/task-context";
-import { ifMissing } from "@/common/if-missing";
-import { chooseWatchdog } from "@/features/watchdog-fencing/agent/choose-watchdog";
+import { chooseWatchdog, isInUse } from "@/features/watchdog-fencing/agent/choose-watchdog";
 import { isLoopbackOpen } from "@/features/watchdog-fencing/agent/loopback";
 import { readTestResult, testWatchdog } from "@/features/watchdog-fencing/agent/test-watchdog";
 import { keepWatchdogUnits, removeWatchdogUnits } from "@/features/watchdog-fencing/agent/watchdog-units";
@@ -21,10 +18,6 @@ async function prepareWatchdog(): Promise<Watchdog> {
   if (!sbd?.active && (await isInUse(watchdog))) throw problemError({ code: "watchdog.in-use", params });
   return watchdog;
 }
-
-const isInUse = async ({ device }: Watchdog): Promise<boolean> =>
-  (await readFile(`/sys/class/watchdog/${basename(device)}/state`, "utf8").catch(ifMissing(""))).trim() ===
-  "active";
 
 const configure: Executor<"watchdog.configure"> = async ({ watchdogSeconds, startDelaySeconds }) => {
   const watchdog = await prepareWatchdog();

@@ -17,7 +17,10 @@ const RECORDS_WAIT_MS = 3000;
 export function executorParts(
   clusters: Clusters,
   servers: ServerRegistry,
-  others: Pick<ExecutorParts, "nodeSettings" | "lifecycles" | "agentPackage" | "agentOf" | "recordDeparture">,
+  others: Pick<
+    ExecutorParts,
+    "nodeSettings" | "lifecycles" | "agentPackage" | "agentOf" | "recordDeparture" | "forgetDeparture"
+  >,
 ): ExecutorParts {
   const participant = (serverId: string) => ({ name: servers.require(serverId).hostname, serverId });
   return {

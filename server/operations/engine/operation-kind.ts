@@ -20,6 +20,7 @@ export type ExecutorParts = ClusterParts &
   UpdateParts &
   ApprovalParts &
   ReplaceParts & {
+    forgetDeparture(serverId: string): Promise<void>;
     clusterMade(clusterId: string): void;
     /** Checks and executes another operation as a part of this one, whose rights must cover it. `name`: unique in this one. */
     perform(name: string, request: RequestDraft): Promise<void>;

@@ -62,10 +62,12 @@ export async function adoptCluster(
 export async function releaseCluster(
   run: OperationRun,
   request: RequestOf<"cluster.release">,
-  parts: ClusterParts,
+  parts: ClusterParts & { forgetDeparture(serverId: string): Promise<void> },
 ): Promise<void> {
   const { clusterId, definition } = await parts.definitions.load(request.clusterId);
   const afterwards = await prepareApplications(run, parts, "release", { clusterId, before: definition });
+  // After a failed eviction, a node would count as one that left, and be cleaned.
+  for (const { serverId } of definition.nodes) await parts.forgetDeparture(serverId);
   await run.step(phrase("step.release"), {}, () => parts.definitions.remove(clusterId));
   await afterwards();
 }

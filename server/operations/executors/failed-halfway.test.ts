@@ -61,7 +61,7 @@ function cluster({ definition = witnessed, files, away, failsOnce, betaStopped, 
     if (type === "cluster.read-links") return { links: null };
     if (type.endsWith("-configuration") && !files[name])
       throw new ProblemError({ code: "corosync-conf.missing", message: "The server is clean" });
-    if (type === "cluster.read-configuration") return { corosyncConf: files[name] };
+    if (type === "cluster.read-configuration") return { corosyncConf: files[name], authkeyFingerprint: null };
     if (type === "cluster.write-configuration") files[name] = input.corosyncConf;
     if (type === "cluster.remove") [files[name], nodes[name]] = ["", { state: "down" }];
     changes.push(`${name}: ${type}`);
@@ -262,7 +262,7 @@ describe("an eviction", () => {
   ])("says so if the witness %s", async (_, situation, warning) => {
     const { warnings, evict } = cluster({ files: { alpha: withIt }, ...situation, away: "beta" });
     await evict();
-    expect(warnings).toEqual([warning, "application.cleaned-later"]);
+    expect(warnings).toEqual([warning, "key.none", "application.cleaned-later"]);
   });
 
   it("counts the shorter list of nodes when it is repeated after the node has left it", async () => {

@@ -1,6 +1,7 @@
 import { engineNameOf } from "@/compiler/corosync-conf/engine-name";
 import { hasForeignWitness } from "@/compiler/corosync-conf/foreign-witness";
 import { phrase } from "@/protocol/phrase";
+import { toProblem } from "@/protocol/problem";
 import { type ClusterParts, connectedNodes } from "@/server/operations/engine/commander";
 import type { StoredDefinition } from "@/server/operations/engine/definition-book";
 import type { Finding, OperationRun, Participant } from "@/server/operations/engine/operation-run";
@@ -27,9 +28,8 @@ export async function revokeServers(
   { clusterId, definition }: StoredDefinition,
   leaving: Participant[],
 ): Promise<() => Promise<void>> {
-  const [staying] = connectedNodes(run, definition);
-  const read = staying && (await run.task(staying, "cluster.read-configuration", {}).catch(() => null));
-  const keyFingerprint = read?.authkeyFingerprint ?? null;
+  if (leaving.length === 0) return async () => {};
+  const keyFingerprint = await readFingerprint(run, connectedNodes(run, definition));
   const witness = definition.witness && parts.participant(definition.witness.serverId);
   const hasWitness = witness || hasForeignWitness(definition) || parts.stateOf(clusterId)?.witness;
   for (const { name: node, serverId } of leaving) {
@@ -49,15 +49,23 @@ export async function revokeServers(
       return revoked.isKnown ? { state: "succeeded", finding: null } : mayVoteFor(node);
     });
   }
-  return async () => {
-    if (leaving.length === 0 || keyFingerprint === null) return;
-    await replaceKey(run, { clusterId }, parts).catch(() =>
-      run.check(phrase("step.take-key"), {}, async () => ({
-        state: "warning",
-        finding: phrase("key.replaced-later"),
-      })),
-    );
-  };
+  const warn = (code: "key.none" | "key.replaced-later") =>
+    run.check(phrase("step.take-key"), {}, async () => ({ state: "warning", finding: phrase(code) }));
+  return () =>
+    keyFingerprint === null
+      ? warn("key.none")
+      : replaceKey(run, { clusterId }, parts).catch(() => warn("key.replaced-later"));
+}
+
+async function readFingerprint(run: OperationRun, nodes: Participant[]): Promise<string | null> {
+  for (const node of nodes)
+    try {
+      return (await run.task(node, "cluster.read-configuration", {})).authkeyFingerprint;
+    } catch (thrown) {
+      // An earlier attempt to destroy the cluster has cleaned this node.
+      if (toProblem(thrown).code !== "corosync-conf.missing") throw thrown;
+    }
+  return null;
 }
 
 /** Other tools set the witness up, or the node has been off since before the witness registered its clients. */

@@ -230,6 +230,7 @@ export const operations: Record<keyof typeof english, string> = {
   "section.witness": "见证",
   "step.write-key": "在 {node} 上写入新密钥",
   "step.take-key": "在所有节点上同时启用新密钥",
+  "key.none": "此群集的心跳没有密钥，因此无法阻止旧服务器加入。在清理之前，请勿将该服务器接入网络。",
   "key.replaced-later": "所有节点都运行后，控制台会更换群集密钥。",
   "section.undo": "回滚",
   "section.clean-up": "清理",

@@ -137,9 +137,10 @@ def examine(node: Node, is_paused: bool) -> int:
     report(node, "primary" if is_primary else "standby", status, standbys, is_paused, hazards)
     with suppress(Failure, OSError):
         enforce_access(node, is_primary)
-        offer_certificate(node)
         node.engine.tend(is_primary)
         (announce_clients if is_primary else remember_clients)(node)
+    with suppress(Failure, OSError):
+        offer_certificate(node)
     if ocf.parameter("CRM_meta_interval") == "0":
         node.set_scores()
     return ocf.RUNNING_PROMOTED if is_primary else SUCCESS

@@ -26,8 +26,8 @@ def resolved(names: list[str]) -> set[str]:
 
 def closed_addresses(node: Node) -> list[str]:
     """All but those of the replication, of the cluster's resources, and where the server listened before the set-up."""
-    floating = re.findall(r'name="ip" value="([^"]+)"', run("cibadmin", "--query", "--scope", "resources", may_fail=True))
-    needed = resolved([node.settings["nodes"][node.name], *floating, *node.settings["listened"]])
+    floating = re.findall(r'name="ip" value="([^"]+)"', run("cibadmin", "--query", "--scope", "resources"))
+    needed = resolved([node.settings["nodes"][node.settings["node"]], *floating, *node.settings["listened"]])
     return [address["local"] for adapter in json.loads(run("ip", "-json", "address")) for address in adapter["addr_info"]
             if "local" in address and address["scope"] != "host" and address["local"] not in needed]
 

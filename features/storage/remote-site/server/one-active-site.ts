@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
+import { MINUTE_MS } from "@/common/time-units";
 import { clusterDisksOf } from "@/compiler/editing/cluster-disks";
-import { groupsOf } from "@/compiler/editing/cluster-objects";
+import { objectsByName } from "@/compiler/editing/cluster-objects";
 import { linkedDisks } from "@/features/storage/remote-site/compiler/site-tickets";
 import { endIn } from "@/features/storage/remote-site/model/link-ends";
 import type { RemoteLink } from "@/features/storage/remote-site/protocol";
@@ -36,26 +37,29 @@ export const siteSettings: NodeSettings = {
 };
 
 /** Whether the other site has taken over from this one. */
-export const isSuperseded = ({ role, files }: RemoteLink, other: RemoteLink | null): boolean =>
+const isSuperseded = ({ role, files }: RemoteLink, other: RemoteLink | null): boolean =>
   role === "active" && other?.role === "active" && !!files && !!other.files && files.term < other.files.term;
 
 /** A site that was only cut off keeps its ticket, and so its services, through a takeover. */
-export const stopSupersededSites = (parts: FeatureParts): Ending =>
-  repeat("superseded sites", LOOK_EVERY_MS, parts, async () => {
-    const { clusters, live, operations } = parts;
+export function stopSupersededSites(parts: FeatureParts): Ending {
+  const { clusters, live, operations } = parts;
+  /** By cluster and link. A cluster in maintenance refuses. */
+  const triedAt = new Map<string, number>();
+  return repeat("superseded sites", LOOK_EVERY_MS, parts, async () => {
     for (const { id: clusterId, remoteLinks } of Object.values(live.current.clusters))
       for (const link of remoteLinks) {
         const other = endIn(clusters.state(link.peerClusterId), link.id, "").link;
-        if (!isSuperseded(link, other) || operations.changeOf(clusterId)) continue;
+        const isDue = performance.now() > (triedAt.get(clusterId + link.id) ?? -MINUTE_MS) + MINUTE_MS;
+        if (!isSuperseded(link, other) || !isDue || operations.changeOf(clusterId)) continue;
         const { definition } = clusters.require(clusterId);
         const services = clusterDisksOf(definition).find((disk) => disk.resource === link.resource)?.services;
-        const first = groupsOf(definition)
-          .flatMap(({ resources }) => resources)
-          .find(({ name }) => name === services?.[0]);
-        if (first?.online)
-          await operations.request(
-            { id: randomUUID(), type: "resource.take-offline", clusterId, resource: first.name },
-            REQUESTER,
-          );
+        const first = objectsByName(definition).resources.get(services?.[0] ?? "");
+        if (!first?.online) continue;
+        triedAt.set(clusterId + link.id, performance.now());
+        await operations.request(
+          { id: randomUUID(), type: "resource.take-offline", clusterId, resource: first.name },
+          REQUESTER,
+        );
       }
   });
+}

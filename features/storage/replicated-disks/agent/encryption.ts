@@ -59,3 +59,9 @@ export async function stopEncrypting(drbd: string, former: string): Promise<void
   for (const selector of ipsec.selectors) await succeeds("ip", "xfrm", "policy", "delete", ...selector);
   await removeUnitSettings(dropInOf(drbd));
 }
+
+/** Fails unless both nodes agree on a connection. */
+export async function connectIpsec(file: string): Promise<void> {
+  const child = `${ipsecOf(file, os.hostname())?.connection}-out`;
+  await runCommand("swanctl", ["--initiate", "--child", child, "--timeout", "30"], SLOW);
+}

@@ -2,6 +2,7 @@ import os from "node:os";
 import type { Executor } from "@/agent/tasks/task-context";
 import { requireDrbd, requireFreeName } from "@/features/storage/replicated-disks/agent/disk-check";
 import { drbdadm } from "@/features/storage/replicated-disks/agent/drbdadm";
+import { connectIpsec } from "@/features/storage/replicated-disks/agent/encryption";
 import { isUp } from "@/features/storage/replicated-disks/agent/end-replication";
 import {
   readOwnFile,
@@ -19,6 +20,7 @@ import {
   withSecret,
   withSettings,
 } from "@/features/storage/replicated-disks/compiler/edit-drbd-file";
+import { IPSEC_PORT } from "@/features/storage/replicated-disks/protocol-new-disk";
 import type { TaskInput } from "@/protocol/agent-task";
 import { problemError } from "@/protocol/phrase";
 
@@ -90,10 +92,18 @@ const setKey: Executor<"drbd.set-key"> = async ({ drbd, key }) => {
   return {};
 };
 
+const tryKey: Executor<"drbd.try-key"> = async ({ drbd }) => {
+  await connectIpsec(await requireOwnFile(drbd)).catch((cause) => {
+    throw problemError({ code: "disk.ipsec-blocked", params: { port: `${IPSEC_PORT}` } }, { cause });
+  });
+  return {};
+};
+
 /** Executors of the tasks with which a disk follows its nodes. */
 export const membershipExecutors = {
   "drbd.prepare-copy": prepareCopy,
   "drbd.set-copies": setCopies,
   "drbd.set-secret": setSecret,
   "drbd.set-key": setKey,
+  "drbd.try-key": tryKey,
 } as const;

@@ -68,17 +68,20 @@ export async function setupIn(file: string): Promise<CopySetup> {
     device,
     deviceBytes: await bytesOf(device),
     settings: settingsIn(file),
-    secretId: idOf(secretIn(file)),
+    secretId: idOf(secretIn(file), keyIn(file)),
     address: layoutIn(file)?.copies.find(({ hostname }) => hostname === os.hostname())?.address,
     isEncrypted: keyIn(file) !== null,
   };
 }
 
 /** A secret that a person chose could be guessed from its hash. */
-function idOf(secret: string | null): string | null {
+function idOf(secret: string | null, key: string | null): string | null {
   if (secret === null) return null;
   return peerSecretSchema.safeParse(secret).success
-    ? createHash("sha256").update(secret).digest("hex").slice(0, 8)
+    ? createHash("sha256")
+        .update(secret + (key ?? ""))
+        .digest("hex")
+        .slice(0, 8)
     : "custom";
 }
 

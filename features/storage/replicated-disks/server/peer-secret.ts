@@ -54,15 +54,19 @@ export async function setEncryption(
   const set = (key: string | null) =>
     settleAll(copies.map(({ node }) => run.task(node, "drbd.set-key", { drbd, key }, 260)));
   const rollback = new Rollback();
-  if (!copies.some(({ isEncrypted }) => isEncrypted)) rollback.add(() => set(null));
+  const isNew = isOn && !copies.some(({ isEncrypted }) => isEncrypted);
+  if (isNew) rollback.add(() => set(null));
   if (isOn)
     await prepareEncryption(
       run,
       copies.map(({ node }) => node),
     );
-  await run.step(phrase(isOn ? "step.set-key" : "step.remove-key"), {}, () =>
-    set(isOn ? newSecret() : null).catch(async (thrown) => {
+  await run.step(phrase(isOn ? "step.set-key" : "step.remove-key"), {}, async () => {
+    try {
+      await set(isOn ? newSecret() : null);
+      if (isNew && copies[0]) await run.task(copies[0].node, "drbd.try-key", { drbd }, 90);
+    } catch (thrown) {
       throw await rollback.after(thrown);
-    }),
-  );
+    }
+  });
 }
