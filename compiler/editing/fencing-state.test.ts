@@ -73,6 +73,12 @@ describe("the option's new name, which older versions of Pacemaker ignore,", () 
   });
 });
 
+it("startup-fencing=false counts as fencing off, until fencing is switched on", () => {
+  const before = shop(set("a", "", `${on}<nvpair id="s" name="startup-fencing" value="false"/>`));
+  const after = applyFencingEdit(before, { type: "set-fencing", enabled: true, confirmNoFencing: null });
+  expect([before, after].map(fencingState)).toEqual(["off", "on"]);
+});
+
 it("of sets with the same score the last one counts, for Pacemaker too", () => {
   const definition = shop(set("a", "", on) + set("b", "", off));
   expect(clusterOptionsOf(definition)["stonith-enabled"]).toBe("false");

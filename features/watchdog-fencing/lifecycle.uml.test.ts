@@ -63,11 +63,15 @@ describe("watchdog fencing behind a power switch", { timeout: 600_000 }, () => {
       ({ servers }) =>
         Object.values(servers).find((each) => each.hostname === node && !each.clusterId && each.report)?.id,
     );
+    const keyOfOther = () => host(other).run(["sha256sum", "/etc/corosync/authkey"]);
+    const [before, key] = [await boots(), await keyOfOther()];
     await stand.client.operate(
       { type: "node.replace-server", clusterId, node, serverId, confirmName: node, reason: "dead" },
       LONG,
     );
     await isArmed();
+    expect(await keyOfOther()).not.toBe(key);
+    expect(await boots()).toEqual(before);
   });
 
   it("follows a node that is added and evicted, and resets no other", async () => {

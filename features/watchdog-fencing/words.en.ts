@@ -12,7 +12,7 @@ export const watchdog = {
       "Nothing can fail over to {node} until it is back. A watchdog that does not reset it is no longer used.",
   },
   line: {
-    untested: "Never tested on {nodes}: choose Test Watchdog in the node’s menu.",
+    untested: "Never tested on {nodes}: choose Test Watchdog in the node's menu.",
     name: "Watchdog fencing:",
     up: "Armed on all nodes",
     unreachable: "Not armed on {nodes}",

@@ -1,4 +1,5 @@
 import { randomBytes, randomUUID } from "node:crypto";
+import { readFile } from "node:fs/promises";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { writeConfiguration } from "@/compiler/cib-model/write";
 import { compile } from "@/compiler/compile";
@@ -174,6 +175,38 @@ describe("the store of definitions", () => {
       expect(compile(await store.revision(id, 1), secrets).configuration).toBe(
         writeConfiguration(withUrl(`${SECRET}-2`).configuration),
       );
+    await store.remove(id);
+  });
+
+  it("knows after an upgrade which server was off at its eviction (L5)", async () => {
+    const { prisma } = database;
+    const id = randomUUID();
+    await store.save(id, { ...change, definition: sampleDefinition, expectedRevision: null });
+    const eviction = {
+      type: "node.evict",
+      clusterId: id,
+      requestedBy: "root",
+      requestedAt: new Date(),
+      startedAt: new Date(),
+      request: {},
+      state: "succeeded",
+    } as const;
+    await prisma.operation.createMany({
+      data: [
+        { ...eviction, id: randomUUID(), subject: "alpha", steps: [{ finding: null }] },
+        {
+          ...eviction,
+          id: randomUUID(),
+          subject: "beta",
+          steps: [{ finding: { code: "application.cleaned-later", params: {} } }],
+        },
+      ],
+    });
+    const migration = await readFile("prisma/migrations/20270109210000_departures/migration.sql", "utf8");
+    await prisma.$executeRawUnsafe(migration.slice(migration.indexOf("INSERT")));
+    expect(await prisma.departure.findMany()).toMatchObject([
+      { serverId: sampleDefinition.nodes[1]?.serverId, clusterName: sampleDefinition.name },
+    ]);
     await store.remove(id);
   });
 });

@@ -155,15 +155,15 @@ describe("the needed ports", () => {
       "clients-assumed Db 192.0.2.50 TCP 5432",
     ]);
     const disks = ["alpha", "beta"].map((node) => ({ node, device: "/dev/sdc" }));
-    expect(
-      planned({
-        type: "replicated-disk.create",
-        name: "More",
-        mountPoint: "/srv/more",
-        fileSystem: "ext4",
-        disks,
-      }),
-    ).toEqual(["disk More TCP 7790"]);
+    const disk = {
+      type: "replicated-disk.create",
+      name: "More",
+      mountPoint: "/srv/more",
+      fileSystem: "ext4",
+      disks,
+    };
+    expect(planned(disk)).toEqual(["disk More TCP 7790"]);
+    expect(planned({ ...disk, network: "Public" })).toEqual(["disk More TCP 7790", "disk More UDP 4500"]);
   });
 });
 

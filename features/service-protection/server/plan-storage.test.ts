@@ -12,6 +12,8 @@ const file = (mib: number) => ({ place: { kind: "file", folder: "/var/lib" }, fr
 function plan({
   spaces = [file(9000)] as object[],
   hasDrbd = true,
+  networks = sampleDefinition.networks,
+  obstacle = null as string | null,
   dataMib = 100,
   files = 10,
   content = "files",
@@ -19,7 +21,7 @@ function plan({
   ...wishes
 }) {
   const ofFolders = { exists: true, bytes: dataMib * MIB, freeBytes: 9000 * MIB, refusals: [], warnings: [] };
-  const hub = { runTask: async () => ({ hasDrbd, spaces, ...ofFolders }) } as unknown as AgentHub;
+  const hub = { runTask: async () => ({ hasDrbd, obstacle, spaces, ...ofFolders }) } as unknown as AgentHub;
   const choice = {
     node: "alpha",
     services: ["shop.service"],
@@ -30,7 +32,7 @@ function plan({
   };
   return planNewStore(
     { hub },
-    { definition: sampleDefinition, isNew: true },
+    { definition: { ...sampleDefinition, networks }, isNew: true },
     choice,
     {
       bytes: dataMib * MIB,
@@ -50,6 +52,21 @@ it("a volume group is taken before a file, unless it is too small, and only a fi
   expect(await plan({ spaces: [volume(20), file(9000)] })).toMatchObject({
     newDisk: { disks: Array(2).fill({ place: { kind: "file" } }) },
     warnings: [{ code: "protection.disk-in-file" }],
+  });
+});
+
+it("a private network is preferred, the clients' one is encrypted, and without IPsec a person must decide", async () => {
+  const networks = sampleDefinition.networks.filter(({ role }) => role !== "private");
+  const lacking = { networks, obstacle: "kernel" };
+  expect((await plan({})).newDisk).toMatchObject({ network: "Private", encrypt: false });
+  expect(await plan({ networks })).toMatchObject({
+    newDisk: { network: "Public", encrypt: true },
+    refusals: [],
+  });
+  expect((await plan(lacking)).refusals).toMatchObject(Array(2).fill({ code: "disk.no-ipsec-kernel" }));
+  expect(await plan({ ...lacking, encrypt: false } as object)).toMatchObject({
+    refusals: [],
+    warnings: [{ code: "protection.disk-in-file" }, { code: "protection.clear-text" }],
   });
 });
 

@@ -219,7 +219,11 @@ it("a lost site is taken over from the last copy on a stalled disk, through rest
   await far.run(["dd", "if=/dev/urandom", `of=${image}`, "bs=1M", "count=16", "conv=fsync"]);
   // Without the record of the last copy, the next is due.
   await far.run(["rm", "-r", "/var/lib/understudy/disk-jobs"]);
+  const receivedAt = async () => (await stand.client.state()).clusters[clusterId]?.remoteLinks[0]?.receivedAt;
+  const former = await receivedAt();
   await sendNow(far);
+  // An acceptance in the dialog holds only for the recovery point that it names.
+  await until("the console knows of that copy", 60, async () => (await receivedAt()) !== former);
   const checksum = await checksumOn(far);
   await far.writeFile(file, "5, never sent");
   await far.run(["sync"]);

@@ -36,7 +36,7 @@ export const remoteSite = {
   },
   choose: {
     action: "Choose Active Site",
-    lost: "The active site does not serve its disk, or does not answer. Taking over starts the services at the standby site from its last copy, or from its own files if no copy has arrived since it was active. The console cannot fence the other site: make sure that clients no longer use it.",
+    lost: "The active site does not serve its disk, or does not answer. Taking over starts the services at the standby site from its last copy, or from its own files if no copy has arrived since it was active. The console can stop the other site only when it answers: make sure that it is down.",
     both: "The site that you choose stays or becomes active, with the files that it has now. The other site stops its services and becomes the standby. Its own files are kept on its disk until you delete them.",
   },
   kept: {

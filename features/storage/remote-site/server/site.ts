@@ -64,6 +64,12 @@ export class Site<Parts extends ClusterParts = ExecutorParts> {
     return this.place.definition.name;
   }
 
+  /** By its definition, so also while it does not answer. */
+  get peerRole(): Link["role"] | undefined {
+    return this.parts.stateOf(this.link.peerClusterId)?.remoteLinks.find(({ id }) => id === this.link.id)
+      ?.role;
+  }
+
   /** The other end; null: its cluster does not answer, or no longer has the link. */
   async peer({ waits = true } = {}): Promise<Site<Parts> | null> {
     const { peerClusterId: clusterId, id } = this.link;

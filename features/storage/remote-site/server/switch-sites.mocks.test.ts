@@ -49,6 +49,11 @@ class FakeSite {
   admit = this.acceptCopies;
   deleteCopies = async () => Object.assign(this, { received: null });
   requireApprovalOfPeer = () => {};
+  hasTicket = false;
+  grantTicket = async () => Object.assign(this, { hasTicket: true });
+  get peerRole() {
+    return this.other.role;
+  }
 }
 
 function ask(
@@ -288,3 +293,15 @@ it("a site whose files are half replaced cannot be chosen beside a site that has
   await expect(ask(switchSites, site, other, true)).rejects.toThrow(/only partly applied/);
   expect(other).toMatchObject({ role: "active", serves: true });
 });
+
+it.each([
+  ["standby", 2],
+  ["active", 5],
+] as const)(
+  "a person lets a site serve while the other is a silent %s; its term is then %i",
+  async (role, term) => {
+    const site = Object.assign(newest("active"), { peer: async () => null });
+    await ask(switchSites, site, stale(role), true);
+    expect([site.hasTicket, site.files?.term]).toEqual([true, term]);
+  },
+);

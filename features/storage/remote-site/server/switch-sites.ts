@@ -25,8 +25,9 @@ export const switchSites: Executor<"remote-site.switch"> = async (run, request, 
     if (role === "active") {
       const peer = await (request.force ? site.peer() : site.requirePeer());
       if (peer) await keepActive(run, site, peer, request.force);
-      // Above that of a takeover, so that the other site is the one that stops if it returns as active.
-      else await site.writeTerm({ term: numberOf(await site.readTerm()) + 3, role: "active" });
+      // Above that of the takeover, so that the other site is the one that stops if it returns.
+      else if (site.peerRole === "active")
+        await site.writeTerm({ term: numberOf(await site.readTerm()) + 3, role: "active" });
       // The person vouches that the other site has not taken over.
       if (request.force) await site.grantTicket();
     } else if (request.force) return (await takeOver(run, site)) === "own-files";
