@@ -2,7 +2,7 @@ import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { ifMissing } from "@/common/if-missing";
 import type { HostFirewall } from "@/features/firewalls/protocol";
-import { IPSEC_KEY_LINE } from "@/features/storage/replicated-disks/protocol-new-disk";
+import { IPSEC_KEY_LINE } from "@/features/storage/replicated-disks/protocol";
 
 export const DRBD_FOLDER = "/etc/drbd.d";
 

@@ -20,7 +20,7 @@ import {
   siteInterfaces,
 } from "@/features/firewalls/compiler/replication-ports";
 import { TARGET_PORT } from "@/features/storage/iscsi-target/protocol";
-import { needsEncryption } from "@/features/storage/replicated-disks/protocol-new-disk";
+import { needsEncryption } from "@/features/storage/replicated-disks/protocol";
 import type { ConsoleState } from "@/protocol/console-state";
 import type { Definition, Witness } from "@/protocol/definition";
 import type { OperationRequest, RequestOf } from "@/protocol/operation";

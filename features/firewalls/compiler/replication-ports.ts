@@ -5,7 +5,7 @@ import { settingsOf } from "@/compiler/editing/disk-settings";
 import { between, type Flow, type HostOf, type Need, need, portOf } from "@/features/firewalls/compiler/need";
 import { isSameFamily, type Ports } from "@/features/firewalls/compiler/openings";
 import { remoteSiteJob } from "@/features/storage/remote-site/protocol";
-import { IPSEC_PORT } from "@/features/storage/replicated-disks/protocol-new-disk";
+import { IPSEC_PORT } from "@/features/storage/replicated-disks/protocol";
 import { FOLDER_AGENT } from "@/features/storage/synced-folders/protocol";
 import type { Definition } from "@/protocol/definition";
 import { groupBy } from "@/protocol/group-by";

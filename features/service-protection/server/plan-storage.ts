@@ -15,7 +15,7 @@ import type { DataSize } from "@/features/service-protection/server/plan-data";
 import { planFolder } from "@/features/service-protection/server/plan-folder";
 import type { Destination, Planning } from "@/features/service-protection/server/planning";
 import type { Storage } from "@/features/service-protection/server/storage";
-import { needsEncryption } from "@/features/storage/replicated-disks/protocol-new-disk";
+import { needsEncryption } from "@/features/storage/replicated-disks/protocol";
 import { type Definition, groupDefinitionSchema } from "@/protocol/definition";
 import { phrase } from "@/protocol/phrase";
 import { isInDirectory } from "@/protocol/unmounted-data";

@@ -58,14 +58,6 @@ export const newDiskOperations = [
 /** Packages that the nodes need. */
 export const newDiskPackages = ["drbd-utils", "psmisc"] as const;
 export const ipsecPackages = ["charon-systemd"] as const;
-/** UDP. */
-export const IPSEC_PORT = 4500;
-/** In DRBD's file of an encrypted disk. */
-export const IPSEC_KEY_LINE = /^# Key for IPsec: (\w+)\n/m;
-
-/** Whether a disk on this network is encrypted by default. */
-export const needsEncryption = (network: { role: string } | undefined): boolean =>
-  network?.role !== "private";
 
 /** A copy in DRBD's configuration. */
 export const copySchema = z.strictObject({

@@ -23,6 +23,15 @@ import { cibIdSchema, idSchema, nodeNameSchema, textSchema } from "@/protocol/na
 import { newestFilesSchema } from "@/protocol/newest-files";
 import { operationEntry } from "@/protocol/operation-entry";
 
+/** UDP. */
+export const IPSEC_PORT = 4500;
+/** In DRBD's file of an encrypted disk. */
+export const IPSEC_KEY_LINE = /^# Key for IPsec: (\w+)\n/m;
+
+/** Whether a disk on this network is encrypted by default. */
+export const needsEncryption = (network: { role: string } | undefined): boolean =>
+  network?.role !== "private";
+
 /** Its resource agent in the cluster. */
 export const DRBD_AGENT = "ocf:linbit:drbd";
 

@@ -20,7 +20,7 @@ import {
   withSecret,
   withSettings,
 } from "@/features/storage/replicated-disks/compiler/edit-drbd-file";
-import { IPSEC_PORT } from "@/features/storage/replicated-disks/protocol-new-disk";
+import { IPSEC_PORT } from "@/features/storage/replicated-disks/protocol";
 import type { TaskInput } from "@/protocol/agent-task";
 import { problemError } from "@/protocol/phrase";
 

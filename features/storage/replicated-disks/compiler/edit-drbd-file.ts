@@ -5,7 +5,8 @@ import {
   type Memory,
   slowResyncOptions,
 } from "@/features/storage/replicated-disks/compiler/fast-resync";
-import { type Copy, IPSEC_KEY_LINE } from "@/features/storage/replicated-disks/protocol-new-disk";
+import { IPSEC_KEY_LINE } from "@/features/storage/replicated-disks/protocol";
+import type { Copy } from "@/features/storage/replicated-disks/protocol-new-disk";
 import {
   COMPARE_EVERY_MAX_DAYS,
   COPY_LIMIT_MAX_MIB,

@@ -1,6 +1,6 @@
 import { MADE_HERE } from "@/features/storage/replicated-disks/compiler/drbd-file";
 import { keyIn, layoutIn } from "@/features/storage/replicated-disks/compiler/edit-drbd-file";
-import { IPSEC_PORT } from "@/features/storage/replicated-disks/protocol-new-disk";
+import { IPSEC_PORT } from "@/features/storage/replicated-disks/protocol";
 
 /** Higher than any of strongSwan's, whose policies therefore win while it runs. */
 const LAST_PRIORITY = "2000000000";

@@ -5,7 +5,8 @@ import {
   type NewDisk,
   withReplicatedDisk,
 } from "@/features/storage/replicated-disks/compiler/with-replicated-disk";
-import { needsEncryption, newDiskPackages } from "@/features/storage/replicated-disks/protocol-new-disk";
+import { needsEncryption } from "@/features/storage/replicated-disks/protocol";
+import { newDiskPackages } from "@/features/storage/replicated-disks/protocol-new-disk";
 import {
   type CheckedCopy,
   checkDisks,

@@ -1,6 +1,6 @@
 import { dataName } from "@/compiler/applications/data-name";
 import { drbdResources } from "@/features/storage/replicated-disks/model/drbd-resources";
-import { needsEncryption } from "@/features/storage/replicated-disks/protocol-new-disk";
+import { needsEncryption } from "@/features/storage/replicated-disks/protocol";
 import type { CopySetup } from "@/features/storage/replicated-disks/protocol-upkeep";
 import { isKernelName } from "@/protocol/disk-names";
 import { phrase } from "@/protocol/phrase";

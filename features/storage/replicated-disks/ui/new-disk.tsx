@@ -10,7 +10,8 @@ import { sizeText } from "@/components/ui/size-text";
 import { VerbButton } from "@/components/verbs/verb-button";
 import { disksWithData, emptyDisks } from "@/features/storage/replicated-disks/model/empty-disks";
 import { MIB } from "@/features/storage/replicated-disks/model/growth";
-import { COPIES, needsEncryption } from "@/features/storage/replicated-disks/protocol-new-disk";
+import { needsEncryption } from "@/features/storage/replicated-disks/protocol";
+import { COPIES } from "@/features/storage/replicated-disks/protocol-new-disk";
 import { SMALLEST_SPACE_MIB } from "@/features/storage/replicated-disks/protocol-space";
 import {
   type BackingChoice,
