@@ -24,6 +24,7 @@ describe("a disk witness", () => {
   it.each<[string, SbdState | null]>([
     ["SBD is not installed", null],
     ["SBD does not run", { ...runs, active: false }],
+    ["SBD holds no watchdog that resets", { ...runs, watchdogSeconds: null }],
     ["SBD runs with another disk", { ...runs, disks: ["/dev/sdz"] }],
   ])("is not where %s", (_, told) => {
     expect(state([runs, told])).toMatchObject({ state: "unreachable", without: ["beta"] });

@@ -29,7 +29,9 @@ export function diskWitnessState(definition: Definition, { nodes }: Evidence): C
   const path = pathOfDisk(decided.disk);
   const written = diskWitnessDevice(definition) !== null;
   const without = told
-    .filter(({ sbd }) => !written || !sbd?.active || !sbd.disks.includes(path))
+    .filter(
+      ({ sbd }) => !written || !sbd?.active || !sbd.disks.includes(path) || sbd.watchdogSeconds === null,
+    )
     .map(({ name }) => name);
   const state = told.length === 0 ? "unknown" : without.length === 0 ? "up" : "unreachable";
   return { decided, state, without };
