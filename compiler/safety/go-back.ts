@@ -3,7 +3,7 @@ import { fencePrimitivesOf, fencingResourcesOf, groupsOf } from "@/compiler/edit
 import { CLUSTER_OPTIONS_SET, notedName, withNotedName } from "@/compiler/editing/cluster-properties";
 import { pausesOf } from "@/compiler/editing/edit-groups";
 import { decisionsOf } from "@/compiler/editing/feature-decisions";
-import { fencingState } from "@/compiler/editing/fencing-state";
+import { switchState } from "@/compiler/editing/fencing-state";
 import { locationsOf } from "@/compiler/editing/locations";
 import { PAUSE_PREFIX } from "@/compiler/editing/make-constraints";
 import { valuesOf, withValue } from "@/compiler/editing/name-values";
@@ -114,11 +114,11 @@ function fencingOptions(now: Definition, wanted: Definition) {
     ? ["no-quorum-policy", "fence-reaction", "have-watchdog"]
     : [];
   const clusterOptions = Object.keys({ ...values, ...valuesOf(theirs) })
-    .filter((name) => /^(stonith-|fencing-|startup-fencing$)/.test(name) || ofWatchdog.includes(name))
+    .filter((name) => /^(stonith|fencing)-/.test(name) || ofWatchdog.includes(name))
     .reduce((sets, name) => withValue(sets, CLUSTER_OPTIONS_SET, name, values[name] ?? null), theirs);
   const result = { ...wanted, configuration: { ...wanted.configuration, clusterOptions } };
   // Rules or several sets may still say otherwise: then all current sets are kept.
-  return fencingState(result) === fencingState(now) ? clusterOptions : ours;
+  return switchState(result) === switchState(now) ? clusterOptions : ours;
 }
 
 /** With the currently paused nodes, and the constraints that keep groups off them. */

@@ -49,7 +49,7 @@ test("both languages have the same texts with the same parameters", () => {
 
 /** Names of products, programs, files and standards, and the languages' own names. */
 const keptWords = new Set(
-  "Understudy Microsoft Teams Slack Telegram Webhook Azure Debian Ubuntu SELinux AppArmor NetworkManager Python Pacemaker Corosync corosync systemd timesyncd chrony heartbeat IPaddr fence ipmilan iSCSI InfiniBand btrfs rsync freeze Linux Windows PostgreSQL MySQL MariaDB Apache Tomcat Dovecot Postfix Docker Compose Podman Prometheus HAProxy nftables firewalld ECDSA ELRepo LINBIT HTTPS LDAPS StartTLS NetBIOS Cookie HAVIP HaVip keytab authkey hosts ASCII Shift UNDERSTUDY AGAIN English".split(
+  "Understudy Microsoft Teams Slack Telegram Webhook Azure Debian Ubuntu SELinux AppArmor NetworkManager Python Pacemaker Corosync corosync systemd timesyncd chrony heartbeat IPaddr fence ipmilan iSCSI IPsec strongSwan InfiniBand btrfs rsync freeze Linux Windows PostgreSQL MySQL MariaDB Apache Tomcat Dovecot Postfix Docker Compose Podman Prometheus HAProxy nftables firewalld ECDSA ELRepo LINBIT HTTPS LDAPS StartTLS NetBIOS Cookie HAVIP HaVip keytab authkey hosts ASCII Shift UNDERSTUDY AGAIN English".split(
     " ",
   ),
 );

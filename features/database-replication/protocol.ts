@@ -332,7 +332,11 @@ export type Preview = z.infer<typeof previewSchema>;
 export const PREVIEW_SECONDS = 20;
 
 /** PEM; empty: none that can be verified. */
-const certificateSchema = z.string().max(8000).optional();
+const certificateSchema = z
+  .string()
+  .max(8000)
+  .regex(/^$|-----BEGIN CERTIFICATE-----/)
+  .optional();
 const passwordSchema = z.string().regex(/^[0-9a-f]{32}$/);
 
 /** What a new standby needs to know of the primary. */

@@ -54,7 +54,7 @@ const phrases: Record<keyof typeof en.phrases, string> = {
   "data.left":
     "{folder} 中的数据不会随之故障转移。请将其移到群集磁盘，或同步该文件夹。对于受保护的服务，请先停止保护，再重新保护。",
   "data.left-in-container":
-    "容器 {name} 在其卷之外的 {folder} 写入了文件，这些文件不会随之故障转移。请在该位置为它添加卷；如果这些文件无关紧要，请改用 tmpfs。",
+    "容器 {name} 在其卷之外的 {folder} 写入了文件，这些文件不会随之故障转移。请在该位置为它添加卷；如果这些文件无关紧要，请改用 `tmpfs`。",
   "data.running":
     "{program} 当前以 {name} = {value} 运行，崩溃时可能丢失已确认的写入。请将其设为 {wanted}，并同时修改配置文件。",
   "data.override": "{program} 的部分提交在落盘前即被确认：{name} 为 {value}。请运行：`{file} RESET {name}`",

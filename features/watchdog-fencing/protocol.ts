@@ -41,7 +41,6 @@ const operations = [
       type: z.literal("watchdog-fencing.test"),
       node: nodeNameSchema,
       confirmName: typedNameSchema.describe("the node's name"),
-      reason: textSchema.max(500).default(""),
     }),
     cancellation: "engine",
     commands: "commands.none-watchdog",

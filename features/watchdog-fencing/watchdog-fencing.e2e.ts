@@ -133,7 +133,7 @@ test("two servers without a fence device fail over with the console's machine as
     const line = page.locator("main [data-watchdog]");
     const testOf = (name: string) =>
       client.operate(
-        { type: "watchdog-fencing.test", clusterId, node: name, confirmName: name, reason: "test" },
+        { type: "watchdog-fencing.test", clusterId, node: name, confirmName: name },
         { seconds: 300 },
       );
     await expect(line).toContainText("Never tested on alpha, bravo");
@@ -149,10 +149,9 @@ test("two servers without a fence device fail over with the console's machine as
     await host.run(["modprobe", "--remove", "softdog"]);
     await page.goto(`${url}/nodes/${node}`);
     await chooseCommand(page, "Action", "Test Watchdog");
-    await dialog.getByRole("textbox", { name: /Why/ }).fill("test");
     await dialog.getByLabel(`Type ${node}`).fill(node);
     await seen(page, "test-watchdog");
-    await commitDangerous(dialog, "Reset the Server", stand);
+    await dialog.getByRole("button", { name: "Reset the Server" }).click();
     await operationSucceeds(dialog, 300_000);
     await seen(page, "watchdog-tested");
     expect(await bootIdOf(host)).not.toBe(boot);

@@ -105,7 +105,7 @@ export const phrases = {
   "watchdog.in-use":
     "Another program uses the watchdog {device}, so SBD could not start. Stop that program, or unset systemd's RuntimeWatchdogSec.",
   "watchdog.not-armed":
-    "SBD holds no watchdog that would reset {nodes} in time. Choose Check and Repair in Watchdog Fencing, or see 'journalctl -u sbd' there.",
+    "SBD holds no watchdog that would reset {nodes} in time. Choose Check and Repair in Watchdog Fencing, or see `journalctl -u sbd` there.",
   "watchdog.still-armed":
     "SBD still runs on {nodes}, and resets a node that loses quorum. Choose Switch Watchdog Off again.",
   "watchdog.console-is-node":

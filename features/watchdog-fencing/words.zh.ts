@@ -92,13 +92,13 @@ const phrases: Record<keyof typeof en.phrases, string> = {
   "watchdog.loopback-blocked":
     "此服务器阻止了回环接口上的 UDP，Corosync 可能无法发现自己已被孤立。请在防火墙中放行回环流量。",
   "watchdog.none":
-    "此服务器没有能使其复位的看门狗，连 softdog 也不可用。请启用硬件或虚拟机管理程序的看门狗。容器需要隔离设备。",
+    "此服务器没有能使其复位的看门狗，连 `softdog` 也不可用。请启用硬件或虚拟机管理程序的看门狗。容器需要隔离设备。",
   "watchdog.unstoppable":
     "看门狗 {device} 无法停止（`nowayout`），每次停止群集服务都会重启此服务器。请用 `nowayout=0` 加载其驱动。",
   "watchdog.in-use":
     "看门狗 {device} 已被其他程序占用，SBD 将无法启动。请停止该程序，或取消 systemd 的 `RuntimeWatchdogSec`。",
   "watchdog.not-armed":
-    "SBD 没有持有能及时复位 {nodes} 的看门狗。请在“看门狗隔离”中选择“检查并修复”，或查看该节点上的“journalctl -u sbd”。",
+    "SBD 没有持有能及时复位 {nodes} 的看门狗。请在“看门狗隔离”中选择“检查并修复”，或查看该节点上的 `journalctl -u sbd`。",
   "watchdog.still-armed": "SBD 仍在 {nodes} 上运行，节点失去仲裁时会被重启。请再次选择“关闭看门狗隔离”。",
   "watchdog.console-is-node":
     "控制台运行在节点 {node} 上，那里的见证会与该节点同时故障。仅有两台机器无法安全地切换数据。请加入任意一台小型机器作为见证，或添加隔离设备。",

@@ -300,7 +300,7 @@ export const operationRules: { readonly [T in OperationType]: OperationRule<T> }
     beyond: ({ witnessServerId }, { nodes, witness }) =>
       witnessServerId !== undefined || (nodes.length === 2 && !witness),
   },
-  "watchdog-fencing.test": { ...definer, dangerous: { "fence-node": always } },
+  "watchdog-fencing.test": definer,
   "watchdog-fencing.disable": { ...definer, dangerous: byOutcome("fencing-off") },
 
   "cluster.validate": operator,

@@ -167,7 +167,7 @@ describe("the store of definitions", () => {
     const old = JSON.parse(JSON.stringify(definition).replace("shop:@", `shop:${SECRET}-2@`));
     await prisma.definitionRevision.updateMany({
       where: { clusterId: id },
-      data: { definition: old, secretsApart: false },
+      data: { definition: old, isSealedInside: false },
     });
     expect(await store.sealOld()).toBe(1);
     expect(await everyRow((statement) => prisma.$queryRawUnsafe(statement))).not.toContain(SECRET);

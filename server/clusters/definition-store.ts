@@ -141,7 +141,7 @@ export class DefinitionStore {
           author: change.author,
           reason: change.reason,
           at: new Date(),
-          secretsApart: true,
+          isSealedInside: true,
           secrets: this.#sealRevision(clusterId, revision, resourceSecrets(definition, secrets)),
         },
       });
@@ -156,7 +156,7 @@ export class DefinitionStore {
    */
   async sealOld(onUnreadable: (clusterId: string) => void = () => {}): Promise<number> {
     const { prisma } = this.database;
-    const unsealed = { OR: [{ secrets: null }, { secretsApart: false }] };
+    const unsealed = { OR: [{ secrets: null }, { isSealedInside: false }] };
     const clusters = await prisma.cluster.findMany({ where: { revisions: { some: unsealed } } });
     let found = 0;
     for (const { id, revision: newest, endedAt } of clusters) {
@@ -191,7 +191,7 @@ export class DefinitionStore {
         where,
         data: {
           secrets: this.#sealRevision(clusterId, revision, own),
-          secretsApart: true,
+          isSealedInside: true,
           ...(wasInClear && { definition: asJson(definition) }),
         },
       });

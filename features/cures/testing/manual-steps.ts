@@ -88,7 +88,7 @@ export const manualSteps: Record<string, readonly string[]> = {
     "replication.other-version",
     "standby.package-incompatible",
     "disk.no-module",
-
+    "disk.no-ipsec-kernel",
     "target.no-module",
     "disk-witness.watchdog-unstoppable",
     "check.os.remedy",

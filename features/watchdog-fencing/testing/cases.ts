@@ -12,7 +12,7 @@ export const watchdogCases = {
     "watchdog-fencing.enable": { good: { clusterId }, bad: { ...badCluster, witnessServerId: notIds } },
     "watchdog-fencing.test": {
       good: { clusterId, node: "alpha", confirmName: "alpha" },
-      bad: { ...badCluster, node: notTexts, confirmName: notTexts, reason: notTexts },
+      bad: { ...badCluster, node: notTexts, confirmName: notTexts },
     },
     "watchdog-fencing.disable": {
       good: { clusterId },

@@ -35,6 +35,7 @@ export const watchdogVerbs: readonly Verb[] = [
     asks: "watchdog-fencing.test",
     on: ["node"],
     section: "state",
+    menus: { node: { before: "more" } },
     unavailable: clusterReady,
     concerns: ({ cluster }) => cluster?.watchdogFencing === true,
     run: nodeDialog("watchdog-test", () =>

@@ -1,2 +1,2 @@
--- The column gets a new meaning, which no stored revision is known to fulfil.
-UPDATE "DefinitionRevision" SET "secretsApart" = false WHERE "secretsApart";
+-- AlterTable
+ALTER TABLE "DefinitionRevision" ADD COLUMN "isSealedInside" BOOLEAN NOT NULL DEFAULT false;

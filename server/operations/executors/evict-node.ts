@@ -51,6 +51,11 @@ export async function evictNode(
   const change = { clusterId: stored.clusterId, before: stored.definition, after: definition };
   const follow = await prepareForNode(run, parts, "evictNode", { ...change, node: evicted });
   const isCleanedNow = run.isConnected(evicted);
+  const requireCleanedOrDown = () => {
+    if (!isCleanedNow && parts.nodeState(stored.clusterId, evicted.name) !== "down")
+      throw notKnownDown(evicted.name);
+  };
+  requireCleanedOrDown();
   const left = isCleanedNow ? [] : [evicted];
   const replaceKey = await revokeServers(run, parts, stored, left);
   const current = isDetached ? withoutWitness(stored.definition) : stored.definition;
@@ -62,8 +67,7 @@ export async function evictNode(
       await drain(run, parts, stored, { on, node: evicted.name, before: state }, rollback);
     // Minutes may have passed.
     on = await requireReady(run, parts, { ...stored, definition: aside }, evicted);
-    if (!isCleanedNow && parts.nodeState(stored.clusterId, evicted.name) !== "down")
-      throw notKnownDown(evicted.name);
+    requireCleanedOrDown();
   } catch (thrown) {
     throw await rollback.after(thrown);
   }

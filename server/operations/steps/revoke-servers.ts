@@ -78,8 +78,12 @@ const mayVoteFor = (node: string): Finding => ({
 
 export async function announceCleanUp(run: OperationRun, left: Participant[]): Promise<void> {
   for (const { name: node } of left)
-    await run.check(phrase("step.clean-up", { node }), { node }, async () => ({
-      state: "warning",
-      finding: phrase("application.cleaned-later", { node }),
-    }));
+    await run.check(
+      phrase("step.clean-up", { node }),
+      { node, section: phrase("section.clean-up") },
+      async () => ({
+        state: "warning",
+        finding: phrase("application.cleaned-later", { node }),
+      }),
+    );
 }
