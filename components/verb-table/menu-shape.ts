@@ -66,7 +66,7 @@ const objectMenus: Partial<Record<Place["kind"], MenuShape>> = {
     ["pause", "drain", "resume"],
     maintenance,
     ["start-service", "stop-service", "confirm-off"],
-    [submenu("more", "history")],
+    [submenu("show", "history"), submenu("more")],
     ["properties"],
   ],
   network: [["new-network"], [submenu("more")], ["rename", "delete", "properties"]],

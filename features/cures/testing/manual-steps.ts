@@ -13,6 +13,7 @@ export const manualSteps: Record<string, readonly string[]> = {
   "The command only shows why something failed": [
     "application.mail-unknown",
     "disk-witness.unreadable",
+    "watchdog.not-armed",
     "disk-witness.still-running",
     "standby.copy-broken",
     "patching.not-joined",

@@ -7,7 +7,7 @@ import {
 } from "@/compiler/editing/cluster-objects";
 import { CLUSTER_OPTIONS_SET } from "@/compiler/editing/cluster-properties";
 import { decisionsOf } from "@/compiler/editing/feature-decisions";
-import { fencingSayings, fencingState } from "@/compiler/editing/fencing-state";
+import { fencingSayings, switchState } from "@/compiler/editing/fencing-state";
 import { changePrimitive, changeResources, findResource } from "@/compiler/editing/find-resource";
 import { withValue } from "@/compiler/editing/name-values";
 import { withWatchesFollowing } from "@/compiler/editing/network-watch";
@@ -36,7 +36,7 @@ export function importDefinition(now: Definition, file: Definition): Definition 
 
 /** Fence devices and whether they are used, as a text to compare. */
 export function fencingOf(definition: Definition): string {
-  const state = fencingState(definition);
+  const state = switchState(definition);
   const devices = [...fencePrimitivesOf(definition)].sort((a, b) => a.id.localeCompare(b.id));
   return JSON.stringify([
     state === "on" || state === "off" ? state : fencingSayings(definition),

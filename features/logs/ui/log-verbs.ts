@@ -12,7 +12,7 @@ export const logVerbs: readonly Verb[] = [
     menus: {
       group: { before: "history" },
       resource: { before: "history" },
-      node: { before: "more" },
+      node: { before: "history" },
       "unfinished-cluster": { before: "events" },
       view: { before: "why" },
     },

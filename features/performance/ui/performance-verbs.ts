@@ -8,7 +8,7 @@ export const performanceVerbs: readonly Verb[] = [
     asks: null,
     on: inCluster,
     section: "look",
-    menus: { node: { endOf: "more" } },
+    menus: { node: { endOf: "show" } },
     unavailable: always,
     run: ({ cluster, place }) =>
       cluster && {

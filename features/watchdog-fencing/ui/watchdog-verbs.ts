@@ -35,7 +35,6 @@ export const watchdogVerbs: readonly Verb[] = [
     asks: "watchdog-fencing.test",
     on: ["node"],
     section: "state",
-    menus: { node: { before: "more" } },
     unavailable: clusterReady,
     concerns: ({ cluster }) => cluster?.watchdogFencing === true,
     run: nodeDialog("watchdog-test", () =>

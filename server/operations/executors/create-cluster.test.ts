@@ -165,7 +165,7 @@ describe("cluster.destroy", () => {
   it("names a server that cannot be reached in a warning, and still forgets the cluster", async () => {
     const { told, book, run, parts } = scene({ silent: BETA });
     await destroyCluster(run, request, parts);
-    expect(told).toEqual(["cluster.remove alpha"]);
+    expect(told).toEqual(["cluster.read-configuration alpha", "cluster.remove alpha"]);
     expect(run.steps.find(({ node }) => node === "beta")).toMatchObject({ state: "warning" });
     expect(book).toEqual(["removed"]);
   });
