@@ -18,7 +18,7 @@ from database_exposure import confine
 from database_hazards import Hazard, hazard
 from database_host import RUNTIME, START_SECONDS, Json, NeedsLog, Overloaded, Refusal, is_synchronous, succeeds, wait_until
 from database_lifecycle import REQUESTS as LIFECYCLE_REQUESTS
-from database_members import enforce_access, offer_certificate, review_members
+from database_members import enforce_access, offer_certificate, pin_certificates, review_members
 from database_node import ENGINES, Node
 from database_primary import lead, promote, send_copy, serve_mariadb
 from database_rejoin import can_go_back, rejoin, settle_move, start_server
@@ -141,6 +141,8 @@ def examine(node: Node, is_paused: bool) -> int:
         (announce_clients if is_primary else remember_clients)(node)
     with suppress(Failure, OSError):
         offer_certificate(node)
+        # The primary probes its standby, which has a new certificate on a new server or address.
+        pin_certificates(node)
     if ocf.parameter("CRM_meta_interval") == "0":
         node.set_scores()
     return ocf.RUNNING_PROMOTED if is_primary else SUCCESS
