@@ -1,6 +1,6 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { z } from "zod";
-import type { Lab } from "@/lab/lab";
+import type { LabHost } from "@/lab/lab";
 import { PowerPlug } from "@/lab/power-plug";
 
 /** How the switch treats those that ask it over the network; a person at its buttons is always obeyed. */
@@ -41,11 +41,15 @@ export class Outlets {
   readonly #pretended = new Map<string, "on" | "off">();
   #waiting = new AbortController();
 
-  readonly #plugs: ReadonlyMap<string, PowerPlug>;
+  readonly #plugs = new Map<string, PowerPlug>();
 
   /** @param firmwareMs from power until a host begins to run */
-  constructor(lab: Lab, firmwareMs: number) {
-    this.#plugs = new Map(lab.hosts.map((host) => [host.name, new PowerPlug(host, firmwareMs)]));
+  constructor(private readonly firmwareMs: number) {}
+
+  /** Gives each host that has no plug yet one. */
+  connect(hosts: readonly LabHost[]): void {
+    for (const host of hosts)
+      if (!this.has(host.name)) this.#plugs.set(host.name, new PowerPlug(host, this.firmwareMs));
   }
 
   has(plug: string): boolean {

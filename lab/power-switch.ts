@@ -1,5 +1,6 @@
 import { timingSafeEqual } from "node:crypto";
 import { createServer, type IncomingMessage, type Server } from "node:http";
+import { attachLab } from "@/lab/existing-labs";
 import type { Lab } from "@/lab/lab";
 import { gatewayOf, POWER_SWITCH_PORT } from "@/lab/layout";
 import { actionSchema, behaviourSchema, Outlets } from "@/lab/power-outlets";
@@ -11,7 +12,7 @@ import { actionSchema, behaviourSchema, Outlets } from "@/lab/power-outlets";
  */
 export function startPowerSwitch(lab: Lab, firmwareMs: number): Promise<Server> {
   const expected = Buffer.from(`Bearer ${lab.powerSwitch.password}`);
-  const outlets = new Outlets(lab, firmwareMs);
+  const outlets = new Outlets(firmwareMs);
   const server = createServer(async (request, response) => {
     const answer = (status: number, body: unknown) => {
       response.writeHead(status, { "content-type": "application/json" });
@@ -29,6 +30,8 @@ export function startPowerSwitch(lab: Lab, firmwareMs: number): Promise<Server> 
         return answer(200, outlets.behaviour);
       }
       if (page !== "plugs" && page !== "buttons") return answer(404, "no such page");
+      // Hosts may have been added since the last request.
+      outlets.connect((await attachLab(lab.name)).hosts);
       if (!plug) return answer(200, await outlets.powers());
       if (!outlets.has(plug)) return answer(404, `no such plug: ${plug}`);
       if (!asked) return answer(200, { power: await outlets.power(plug) });
