@@ -1,5 +1,5 @@
 import { spawn } from "node:child_process";
-import { chmod, chown, mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
+import { chmod, chown, mkdir, mkdtemp, rm, stat, writeFile } from "node:fs/promises";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -123,7 +123,8 @@ describe("a data directory", () => {
 
   it("is created if it is missing", async () => {
     await checkDataDirectory(dataDir);
-    await checkDataDirectory(dataDir);
+    expect((await stat(dataDir)).isDirectory()).toBe(true);
+    await expect(checkDataDirectory(dataDir)).resolves.toBeUndefined();
   });
 
   it("that is a file, or below one, is named", async () => {
