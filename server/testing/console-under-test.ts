@@ -1,4 +1,4 @@
-import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { chmod, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { Server as TlsServer } from "node:https";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -9,6 +9,7 @@ import { type RunningConsole, startConsole } from "@/server/console";
 import { createLog } from "@/server/log";
 import type { Ending } from "@/server/shut-down";
 import { portOf } from "@/server/start/ports";
+import { copyMigratedDatabase } from "@/server/testing/migrated-database";
 
 export const PASSWORD = "correct horse battery";
 
@@ -26,6 +27,8 @@ export class ConsoleUnderTest {
     log = createLog("silent"),
   ): Promise<ConsoleUnderTest> {
     const dataDir = await mkdtemp(join(tmpdir(), "understudy-test-"));
+    await chmod(dataDir, 0o711); // Postgres runs as a user of its own and has to pass through
+    if (!settings.UNDERSTUDY_DATA && !settings.DATABASE_URL) await copyMigratedDatabase(dataDir);
     const passwordFile = join(dataDir, "password");
     await writeFile(passwordFile, PASSWORD, { mode: 0o600 });
     const config = readConfig({

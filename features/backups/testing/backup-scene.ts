@@ -4,6 +4,7 @@ import type { Backup, BackupPlan } from "@/features/backups/protocol";
 import type { BackupPlace, BackupSecrets } from "@/features/backups/protocol-places";
 import { temporaryFolder } from "@/server/backup/testing/small-console";
 import { ConsoleUnderTest, eventually } from "@/server/testing/console-under-test";
+import { copyMigratedDatabase } from "@/server/testing/migrated-database";
 
 interface Answer {
   plan: BackupPlan | null;
@@ -26,6 +27,7 @@ export class BackupScene {
     const dataDir = join(folder, "data");
     await mkdir(dataDir);
     await chmod(dataDir, 0o711);
+    await copyMigratedDatabase(dataDir);
     const tested = await ConsoleUnderTest.start({ UNDERSTUDY_DATA: dataDir });
     const owner = await tested.signIn();
     await tested.confirm(owner);

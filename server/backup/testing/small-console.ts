@@ -7,6 +7,7 @@ import { keptSecret } from "@/server/identity/kept-secret";
 import { openSecretsKey } from "@/server/identity/secrets-key";
 import { createLog } from "@/server/log";
 import { claimDataDirectory } from "@/server/start/data-directory";
+import { copyMigratedDatabase } from "@/server/testing/migrated-database";
 
 export const log = createLog("silent");
 export const migrations = "prisma/migrations";
@@ -27,6 +28,7 @@ export async function temporaryFolder(): Promise<{ folder: string; remove(): Pro
 /** Data of a new console: an empty database, keys and certificates. Its database runs until `stop`. */
 export async function startSmallConsole(dataDir: string, settings = consoleIn(dataDir)) {
   const release = await claimDataDirectory(dataDir);
+  if (!settings.databaseUrl) await copyMigratedDatabase(dataDir);
   const database = await openDatabase(settings, migrations, log);
   await keptSecret(join(dataDir, "session-key"), 32);
   await openCertificateAuthority(dataDir, ["127.0.0.1"], await openSecretsKey(settings), log);

@@ -15,6 +15,7 @@ import { createApiRoutes, type Handlers } from "@/server/http/api-routes";
 import { storageGuard } from "@/server/http/storage-guard";
 import type { CallerGuard } from "@/server/identity/caller-guard";
 import { createLog } from "@/server/log";
+import { copyMigratedDatabase } from "@/server/testing/migrated-database";
 
 const log = createLog("silent");
 export const START = Date.UTC(2026, 0, 1, 12);
@@ -26,6 +27,7 @@ export function recordedHistory() {
   beforeAll(async () => {
     folder = await mkdtemp(join(tmpdir(), "understudy-test-"));
     await chmod(folder, 0o711);
+    await copyMigratedDatabase(folder);
     database = await openDatabase({ dataDir: folder, databaseUrl: null }, "prisma/migrations", log);
   }, 60_000);
   afterAll(async () => {
