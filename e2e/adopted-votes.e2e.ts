@@ -1,4 +1,3 @@
-// Long test: it needs a second cluster, made by hand.
 import { chooseCommand } from "@/e2e/menus";
 import { operationSucceeds } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
@@ -14,7 +13,7 @@ test("an adopted pair without two_node keeps both nodes until the refusal's advi
   const [staying, leaving] = [await lab.addHost(), await lab.addHost()];
   const hosts = [staying, leaving];
   const { address, password } = lab.powerSwitch;
-  const [, node = ""] = await makeForeignCluster(hosts, { name: "pair", powerSwitch: { address, password } });
+  const [, node = ""] = await makeForeignCluster(hosts, { name: "duo", powerSwitch: { address, password } });
   const setTwoNode = async (value: number) => {
     for (const host of hosts)
       await host.run(["sed", "-i", `s/two_node: ./two_node: ${value}/`, "/etc/corosync/corosync.conf"]);
@@ -28,7 +27,7 @@ test("an adopted pair without two_node keeps both nodes until the refusal's advi
     serverIds: hosts.map(({ name }) => servers.get(name) ?? ""),
   });
   const { id: clusterId } = await client.waitForState("the pair is known", 20, ({ clusters }) =>
-    Object.values(clusters).find(({ name, quorum }) => name === "pair" && quorum?.quorate),
+    Object.values(clusters).find(({ name, quorum }) => name === "duo" && quorum?.quorate),
   );
   const evict = () =>
     client.operate({ type: "node.evict", clusterId, node, confirmName: node, reason: "tried" });
@@ -52,5 +51,7 @@ test("an adopted pair without two_node keeps both nodes until the refusal's advi
   const logged = (await readLog()).slice(before.length);
   expect(logged).toContain("Quorum retained");
   expect(logged).not.toContain("Quorum lost");
+  // Later tests expect one cluster.
+  await client.operate({ type: "cluster.release", clusterId });
   await removeForeignCluster(hosts);
 });
