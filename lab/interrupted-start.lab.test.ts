@@ -5,6 +5,7 @@ import { expect, it, onTestFinished } from "vitest";
 import { attachLab } from "@/lab/existing-labs";
 import { folderOf, readRecord } from "@/lab/lab-record";
 import { isAlive, processIdentity } from "@/lab/process-identity";
+import { remainsOf } from "@/lab/remains";
 import { command } from "@/lab/run-command";
 import { until } from "@/lab/stand/until";
 import { startSwitchProcess } from "@/lab/start-power-switch";
@@ -40,3 +41,25 @@ it("says why a power switch did not start", async () => {
   onTestFinished(() => rm(folderOf(name), { recursive: true, force: true }));
   await expect(startSwitchProcess(name, 0)).rejects.toThrow(`the lab ${name} was taken down`);
 }, 60_000);
+
+it("leaves no process and no lab of a test run that is killed", async () => {
+  const name = `killed-${process.pid}`;
+  const program = `
+    import { spawn } from "node:child_process";
+    import { cleanUpAfterThisProcess } from "@/lab/clean-up-after";
+    import { openLab } from "@/lab/open-lab";
+    await cleanUpAfterThisProcess();
+    const { index } = await openLab({ name: "${name}", servers: 1 });
+    console.log(index, spawn("sleep", ["900"], { detached: true }).pid);`;
+  const run = spawn(process.execPath, ["--import", "tsx", "--input-type=module", "--eval", program]);
+  onTestFinished(() => void run.kill("SIGKILL"));
+  const [index = 0, pid = 0] = String(await once(run.stdout, "data"))
+    .split(" ")
+    .map(Number);
+  const detached = await processIdentity(pid);
+  expect([await isAlive(detached), (await remainsOf(index, name)).length > 0]).toEqual([true, true]);
+  run.kill("SIGKILL");
+  await until("the lab is gone", 60, async () => (await readRecord(name)) === null);
+  expect(await isAlive(detached)).toBe(false);
+  expect((await remainsOf(index, name)).filter((line) => line.includes(name))).toEqual([]);
+}, 900_000);

@@ -20,7 +20,13 @@ const recordSchema = z.object({
   hasSpareDisk: z.boolean().optional(),
   memoryMiB: z.number().optional(),
   hosts: z.array(
-    z.object({ name: z.string(), clusterPackages: z.boolean(), sharesKernel: z.boolean().optional() }),
+    z.object({
+      name: z.string(),
+      clusterPackages: z.boolean(),
+      sharesKernel: z.boolean().optional(),
+      /** What it starts from (prepared-host.ts). */
+      prepared: z.object({ path: z.string(), packages: z.array(z.string()) }).optional(),
+    }),
   ),
   unplugged: z.array(z.object({ host: z.string(), network: z.enum(networkNames) })),
   /** As a host's own kernel is given it, or as the machine's knows it, with its number there (major:minor). */
