@@ -10,16 +10,19 @@ export const DISK_BYTES = 4 * 1024 ** 3;
 /**
  * Mounts a host's disk and writes its first files, unless that was done before. The disk is a tmpfs that holds the upper
  * part of the host's overlay and survives crashes of the host.
+ * @param layer of prepared-host.ts. It is copied, because an overlay cannot rename the folders of its lower part
  */
 export async function prepareHostDisk(
   folder: string,
   index: number,
   name: string,
   hasApt: boolean,
+  layer?: string,
 ): Promise<void> {
   await mkdir(folder, { recursive: true });
   if ((await tryCommand(["mountpoint", "--quiet", folder])).code === 0) return;
   await command(["mount", "-t", "tmpfs", "-o", `mode=755,size=${DISK_BYTES}`, "tmpfs", folder]);
+  if (layer) await command(["cp", "--archive", layer, join(folder, "upper")], { timeoutMs: 120_000 });
   await writeFirstFiles(folder, index, name);
   await dropRealTimeWithWitness(join(folder, "upper/etc"));
   if (hasApt) await writeAptSources(join(folder, "upper/etc"));

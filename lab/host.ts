@@ -194,6 +194,21 @@ export class LabHost {
     await command(["mount", "-o", `remount,size=${bytes}`, this.folder]);
   }
 
+  /** What it had from its first start (prepared-host.ts). */
+  async prepared(): Promise<LabRecord["hosts"][number]["prepared"]> {
+    return (await this.record()).hosts.find(({ name }) => name === this.name)?.prepared;
+  }
+
+  /** Replaces the disks of a host that is off by those of a blank one. */
+  async replaceDisks(): Promise<void> {
+    await command(["umount", "--lazy", this.folder]);
+    const record = await this.record();
+    const hosts = record.hosts.map((host) =>
+      host.name === this.name ? { ...host, prepared: undefined } : host,
+    );
+    await writeRecord({ ...record, hosts });
+  }
+
   /** Shared disks as the host sees them. */
   async sharedDisks(): Promise<string[]> {
     return (await this.record()).sharedDisks.map((_, disk) => `/dev/shared${disk}`);
@@ -230,7 +245,8 @@ export class LabHost {
   }
 
   protected async prepareDisk(): Promise<void> {
-    await prepareHostDisk(this.folder, this.lab.index, this.name, this.packageManager === "apt");
+    const layer = (await this.prepared())?.path;
+    await prepareHostDisk(this.folder, this.lab.index, this.name, this.packageManager === "apt", layer);
   }
 }
 

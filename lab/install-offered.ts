@@ -19,6 +19,8 @@ export async function readPackageLists(host: LabHost): Promise<void> {
 
 /** Installs packages that the lab offers, as the host's administrator would. Returns the package manager's output. */
 export async function installOffered(host: LabHost, names: readonly string[]): Promise<string> {
+  const prepared = await host.prepared();
+  if (names.every((name) => prepared?.packages.includes(name))) return "";
   await readPackageLists(host);
   return host.run([...commands[host.packageManager].install, ...names], { timeoutMs: 600_000 });
 }

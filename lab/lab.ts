@@ -1,6 +1,6 @@
 import type { DebianCache } from "@/lab/debian-root";
 import { LabHost } from "@/lab/host";
-import { type LabRecord, writeRecord } from "@/lab/lab-record";
+import { type LabRecord, readRecord, writeRecord } from "@/lab/lab-record";
 import { gatewayOf, hostNames, POWER_SWITCH_PORT } from "@/lab/layout";
 import {
   answerPings,
@@ -105,7 +105,8 @@ export class Lab {
     const name = hostNames[this.record.hosts.length];
     if (!name) throw new Error(`a lab has at most ${hostNames.length} hosts`);
     const host = { ...options, name, clusterPackages: options.clusterPackages ?? true };
-    this.record = { ...this.record, hosts: [...this.record.hosts, host] };
+    const record = (await readRecord(this.name)) ?? this.record;
+    this.record = { ...record, hosts: [...record.hosts, host] };
     await writeRecord(this.record);
     await this.host(name).start();
     await this.host(name).booted();

@@ -12,6 +12,7 @@ import {
 } from "@/lab/lab-record";
 import { firstNetworks, gatewayOf, hostNames, type Kernel } from "@/lab/layout";
 import { makeNetwork } from "@/lab/network";
+import { preparedHost } from "@/lab/prepared-host";
 import { isAlive, processIdentity } from "@/lab/process-identity";
 import { makeSharedDisks } from "@/lab/shared-disks";
 import { standInCache } from "@/lab/stand-ins/stand-in-cache";
@@ -38,6 +39,8 @@ export interface LabOptions {
   memoryMiB?: number;
   /** Which hosts have the cluster's packages: all (true, the default), none, or the named ones. */
   clusterPackages?: boolean | string[];
+  /** Offered packages that Debian hosts have from the start, by host name. They are installed once, into the lab's cache. */
+  packages?: Record<string, readonly string[]>;
   /** "cluster": does not wait for the packages that hosts can install; see {@link debianCache}. */
   cachePart?: CachePart;
   sharedDisks?: number;
@@ -75,10 +78,21 @@ export async function openLab(options: LabOptions = {}): Promise<Lab> {
     : await debianCache(suite, say, options.cachePart);
   const plain = options.kernel === "uml" ? await umlCache(suite, cache, say) : undefined;
   const uml = plain && security ? { ...plain, security, disk: await confiningDisk(plain.disk, say) } : plain;
+  const having = options.clusterPackages ?? true;
+  const hosts = await Promise.all(
+    hostNames.slice(0, servers).map(async (host) => {
+      const clusterPackages = Array.isArray(having) ? having.includes(host) : having;
+      const packages = [...(options.packages?.[host] ?? [])];
+      if (packages.length === 0 || isStandIn(suite)) return { name: host, clusterPackages };
+      const from = uml ? { disk: uml.disk } : { root: clusterPackages ? cache.cluster : cache.base };
+      const path = await preparedHost(host, packages, from, cache, say);
+      return { name: host, clusterPackages, prepared: { path, packages } };
+    }),
+  );
   const index = await claimIndex(name);
   options.onGateway?.(gatewayOf(index));
   try {
-    const lab = await build(name, index, servers, { cache, uml }, options);
+    const lab = await build(name, index, { cache, uml, hosts }, options);
     say(`lab: ${servers} servers are up on ${lab.gateway.replace(/\.1$/, ".0/24")}`);
     return lab;
   } catch (thrown) {
@@ -90,12 +104,10 @@ export async function openLab(options: LabOptions = {}): Promise<Lab> {
 async function build(
   name: string,
   index: number,
-  servers: number,
-  { cache, uml }: Pick<LabRecord, "uml"> & { cache: DebianCache },
+  { cache, uml, hosts }: Pick<LabRecord, "uml" | "hosts"> & { cache: DebianCache },
   options: LabOptions,
 ): Promise<Lab> {
   await mkdir(folderOf(name), { recursive: true, mode: 0o711 });
-  const having = options.clusterPackages ?? true;
   const record: LabRecord = {
     name,
     index,
@@ -106,10 +118,7 @@ async function build(
     uml,
     hasSpareDisk: options.hasSpareDisk,
     memoryMiB: options.memoryMiB,
-    hosts: hostNames.slice(0, servers).map((host) => ({
-      name: host,
-      clusterPackages: Array.isArray(having) ? having.includes(host) : having,
-    })),
+    hosts,
     unplugged: [],
     sharedDisks: [],
   };

@@ -12,11 +12,11 @@ export interface CommandResult {
  */
 export function tryCommand(
   argv: string[],
-  options: { timeoutMs?: number; input?: string } = {},
+  options: { timeoutMs?: number; input?: string; env?: Record<string, string> } = {},
 ): Promise<CommandResult> {
   const [program = "", ...args] = argv;
   return new Promise((resolve, reject) => {
-    const child = spawn(program, args, { stdio: ["pipe", "pipe", "pipe"] });
+    const child = spawn(program, args, { env: { ...process.env, ...options.env } });
     const output = { stdout: "", stderr: "" };
     let late = false;
     child.stdout.setEncoding("utf8").on("data", (text: string) => {

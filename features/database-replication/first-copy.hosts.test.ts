@@ -1,11 +1,9 @@
-// Long test: it installs and runs real applications on its hosts.
-
 import { randomUUID } from "node:crypto";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { openStorageScreen, type StorageScreen } from "@/e2e/storage-screen";
 import type { Engine } from "@/features/database-replication/protocol";
 import { asAdministrator } from "@/features/database-replication/testing/database-client";
-import { DatabaseScene, engines } from "@/features/database-replication/testing/database-scene";
+import { DatabaseScene, databaseLab, engines } from "@/features/database-replication/testing/database-scene";
 import { pastScript } from "@/lab/database-pasts/past";
 import type { LabHost } from "@/lab/lab";
 import { restartAgentAndConsole, shortenJobDeadlines } from "@/lab/stand/long-jobs";
@@ -20,7 +18,7 @@ let alpha: LabHost;
 let bravo: LabHost;
 
 beforeAll(async () => {
-  stand = await openStand({ name: `first-copy-${process.pid}`, servers: 3 });
+  stand = await openStand({ name: `first-copy-${process.pid}`, ...databaseLab });
   scene = new DatabaseScene(stand);
   [alpha, bravo] = scene.nodes;
   await scene.install();

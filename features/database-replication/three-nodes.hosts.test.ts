@@ -1,20 +1,17 @@
-// Long test: it installs and runs real applications on its hosts.
 import { expect, it, onTestFinished } from "vitest";
 import { openStorageScreen } from "@/e2e/storage-screen";
 import { DatabaseClient } from "@/features/database-replication/testing/database-client";
-import { extraPackages, installPackages } from "@/lab/bench-packages";
 import { makeCluster, openStand } from "@/lab/stand/stand";
 import { groupAddress } from "@/lab/stand/web-cluster";
 
 it("an empty PostgreSQL on three nodes survives the crash of a node and of a process, and names a standby that fails", async () => {
-  const stand = await openStand({ name: `three-databases-${process.pid}`, servers: 3 });
+  const packages = { alpha: ["postgresql"], bravo: ["postgresql"], charlie: ["postgresql"] };
+  const stand = await openStand({ name: `three-databases-${process.pid}`, servers: 3, packages });
   onTestFinished(() => stand.close());
   const { lab, client } = stand;
-  const files = await extraPackages(["postgresql"], console.log);
   await Promise.all(
     lab.hosts.map(async (host) => {
       await host.resizeDisk(2 ** 31);
-      await installPackages(host, files);
       await host.run(["systemctl", "disable", "--now", "postgresql"], { timeoutMs: 60_000 });
     }),
   );

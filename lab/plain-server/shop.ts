@@ -5,6 +5,8 @@ import { ledgerAt, SLOW } from "@/lab/plain-server/ledger";
 
 export const SHOP_PASSWORD = "shop-secret-7Hq2";
 
+export const shopPackages = ["nginx", "php-fpm", "php-cli", "php-mysql", "mariadb-server", "cron"];
+
 /** An entry is a row in MariaDB and an uploaded file. It is listed only if both exist. */
 export const shopLedger = ledgerAt(80, "/index.php");
 
@@ -50,7 +52,7 @@ GRANT ALL ON shop.* TO shop@localhost IDENTIFIED BY '${SHOP_PASSWORD}';`;
 
 /** nginx, PHP-FPM and MariaDB, with uploads. Every minute, a cron job adds its host's name to uploads/reports.txt. */
 export async function setUpShop(host: LabHost): Promise<void> {
-  await installOffered(host, ["nginx", "php-fpm", "php-cli", "php-mysql", "mariadb-server", "cron"]);
+  await installOffered(host, shopPackages);
   const version = (await host.run(["ls", "/etc/php"])).trim();
   await host.run(["install", "--directory", "--owner=www-data", "--group=www-data", "/var/www/shop/uploads"]);
   for (const [path, text] of Object.entries(files)) await host.writeFile(path, text);

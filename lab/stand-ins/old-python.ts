@@ -1,9 +1,9 @@
 import { join } from "node:path";
 import type { Lab, LabHost } from "@/lab/lab";
+import { stage } from "@/lab/stage";
 import { copyToHost } from "@/lab/stand/installed-console";
 import { buildStep } from "@/lab/stand-ins/root";
 import { repositoryFile } from "@/lab/stand-ins/rpm-systems";
-import { stage } from "@/lab/stand-ins/stage";
 
 /** As on EL 8, the system's tools have a Python of their own. */
 const OF_TOOLS = "/usr/libexec/platform-python";

@@ -3,8 +3,8 @@ import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import type { DebianCache } from "@/lab/debian-root";
 import { privateApt } from "@/lab/private-apt";
+import { type Say, stage } from "@/lab/stage";
 import { copyTree, installIn, runIn } from "@/lab/stand-ins/root";
-import { type Say, stage } from "@/lab/stand-ins/stage";
 import { STAND_IN_BASIS } from "@/lab/suite";
 
 const buildPackages = [

@@ -2,7 +2,7 @@ import { mkdir, readdir, rename, rm, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { type PrivateApt, privateApt } from "@/lab/private-apt";
 import { command } from "@/lab/run-command";
-import { BUILD_SECONDS } from "@/lab/stand-ins/stage";
+import { BUILD_SECONDS } from "@/lab/stage";
 import { STAND_IN_BASIS } from "@/lab/suite";
 
 /** Runs a program of this machine that may take long. */

@@ -1,6 +1,7 @@
 import { mkdir, rename } from "node:fs/promises";
 import { join } from "node:path";
 import { cachePartsIn, type DebianCache } from "@/lab/debian-root";
+import { type Say, stage } from "@/lab/stage";
 import { pacemakerOfEl } from "@/lab/stand-ins/pacemaker-build";
 import type { Repack } from "@/lab/stand-ins/repack";
 import { rpmbuild, writeRpmSource } from "@/lab/stand-ins/repack-rpm";
@@ -8,7 +9,6 @@ import { copyTree, purgeIn, removeIn, runIn, writeIn, writeOsRelease } from "@/l
 import { storageToolsRoot, withStorage } from "@/lab/stand-ins/rpm-storage";
 import { type RpmSystem, repositoryFile, rpmSystems } from "@/lab/stand-ins/rpm-systems";
 import { rpmToolsRoot, services } from "@/lab/stand-ins/rpm-tools";
-import { type Say, stage } from "@/lab/stand-ins/stage";
 
 const PACKAGES = "/opt/packages";
 /** Both systems lack these. */

@@ -1,8 +1,8 @@
 import { join } from "node:path";
+import { type Say, stage } from "@/lab/stage";
 import { named, type Repack } from "@/lab/stand-ins/repack";
 import { copyTree, installIn, runIn } from "@/lab/stand-ins/root";
 import type { RpmSystem } from "@/lab/stand-ins/rpm-systems";
-import { type Say, stage } from "@/lab/stand-ins/stage";
 import { kernelHostPackages, sleepingServices } from "@/lab/uml/root-disk";
 
 const storageOfEl: Repack[] = [

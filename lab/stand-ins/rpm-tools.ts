@@ -1,8 +1,8 @@
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import type { DebianCache } from "@/lab/debian-root";
+import { type Say, stage } from "@/lab/stage";
 import { buildStep, copyTree, installIn, writeIn } from "@/lab/stand-ins/root";
-import { type Say, stage } from "@/lab/stand-ins/stage";
 
 const tools = ["rpm", "dnf", "zypper", "createrepo-c", "firewalld"];
 /** A stand-in has these only if it repacks them. */

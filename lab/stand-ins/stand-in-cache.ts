@@ -1,6 +1,6 @@
 import { type DebianCache, debianCache } from "@/lab/debian-root";
+import type { Say } from "@/lab/stage";
 import { rpmRoots } from "@/lab/stand-ins/rpm-roots";
-import type { Say } from "@/lab/stand-ins/stage";
 import { ubuntuRoots } from "@/lab/stand-ins/ubuntu-roots";
 import { STAND_IN_BASIS, type StandIn } from "@/lab/suite";
 

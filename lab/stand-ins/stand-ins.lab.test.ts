@@ -1,11 +1,10 @@
-// Long test: the first run builds three systems and compiles Pacemaker.
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { installOffered } from "@/lab/install-offered";
 import type { Lab, LabHost } from "@/lab/lab";
 import { openLab } from "@/lab/open-lab";
+import { BUILD_SECONDS } from "@/lab/stage";
 import { until } from "@/lab/stand/until";
 import { ADVISORY, offerRpmUpdates } from "@/lab/stand-ins/offer-rpm-updates";
-import { BUILD_SECONDS } from "@/lab/stand-ins/stage";
 import { standIns } from "@/lab/suite";
 
 const AGENTS = "/usr/lib/ocf/resource.d/heartbeat";

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { cachePartsIn, type DebianCache } from "@/lab/debian-root";
 import { indexPackages, offeredPackages } from "@/lab/offered-packages";
 import { privateApt } from "@/lab/private-apt";
+import { type Say, stage } from "@/lab/stage";
 import {
   buildStep,
   copyTree,
@@ -13,7 +14,6 @@ import {
   writeIn,
   writeOsRelease,
 } from "@/lab/stand-ins/root";
-import { type Say, stage } from "@/lab/stand-ins/stage";
 import { STAND_IN_BASIS } from "@/lab/suite";
 
 const osRelease = {

@@ -1,7 +1,7 @@
 import { readFile, symlink } from "node:fs/promises";
 import { join } from "node:path";
+import { stage } from "@/lab/stage";
 import { buildStep } from "@/lab/stand-ins/root";
-import { stage } from "@/lab/stand-ins/stage";
 
 const BUILDER = "server/package/build-node.ts";
 

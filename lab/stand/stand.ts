@@ -20,14 +20,18 @@ import {
 import { defaultHostSuite } from "@/lab/suite";
 import { LAN_SAFE_FOR_ANY_NODES } from "@/protocol/timing-profile";
 
-/** What browser tests and benchmarks stand on: a lab of real hosts and the built console, signed in. */
-export interface Stand {
-  lab: Lab;
+/** The built console, signed in. */
+export interface ConsoleStand {
   console: ConsoleProcess;
   client: ConsoleClient;
   /** With the agent that its servers get from the console. */
   agentFolder: string;
   close(): Promise<void>;
+}
+
+/** What browser tests and benchmarks stand on: the console and a lab of real hosts. */
+export interface Stand extends ConsoleStand {
+  lab: Lab;
 }
 
 interface StandOptions extends LabOptions {
@@ -42,14 +46,22 @@ interface StandOptions extends LabOptions {
 }
 
 export async function openStand(options: StandOptions): Promise<Stand> {
-  const { provider } = options;
   const lab = await openLab(options);
+  const stand = await openConsole(lab.gateway, options).catch(async (thrown) => {
+    await lab.down();
+    throw thrown;
+  });
+  return { ...stand, lab, close: () => stand.close().finally(() => lab.down()) };
+}
+
+/** @param address under which servers reach it */
+export async function openConsole(address: string, options: StandOptions = {}): Promise<ConsoleStand> {
+  const { provider } = options;
   const dataDir = await mkdtemp(join(tmpdir(), "understudy-stand-"));
   await chmod(dataDir, 0o755); // Postgres runs as a user of its own and has to pass through
   let server: ConsoleProcess | null = null;
   const close = async () => {
     await server?.stop();
-    await lab.down();
     await rm(dataDir, { recursive: true, force: true });
   };
   try {
@@ -63,17 +75,12 @@ export async function openStand(options: StandOptions): Promise<Stand> {
       UNDERSTUDY_NOTIFICATION_HOSTS: "127.0.0.1",
       UNDERSTUDY_BACKUP_HOSTS: "127.0.0.1",
       UNDERSTUDY_DIRECTORY_HOSTS: "127.0.0.1",
-      ...(options.checksServices && { UNDERSTUDY_CHECK_NETWORKS: `${lab.gateway}/24` }),
+      ...(options.checksServices && { UNDERSTUDY_CHECK_NETWORKS: `${address}/24` }),
       ...options.settings,
     };
-    server = await ConsoleProcess.start({
-      dataDir,
-      address: lab.gateway,
-      settings,
-      program: options.program,
-    });
+    server = await ConsoleProcess.start({ dataDir, address, settings, program: options.program });
     provider?.serve(server.url);
-    return { lab, console: server, client: await server.signIn(), agentFolder, close };
+    return { console: server, client: await server.signIn(), agentFolder, close };
   } catch (thrown) {
     await close();
     throw thrown;

@@ -1,7 +1,7 @@
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
+import { type Say, stage } from "@/lab/stage";
 import { buildStep, copyTree, installIn, runIn, writeIn } from "@/lab/stand-ins/root";
-import { type Say, stage } from "@/lab/stand-ins/stage";
 import { writeImage } from "@/lab/uml/root-disk";
 
 const packages = ["selinux-policy-default", "policycoreutils-python-utils", "auditd", "apparmor"];

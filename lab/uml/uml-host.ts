@@ -6,6 +6,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import type { DebianCache } from "@/lab/debian-root";
 import { LabHost } from "@/lab/host";
+import { prepareHostDisk } from "@/lab/host-disk";
 import { adapters, hostNames, metadataNetworks, type NetworkName, networkNames } from "@/lab/layout";
 import { type CommandResult, tryCommand } from "@/lab/run-command";
 import { type Channel, keepOpen, through, writeChannelFiles } from "@/lab/uml/channel";
@@ -111,7 +112,7 @@ export class UmlHost extends LabHost {
         ...keepOpen(this.#channel),
         "--",
         ...[`umid=${this.name}`, `uml_dir=${this.folder}`, `hostfs=${guest}`],
-        ...diskArguments(this.folder, this.uml.disk, shared, hasSpareDisk),
+        ...diskArguments(this.folder, (await this.prepared())?.path ?? this.uml.disk, shared, hasSpareDisk),
         ...kernelArguments,
         `mem=${memoryMiB}M`,
         ...always,
@@ -148,7 +149,7 @@ export class UmlHost extends LabHost {
 
   /** The same first files as any host's, for its first start to copy, except those that protect a shared clock and scheduler. */
   protected override async prepareDisk(): Promise<void> {
-    await super.prepareDisk();
+    await prepareHostDisk(this.folder, this.lab.index, this.name, this.packageManager === "apt");
     const guest = join(this.folder, "guest");
     if (existsSync(guest)) return;
     await mkdir(join(guest, "packages"), { recursive: true });

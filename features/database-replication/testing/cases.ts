@@ -65,9 +65,9 @@ export const databaseCases = {
     "repair-database":
       "features/database-replication/first-copy.hosts.test.ts › a setting that changes later",
     "release-database-log": "features/database-replication/databases.hosts.test.ts › a stale standby",
-    "add-standby": "features/database-replication/second-month.hosts.test.ts › a third node",
+    "add-standby": "features/database-replication/databases.hosts.test.ts › a third node",
     "copy-database": "features/database-replication/databases.hosts.test.ts › a standby is rebuilt",
-    "delete-database": "features/database-replication/databases.hosts.test.ts › removing the replication",
+    "delete-database": "features/database-replication/databases.hosts.test.ts › deleting a renamed database",
   },
   secondMonth: {
     "database.create": "set-up",

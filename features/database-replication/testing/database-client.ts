@@ -30,8 +30,13 @@ export class DatabaseClient {
     );
   }
 
-  ask(input: string, address = this.address): Promise<string> {
-    return this.host.run(["timeout", "8", ...sqlDialects[this.engine].remote(address)], { input });
+  ask(input: string, address = this.address, from = this.host): Promise<string> {
+    return from.run(["timeout", "8", ...sqlDialects[this.engine].remote(address)], { input });
+  }
+
+  /** Asks this node's own server, which other machines cannot reach at the node's address. */
+  askOn(node: LabHost, input: string): Promise<string> {
+    return this.ask(input, node.addresses.public, node);
   }
 
   /** Whether a commit gets no answer for as long as `ask` waits. */

@@ -1,8 +1,8 @@
 import { expect } from "vitest";
 import { type Engine, engineSchema, type ReplicatedDatabase } from "@/features/database-replication/protocol";
 import { asAdministrator, DatabaseClient } from "@/features/database-replication/testing/database-client";
-import { extraPackages, installPackages } from "@/lab/bench-packages";
 import type { LabHost } from "@/lab/lab";
+import type { LabOptions } from "@/lab/open-lab";
 import { makeCluster, type Stand } from "@/lab/stand/stand";
 import { until } from "@/lab/stand/until";
 import { groupAddress } from "@/lab/stand/web-cluster";
@@ -27,6 +27,18 @@ const facts = {
   },
 } as const;
 
+const servers = engines.map((engine) => facts[engine].packages.server);
+
+/** The lab for {@link DatabaseScene.install}. */
+export const databaseLab = {
+  servers: 3,
+  packages: {
+    alpha: servers,
+    bravo: servers,
+    charlie: engines.map((engine) => facts[engine].packages.client),
+  },
+} satisfies LabOptions;
+
 /** The engines on alpha and bravo, so that each failure tests all of them. Their clients are on charlie. */
 export class DatabaseScene {
   readonly nodes: [LabHost, LabHost];
@@ -49,15 +61,7 @@ export class DatabaseScene {
   }
 
   async install(): Promise<void> {
-    await Promise.all(
-      [...this.nodes, this.stand.lab.host("charlie")].map(async (host) => {
-        await host.resizeDisk(3 * 2 ** 30);
-        for (const engine of engines) {
-          const name = facts[engine].packages[host.name === "charlie" ? "client" : "server"];
-          await installPackages(host, await extraPackages([name], console.log));
-        }
-      }),
-    );
+    for (const node of this.nodes) await node.resizeDisk(3 * 2 ** 30);
     await this.onNodes(["systemctl", "disable", ...engines]);
     await this.onNodes(["systemctl", "start", ...engines]);
     await this.each((client) => client.seed(this.nodes[0]));
@@ -182,9 +186,7 @@ export class DatabaseScene {
     const sum = "select count(*), sum(id) from orders";
     await this.each((client) =>
       until(`equal copies of ${client.name}`, 60, async () => {
-        const [one, other] = await Promise.all(
-          this.nodes.map(({ addresses }) => client.ask(sum, addresses.public)),
-        );
+        const [one, other] = await Promise.all(this.nodes.map((node) => client.askOn(node, sum)));
         return one === other;
       }),
     );

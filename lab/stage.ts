@@ -23,7 +23,7 @@ export async function stage(
   say: Say,
   make: (folder: string, scratch: string) => Promise<void>,
 ): Promise<string> {
-  const prefix = `stand-in-${name}`;
+  const prefix = `stage-${name}`;
   const entry = `${prefix}-${createHash("sha256").update(JSON.stringify(recipe)).digest("hex").slice(0, 12)}`;
   const done = join(cacheFolder(), entry);
   if (existsSync(done)) return done;
