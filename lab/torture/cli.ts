@@ -1,3 +1,4 @@
+import { spawnSync } from "node:child_process";
 import { Command, InvalidArgumentError, Option } from "commander";
 import { missingForLab } from "@/lab/fitness";
 import { build } from "@/lab/stand/build";
@@ -50,6 +51,7 @@ const program = new Command("torture")
     "with --month: nothing is refused for the sake of data; proves that losses are seen",
     false,
   )
+  .option("--soak", "the tests that `npm test -- all` shortens, at their full length", false)
   .option("--folder <path>", "where the report goes", "test-results");
 
 type Kind = keyof typeof subjects;
@@ -69,11 +71,13 @@ interface Options {
   month?: Kind | true;
   steps?: string[];
   withoutGuard: boolean;
+  soak: boolean;
 }
 
 const say = (line: string) => console.log(line);
 
 program.action(async ({ rounds, from, only, minutes, withoutFencing, folder, ...given }: Options) => {
+  if (given.soak) return soak();
   const seed = given.seed ?? 1 + Math.floor(Math.random() * 999_999);
   const planned = only
     ? [planRound(seed, only)]
@@ -122,6 +126,12 @@ program.action(async ({ rounds, from, only, minutes, withoutFencing, folder, ...
     say("Without fencing no two owners were seen: the checkers prove nothing.");
   process.exitCode = (withoutFencing ? twoOwners : violated + report.broken.length === 0) ? 0 : 1;
 });
+
+function soak(): void {
+  const tests = ["memory-pressure.uml", "partitions.lab", "databases.hosts"];
+  const env = { ...process.env, TEST_DEPTH: "soak" };
+  process.exitCode = spawnSync("npm", ["test", "--", ...tests], { env, stdio: "inherit" }).status ?? 1;
+}
 
 async function tortureMonth(month: Kind | true, options: Omit<MonthOptions, "kind" | "say">) {
   const excused = Object.values(coverage).filter((each) => typeof each !== "string").length;

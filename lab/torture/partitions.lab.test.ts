@@ -1,7 +1,7 @@
-// Long test: it plays many faults in a row.
 import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
 import type { SwitchBehaviour } from "@/lab/power-outlets";
 import { until } from "@/lab/stand/until";
+import { atDepth } from "@/lab/test-depth";
 import { type Bench, openBench } from "@/lab/torture/bench";
 import { becomesHealthy, forgetFailures } from "@/lab/torture/health";
 import { oneOwner } from "@/lab/torture/invariants/one-owner";
@@ -64,12 +64,15 @@ async function giveGroupTo(round: number): Promise<void> {
     await stand.client.operate({ type: "group.move", clusterId, group, node });
 }
 
-const rounds = (count: number) => Array.from({ length: count }, (_, i) => i + 1);
+const rounds = (soak: number, all = 1) => Array.from({ length: atDepth({ all, soak }) }, (_, i) => i + 1);
 
-it.each(rounds(30))("a fast device switches off only the node without the head start (%i)", async (round) => {
-  await giveGroupTo(round);
-  expect(await partition({}, areSwitchedOn(1))).toEqual(["bravo"]);
-});
+it.each(rounds(30, 2))(
+  "a fast device switches off only the node without the head start (%i)",
+  async (round) => {
+    await giveGroupTo(round);
+    expect(await partition({}, areSwitchedOn(1))).toEqual(["bravo"]);
+  },
+);
 
 it.each(rounds(10))(
   "a device that has become slow switches off both, and two boots end it (%i)",

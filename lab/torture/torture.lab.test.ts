@@ -1,5 +1,3 @@
-// Long test: it plays many faults in a row.
-
 import { setTimeout as pause } from "node:timers/promises";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { until } from "@/lab/stand/until";

@@ -1,5 +1,3 @@
-// Long test: it writes for an hour.
-
 import { readFile } from "node:fs/promises";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { poll } from "@/common/poll";
@@ -8,8 +6,9 @@ import type { LabHost } from "@/lab/lab";
 import { diskNodes, diskTiming, findOwner, waitProtected } from "@/lab/stand/disk-cluster";
 import { makeCluster, openStand, type Stand } from "@/lab/stand/stand";
 import { until } from "@/lab/stand/until";
+import { atDepth } from "@/lab/test-depth";
 
-const MINUTES = Number(process.env.PRESSURE_MINUTES ?? 60);
+const MINUTES = atDepth({ all: 1, soak: 60 });
 const FOLDER = "/var/lib/understudy-disks";
 const PROGRAM = "/root/pressure.py";
 /** The kernel's own limit for a hung task. */
