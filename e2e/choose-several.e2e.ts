@@ -1,4 +1,3 @@
-// Long test: it walks through dialogs whose rules unit tests cover.
 import { openedCommand } from "@/e2e/menus";
 import { seen } from "@/e2e/seen";
 import { expect, locate, test } from "@/e2e/stand";
@@ -64,52 +63,5 @@ test("several resources are taken offline and brought online with one confirmati
       await expect(row(name)).toContainText("Online");
       expect(await locate(stand, "alpha", name)).toHaveLength(1);
     }
-  });
-});
-
-test("a list is found by its filter, and keeps its columns, widths and order in this browser", async ({
-  signedIn: page,
-  stand,
-  webCluster,
-}) => {
-  await page.goto(`${stand.console.url}/clusters/${webCluster.id}/resources`);
-  const header = (name: string) => page.getByRole("columnheader", { name });
-  const first = page.locator("main [data-row]").first();
-  await expect(first).toHaveAttribute("data-row", "Web-Address");
-
-  await test.step("the slash goes to the filter, Escape clears it", async () => {
-    await page.keyboard.press("/");
-    await page.keyboard.type("server");
-    await expect(page.getByRole("main").getByText("1 of 2")).toBeVisible();
-    await expect(first).toHaveAttribute("data-row", "Web-Server");
-    await page.keyboard.press("Escape");
-    await expect(page.locator("main [data-row]")).toHaveCount(2);
-  });
-
-  const width = async () => (await header("Name").boundingBox())?.width ?? 0;
-  const before = await width();
-  await test.step("the order, a width and the columns are changed", async () => {
-    await header("Name").getByRole("button").click();
-    await expect(first).toHaveAttribute("data-row", "Web-Server");
-    await header("Name").getByRole("button").press("Shift+ArrowRight");
-    await header("Owner").click({ button: "right" });
-    await page.getByRole("menuitemcheckbox", { name: "Owner" }).click();
-    await page.keyboard.press("Escape");
-    await expect(header("Owner")).toHaveCount(0);
-    expect(await width()).toBeGreaterThan(before);
-    const line = page.getByRole("treeitem", { name: "Groups" });
-    await line.focus();
-    await page.keyboard.press("Alt+ArrowLeft");
-    await expect(line).toHaveAttribute("aria-expanded", "false");
-  });
-
-  await test.step("all of it is there after a reload", async () => {
-    const left = await width();
-    await page.reload();
-    await expect(first).toHaveAttribute("data-row", "Web-Server");
-    await expect(header("Owner")).toHaveCount(0);
-    expect(await width()).toBe(left);
-    await expect(page.getByRole("treeitem", { name: "Groups" })).toHaveAttribute("aria-expanded", "false");
-    await seen(page, "kept-list");
   });
 });

@@ -21,10 +21,20 @@ test("after a crash the incident is shown phase by phase, the slider shows the c
   });
   const probe = new OutageProbe(webCluster.address);
   await until("the service answers", 10, async () => probe.servedSince(0) > 20);
-  const crashedAt = Date.now();
-  await stand.lab.host(owner).crash();
-  await servedBy(webCluster.address, other);
-  await waitHealthy(stand, webCluster);
+  const crashedAt =
+    await test.step("the owner is shown as down, its group moves, and it rejoins", async () => {
+      const rowOf = (name: string) => page.getByRole("row").filter({ hasText: name }).first();
+      await page.goto(`${stand.console.url}/clusters/${webCluster.id}/nodes`);
+      await expect(rowOf(owner)).toContainText("Up");
+      const at = Date.now();
+      await stand.lab.host(owner).crash();
+      await expect(rowOf(owner)).toContainText(/Being fenced|Down|Unknown/, { timeout: 10_000 });
+      await servedBy(webCluster.address, other);
+      await page.goto(`${stand.console.url}/clusters/${webCluster.id}/groups`);
+      for (const words of ["Online", other]) await expect(rowOf("Web")).toContainText(words);
+      await waitHealthy(stand, webCluster);
+      return at;
+    });
   const { outageMs, stalled } = await probe.end();
 
   const told = async () => {

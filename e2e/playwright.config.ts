@@ -1,26 +1,17 @@
 import { defineConfig } from "@playwright/test";
 
-const firstHalf = "e2e/[a-g]*.e2e.ts";
-
-/**
- * Browser tests against real hosts: one file per user task. Each worker has a console and hosts of its own. No retries: a
- * flaky test is a bug.
- */
+/** No retries: a flaky test is a bug. */
 export default defineConfig({
   testDir: "..",
   testMatch: "{e2e,features}/**/*.e2e.ts",
-  workers: Number(process.env.UNDERSTUDY_BROWSER_WORKERS ?? 2),
-  // Tests share their worker's stand. Fixed halves of about equal length give each test the same predecessors in every run.
-  projects: [
-    { name: "first", workers: 1, testMatch: firstHalf },
-    { name: "second", workers: 1, testIgnore: firstHalf },
-  ],
+  // Files with the same stand share its lab, so each test has the same predecessors in every run.
+  workers: 1,
   fullyParallel: false,
   retries: 0,
   timeout: 180_000,
   expect: { timeout: 15_000 },
-  outputDir: "../test-results",
-  reporter: [["list"], ["./failure-reporter.ts"], ["json", { outputFile: "../test-results/e2e.json" }]],
+  outputDir: "../test-results/browser",
+  reporter: "list",
   use: {
     browserName: "chromium",
     viewport: { width: 1440, height: 900 },

@@ -2,6 +2,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Browser } from "@playwright/test";
 import { BrowserWatch } from "@/e2e/watch-browser";
+import type { Lab } from "@/lab/lab";
 import { sampleCommandLines } from "@/lab/stand/argv-samples";
 import { dumpDatabase } from "@/lab/stand/console-database";
 import { everyAnswer } from "@/lab/stand/every-answer";
@@ -10,7 +11,7 @@ import { keyInFile } from "@/lab/stand/key-in-file";
 import { type Found, findPlanted } from "@/lab/stand/planted-secrets";
 import { ResponseRecord } from "@/lab/stand/response-record";
 import { SecretSearch } from "@/lab/stand/secret-search";
-import type { Stand } from "@/lab/stand/stand";
+import type { ConsoleStand } from "@/lab/stand/stand";
 
 /** Where a secret may be found, and why. Everything else is a leak. */
 const allowed: [found: RegExp, why: string][] = [
@@ -39,14 +40,14 @@ export class SecretsOfStand {
   );
 
   constructor(
-    private readonly stand: Stand,
+    private readonly stand: ConsoleStand & { lab?: Lab },
     provider: LabIdentityProvider,
     browser: Browser,
   ) {
     this.#watch = new BrowserWatch(this.#told, this.#search, () => stand.console.url);
     this.#watch.watch(browser);
     const { client, console, lab } = stand;
-    this.#search.plant("the power switch's password", lab.powerSwitch.password);
+    if (lab) this.#search.plant("the power switch's password", lab.powerSwitch.password);
     this.#search.plant("the administrator's password", console.password);
     this.#search.plant("the secret for the identity provider", provider.clientSecret);
     this.#search.plant("a script's session", decodeURIComponent(client.cookie).split(".").at(-1) ?? "");
@@ -109,7 +110,7 @@ export class SecretsOfStand {
     }
     for (const whose of ["authority", "console"])
       this.#search.plant(`the key of the ${whose}`, await keyInFile(console.dataDir, whose));
-    for (const host of lab.hosts) {
+    for (const host of lab?.hosts ?? []) {
       const identity = await host.exec(["cat", "/etc/understudy/identity.json"]).catch(() => null);
       if (identity?.code !== 0) continue;
       this.#plantPem(`the key of the agent on ${host.name}`, identity.stdout);

@@ -1,11 +1,9 @@
 import { test as base, expect, type Locator, type Page } from "@playwright/test";
-import { browserTroubles } from "@/e2e/browser-troubles";
 import { loadPage } from "@/e2e/load-page";
-import { SecretsOfStand } from "@/e2e/secrets-of-stand";
+import { type Watched, watchPage, watchStand } from "@/e2e/watch-stand";
 import type { LabOptions } from "@/lab/open-lab";
 import { clusterEvidence } from "@/lab/stand/cluster-evidence";
-import { LabIdentityProvider } from "@/lab/stand/identity-provider";
-import { makeWebCluster, openStand, type Stand, type WebCluster } from "@/lab/stand/stand";
+import { type ConsoleStand, makeWebCluster, openStand, type Stand, type WebCluster } from "@/lab/stand/stand";
 import { until } from "@/lab/stand/until";
 
 export type { Stand, WebCluster };
@@ -16,7 +14,7 @@ export const test = base.extend<
     checksServices: boolean;
     standName: string;
     labOptions: LabOptions;
-    watchedStand: { stand: Stand; secrets: SecretsOfStand };
+    watchedStand: Watched<Stand>;
     stand: Stand;
     madeWebCluster: WebCluster;
   }
@@ -29,26 +27,14 @@ export const test = base.extend<
 
   labOptions: [{ servers: 4 }, { scope: "worker", option: true }],
 
-  /** Secrets in API objects (Rancher CVE-2021-36782): after all that the tests did, none is anywhere in clear. */
   watchedStand: [
     async ({ browser, checksServices, standName, labOptions }, use) => {
-      const provider = await LabIdentityProvider.start();
-      const stand = await openStand({
-        name: `${standName}-${process.pid}`,
-        ...labOptions,
-        provider,
-        checksServices,
-      });
-      const secrets = new SecretsOfStand(stand, provider, browser);
-      await use({ stand, secrets });
-      const unforeseen = await secrets.gather();
-      await stand.console.stop();
-      const { leaks, looked } = await secrets.leaks();
-      console.log(looked);
-      await stand.close();
-      await provider.close();
-      expect(leaks).toEqual([]);
-      if (unforeseen) throw unforeseen;
+      const name = `${standName}-${process.pid}`;
+      await watchStand(
+        browser,
+        (provider) => openStand({ name, ...labOptions, provider, checksServices }),
+        use,
+      );
     },
     { scope: "worker", timeout: 600_000 },
   ],
@@ -69,23 +55,10 @@ export const test = base.extend<
     await use(madeWebCluster);
   },
 
-  /** A page that tells, when its test fails, what went wrong in the browser and what it showed in the end. */
   page: async ({ page, watchedStand }, use, testInfo) => {
-    const told = browserTroubles(page);
-    await use(page);
-    await watchedStand.secrets.settled();
-    if (testInfo.status === testInfo.expectedStatus) {
-      expect(told.filter((each) => each.includes("Content Security Policy"))).toEqual([]);
-      return;
-    }
-    const shown = await page
-      .locator("body")
-      .ariaSnapshot({ timeout: 2_000 })
-      .catch((error) => String(error));
-    const body = [page.url(), ...told, shown.slice(0, 3_000)].join("\n");
-    await testInfo.attach("browser", { body, contentType: "text/plain" });
-    const cluster = await clusterEvidence(watchedStand.stand.lab);
-    await testInfo.attach("cluster", { body: cluster, contentType: "text/plain" });
+    if (await watchPage(page, watchedStand, use, testInfo)) return;
+    const body = await clusterEvidence(watchedStand.stand.lab);
+    await testInfo.attach("cluster", { body, contentType: "text/plain" });
   },
 
   signedIn: async ({ page, stand }, use) => {
@@ -96,7 +69,7 @@ export const test = base.extend<
 export { expect };
 
 /** Signs in through the form, as a person does. */
-export async function signIn(page: Page, stand: Stand): Promise<void> {
+export async function signIn(page: Page, stand: ConsoleStand): Promise<void> {
   await loadPage(page, `${stand.console.url}/`);
   await page.getByLabel("User name").fill("admin");
   await page.getByLabel("Password").fill(stand.console.password);

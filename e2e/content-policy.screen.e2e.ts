@@ -1,4 +1,5 @@
-import { expect, signIn, test } from "@/e2e/stand";
+import { expect, test } from "@/e2e/console-alone";
+import { signIn } from "@/e2e/stand";
 
 test("a script or style sheet that got into a page does nothing, whichever way it came in", async ({
   browser,

@@ -1,7 +1,6 @@
-// Long test: it sets up a console of its own for a rare situation.
 import type { Browser, Page } from "@playwright/test";
+import { expect, test } from "@/e2e/console-alone";
 import { seen } from "@/e2e/seen";
-import { expect, test } from "@/e2e/stand";
 
 test("a person comes in by an identity provider instead of a password, and by nothing else than what is linked", async ({
   signedIn: owner,

@@ -1,8 +1,8 @@
 import { access, chmod, mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { expect, test } from "@playwright/test";
 import { seen } from "@/e2e/seen";
-import { expect, test } from "@/e2e/stand";
 import { ConsoleClient } from "@/lab/stand/console-client";
 import { ConsoleProcess } from "@/lab/stand/console-process";
 

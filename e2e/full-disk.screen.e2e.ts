@@ -1,10 +1,9 @@
-// Long test: it sets up a console of its own for a rare situation.
 import { chmod, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { expect, test } from "@playwright/test";
 import { loadPage } from "@/e2e/load-page";
 import { seen } from "@/e2e/seen";
-import { expect, test } from "@/e2e/stand";
 import { command } from "@/lab/run-command";
 import { ConsoleProcess } from "@/lab/stand/console-process";
 

@@ -1,5 +1,5 @@
+import { expect, test } from "@/e2e/console-alone";
 import { seen } from "@/e2e/seen";
-import { expect, test } from "@/e2e/stand";
 
 test("an owner sees what a limit deletes before saving it", async ({ signedIn: page, stand }) => {
   await page.goto(`${stand.console.url}/retention`);

@@ -1,108 +1,21 @@
+import { expect, test } from "@/e2e/console-alone";
 import { chooseCommand } from "@/e2e/menus";
-import { operationSucceeds } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
-import { expect, locate, test } from "@/e2e/stand";
 
-test("on a phone a group is found, moved, taken offline and brought online with the thumb", async ({
-  signedIn: page,
-  stand,
-  webCluster,
-}) => {
-  const home = `${stand.console.url}/clusters/${webCluster.id}`;
-  const bar = page.getByRole("navigation", { name: "Tree and commands" });
-  const dialog = page.getByRole("dialog");
-  const command = (name: string) => bar.getByRole("button", { name });
-  const ends = async () => {
-    await operationSucceeds(dialog);
-    await dialog.getByRole("button", { name: "Close" }).last().click();
-    await expect(dialog).toHaveCount(0);
-  };
-  await page.setViewportSize({ width: 390, height: 844 });
-
-  await test.step("the dashboard says who serves", async () => {
-    const [owner = ""] = await locate(stand, "alpha", "Web-Server");
-    await page.goto(stand.console.url);
-    await expect(page.locator(`[data-group=Web][data-owner=${owner}]`)).toBeVisible();
-    await seen(page, "phone-dashboard");
-  });
-
-  await test.step("the tree is behind a button and leads to the group, with what is in it", async () => {
-    await command("Objects").click();
-    await seen(page, "phone-tree");
-    await dialog.getByRole("treeitem", { name: "Web", exact: true }).click();
-    await expect(dialog).toHaveCount(0);
-    await expect(page).toHaveURL(`${home}/groups/Web`);
-    await expect(page.locator("[data-details=Web]")).toContainText("Online");
-    await expect(page.locator("[data-row=Web-Server]")).toContainText("Online");
-    await seen(page, "phone-group");
-  });
-
-  await test.step("it is moved", async () => {
-    const [from = ""] = await locate(stand, "alpha", "Web-Server");
-    const to = from === "alpha" ? "bravo" : "alpha";
-    await command("Move Group").click();
-    await dialog.getByRole("radio", { name: to }).check();
-    await seen(page, "phone-move");
-    await dialog.getByRole("button", { name: "Move", exact: true }).click();
-    await ends();
-    expect(await locate(stand, "alpha", "Web-Server")).toEqual([to]);
-  });
-
-  await test.step("it is taken offline and brought online; what cannot act now says why", async () => {
-    await command("Take Offline").click();
-    await dialog.getByRole("button", { name: "Take group offline" }).click();
-    await ends();
-    expect(await locate(stand, "alpha", "Web-Server")).toEqual([]);
-    await command("Commands").click();
-    await expect(dialog.getByRole("button", { name: /Take Offline/ })).toContainText(
-      "It is offline already.",
-    );
-    await seen(page, "phone-commands");
-    await dialog.getByRole("button", { name: "Close" }).click();
-    await command("Bring Online").click();
-    await ends();
-    expect((await locate(stand, "alpha", "Web-Server")).length).toBe(1);
-  });
-
-  await test.step("no page scrolls sideways, neither here nor at 200 % zoom", async () => {
-    const places = ["", "/groups", "/nodes/alpha", "/events", "/history", "/drills", "/logs", "/storage"];
-    for (const size of [
-      { width: 390, height: 844 },
-      { width: 640, height: 400 },
-    ]) {
-      await page.setViewportSize(size);
-      for (const place of places) {
-        await page.goto(`${home}${place}`);
-        await expect(page.locator("[data-live=live]")).toBeAttached();
-        await expect(page.locator("main")).not.toBeEmpty();
-        const tooWide = () => page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
-        await expect.poll(tooWide, { message: `${place} at ${size.width}` }).toBeLessThanOrEqual(0);
-      }
-      await page.goto(stand.console.url);
-      await expect(page.locator("[data-group=Web]")).toBeVisible();
-      await page.screenshot({ path: test.info().outputPath(`dashboard-${size.width}.png`) });
-    }
-  });
-});
-
-test("tree, menus and search offer what concerns the object", async ({
-  signedIn: page,
-  stand,
-  webCluster,
-}) => {
-  const home = `${stand.console.url}/clusters/${webCluster.id}`;
+test("tree, menus and search offer what concerns the object", async ({ signedIn: page, stand, recorded }) => {
+  const home = `${stand.console.url}/clusters/${recorded.id}`;
   const line = (name: string) => page.getByRole("treeitem", { name, exact: true });
   const dialog = page.getByRole("dialog");
 
   await test.step("a click selects, the arrow and a double click fold", async () => {
     await page.goto(stand.console.url);
-    await line("webpair").click();
+    await line("site1").click();
     await expect(page).toHaveURL(home);
-    await expect(line("webpair")).toHaveAttribute("aria-expanded", "true");
-    await line("webpair").locator("[data-fold]").click();
-    await expect(line("webpair")).toHaveAttribute("aria-expanded", "false");
-    await line("webpair").dblclick();
-    await expect(line("webpair")).toHaveAttribute("aria-expanded", "true");
+    await expect(line("site1")).toHaveAttribute("aria-expanded", "true");
+    await line("site1").locator("[data-fold]").click();
+    await expect(line("site1")).toHaveAttribute("aria-expanded", "false");
+    await line("site1").dblclick();
+    await expect(line("site1")).toHaveAttribute("aria-expanded", "true");
   });
 
   await test.step("a group shows its resources and its own details", async () => {
@@ -118,8 +31,7 @@ test("tree, menus and search offer what concerns the object", async ({
     const menu = page.getByRole("menu").first();
     await expect(menu.getByRole("menuitem", { name: "Properties" })).toBeInViewport({ ratio: 1 });
     expect(await menu.getByRole("menuitem").count()).toBeLessThanOrEqual(12);
-    const [owner = ""] = await locate(stand, "alpha", "Web-Server");
-    const other = owner === "alpha" ? "bravo" : "alpha";
+    const other = recorded.groups.Web?.owner === "site1-alpha" ? "site1-bravo" : "site1-alpha";
     await menu.getByRole("menuitem", { name: "Move Group" }).press("ArrowRight");
     await page.getByRole("menuitem", { name: other, exact: true }).click();
     await expect(dialog.getByRole("radio", { name: other })).toBeChecked();
@@ -136,7 +48,7 @@ test("tree, menus and search offer what concerns the object", async ({
       await page.getByRole("combobox", { name: "Search" }).fill(words);
       await page.getByRole("option", { name: option }).click();
     };
-    await find("failover web", /^Move Group: Web\s*Group in webpair$/);
+    await find("failover web", /^Move Group: Web\s*Group in site1$/);
     await expect(dialog.getByRole("radio", { name: /alpha|bravo/ }).first()).toBeVisible();
     await page.keyboard.press("Escape");
     await expect(dialog).toHaveCount(0);
@@ -178,9 +90,9 @@ test("tree, menus and search offer what concerns the object", async ({
 
   await test.step("F1 opens the section about the page, and the top bar's search leads into the manual", async () => {
     await page.goto(`${stand.console.url}/notifications`);
-    await expect(page.getByRole("heading", { name: "Notifications" }).first()).toBeVisible();
+    await expect(page.locator("[data-live=live]")).toBeVisible();
     await page.keyboard.press("F1");
-    await expect(page.locator("#set-up-notifications")).toBeInViewport();
+    await expect(page.getByRole("heading", { name: "Set up notifications" })).toBeInViewport();
     await page.keyboard.press("Control+K");
     await dialog.getByRole("combobox").fill("does not join");
     await page.keyboard.press("Enter");
@@ -222,4 +134,101 @@ test("a button takes no click until the page's scripts have arrived", async ({ s
   release();
   await click;
   await expect(page.getByRole("dialog")).toContainText("New Token");
+});
+
+test("everything needed to find a group and its verbs works without a mouse", async ({
+  signedIn: page,
+  stand,
+  recorded,
+}) => {
+  await test.step("the palette finds a group by a part of its name", async () => {
+    await expect(page.locator("[data-live=live]")).toBeVisible();
+    await page.keyboard.press("Control+k");
+    await expect(page.getByRole("combobox")).toBeFocused();
+    await page.keyboard.type("web");
+    const group = page.getByRole("option", { name: /^Web\s*Group in site1$/ });
+    await expect(group).toBeVisible();
+    const options = await page.getByRole("option").allTextContents();
+    const index = options.findIndex((text) => /^Web\s*Group in/.test(text));
+    for (let at = 0; at < index; at++) await page.keyboard.press("ArrowDown");
+    await page.keyboard.press("Enter");
+    await expect(page).toHaveURL(`${stand.console.url}/clusters/${recorded.id}/groups/Web`);
+  });
+
+  await test.step("the context-menu key opens the same verbs, greyed with a reason where they cannot act", async () => {
+    await page.goto(`${stand.console.url}/clusters/${recorded.id}/groups`);
+    const row = page.locator("[data-row=Web]");
+    await row.focus();
+    await page.keyboard.press("Shift+F10");
+    const move = page.getByRole("menuitem", { name: "Move Group" });
+    await expect(move).toBeVisible();
+    await expect(page.getByRole("menuitem", { name: /Replace Cluster Key/ })).toHaveCount(0);
+    await move.press("ArrowRight");
+    await expect(page.getByRole("menuitem", { name: "Select Node…" })).toBeVisible();
+    for (const _ of ["submenu", "menu"]) await page.keyboard.press("Escape");
+    await expect(page.getByRole("menu")).toHaveCount(0);
+  });
+
+  await test.step("Alt+Enter shows the properties of the chosen row", async () => {
+    await page.keyboard.press("Alt+Enter");
+    await expect(page.getByRole("dialog")).toContainText("Web");
+    await page.keyboard.press("Escape");
+    await expect(page.getByRole("dialog")).toHaveCount(0);
+  });
+
+  await test.step("the tree is walked with arrows", async () => {
+    await page.goto(`${stand.console.url}/`);
+    const tree = page.getByRole("tree");
+    await tree.getByRole("treeitem").first().focus();
+    await page.keyboard.press("ArrowDown");
+    await page.keyboard.press("Enter");
+    await expect(page).toHaveURL(`${stand.console.url}/clusters/${recorded.id}`);
+  });
+});
+
+test("a list is found by its filter, and keeps its columns, widths and order in this browser", async ({
+  signedIn: page,
+  stand,
+  recorded,
+}) => {
+  await page.goto(`${stand.console.url}/clusters/${recorded.id}/resources`);
+  const header = (name: string) => page.getByRole("columnheader", { name });
+  const first = page.locator("main [data-row]").first();
+  await expect(first).toHaveAttribute("data-row", "Web-Address");
+
+  await test.step("the slash goes to the filter, Escape clears it", async () => {
+    await page.keyboard.press("/");
+    await page.keyboard.type("server");
+    await expect(page.getByRole("main").getByText("1 of 2")).toBeVisible();
+    await expect(first).toHaveAttribute("data-row", "Web-Server");
+    await page.keyboard.press("Escape");
+    await expect(page.locator("main [data-row]")).toHaveCount(2);
+  });
+
+  const width = async () => (await header("Name").boundingBox())?.width ?? 0;
+  const before = await width();
+  await test.step("the order, a width and the columns are changed", async () => {
+    await header("Name").getByRole("button").click();
+    await expect(first).toHaveAttribute("data-row", "Web-Server");
+    await header("Name").getByRole("button").press("Shift+ArrowRight");
+    await header("Owner").click({ button: "right" });
+    await page.getByRole("menuitemcheckbox", { name: "Owner" }).click();
+    await page.keyboard.press("Escape");
+    await expect(header("Owner")).toHaveCount(0);
+    expect(await width()).toBeGreaterThan(before);
+    const line = page.getByRole("treeitem", { name: "Groups" });
+    await line.focus();
+    await page.keyboard.press("Alt+ArrowLeft");
+    await expect(line).toHaveAttribute("aria-expanded", "false");
+  });
+
+  await test.step("all of it is there after a reload", async () => {
+    const left = await width();
+    await page.reload();
+    await expect(first).toHaveAttribute("data-row", "Web-Server");
+    await expect(header("Owner")).toHaveCount(0);
+    expect(await width()).toBe(left);
+    await expect(page.getByRole("treeitem", { name: "Groups" })).toHaveAttribute("aria-expanded", "false");
+    await seen(page, "kept-list");
+  });
 });

@@ -2,8 +2,9 @@ import { mkdir, mkdtemp, readdir, rename, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Page } from "@playwright/test";
+import { expect, test } from "@/e2e/console-alone";
 import { seen } from "@/e2e/seen";
-import { expect, type Stand, test } from "@/e2e/stand";
+import type { ConsoleStand } from "@/lab/stand/stand";
 
 let folder: string;
 test.beforeAll(async () => {
@@ -81,7 +82,7 @@ test("an owner sets up backups, makes one, and sees on the dashboard when one fa
 });
 
 /** Saves the settings, with the password if the console asks for it. */
-async function save(page: Page, stand: Stand): Promise<void> {
+async function save(page: Page, stand: ConsoleStand): Promise<void> {
   const dialog = page.getByRole("dialog");
   const button = dialog.getByRole("button", { name: "Save" });
   const answered = page.waitForResponse((response) => response.url().endsWith("/api/v1/backup-plan"));

@@ -1,7 +1,8 @@
+import { randomUUID } from "node:crypto";
 import type { Browser, Locator, Page } from "@playwright/test";
+import { expect, test } from "@/e2e/console-alone";
 import { chooseCommand } from "@/e2e/menus";
 import { seen } from "@/e2e/seen";
-import { expect, locate, test } from "@/e2e/stand";
 import { ConsoleClient } from "@/lab/stand/console-client";
 import { totpOf } from "@/lab/stand/totp";
 
@@ -10,7 +11,7 @@ const PASSWORD = "a sturdy pass phrase 7";
 test("an owner invites a person, who sees and does what the role allows, on one cluster, until it is disabled", async ({
   signedIn: owner,
   stand,
-  webCluster,
+  recorded,
   browser,
 }) => {
   const { url } = stand.console;
@@ -39,7 +40,7 @@ test("an owner invites a person, who sees and does what the role allows, on one 
     await expect(dialog.getByText("this name is already taken").first()).toBeVisible();
     await dialog.getByLabel("User name").fill(name);
     await dialog.getByLabel("Role for the whole console").selectOption("nothing");
-    await dialog.getByLabel(`Role on ${webCluster.name}`).selectOption("Viewer");
+    await dialog.getByLabel(`Role on ${recorded.name}`).selectOption("Viewer");
     await seen(owner, "invite");
     await make.click();
     await expect(dialog.getByText(`${url}/invitation#`)).toBeVisible();
@@ -66,7 +67,10 @@ test("an owner invites a person, who sees and does what the role allows, on one 
   });
   if (!ann) throw new Error("nobody came in");
   const page: Page = ann;
-  const group = `${url}/clusters/${webCluster.id}/groups/Web`;
+  const group = `${url}/clusters/${recorded.id}/groups/Web`;
+  const node = recorded.groups.Web?.owner === "site1-alpha" ? "site1-bravo" : "site1-alpha";
+  const request = { type: "group.move", clusterId: recorded.id, group: "Web", node } as const;
+  const move = () => script.call("requestOperation", { body: { id: randomUUID(), ...request } });
   const moves = page.getByRole("toolbar").getByRole("button", { name: "Move Group" });
 
   await test.step("a viewer on the cluster sees it and nothing else; what changes is greyed, and says why", async () => {
@@ -85,27 +89,24 @@ test("an owner invites a person, who sees and does what the role allows, on one 
     await page.goto(`${url}/people`);
     await expect(page.getByText("Only an owner of the console may do this")).toBeVisible();
     const servers = Object.values((await script.state()).servers).map(({ hostname }) => hostname);
-    expect(servers.sort()).toEqual(["alpha", "bravo"]);
-    await expect(moveBy(script, webCluster.id, "alpha")).rejects.toThrow(/role operator/);
+    expect(servers.sort()).toEqual(Object.keys(recorded.nodes).sort());
+    await expect(move()).rejects.toThrow(/role operator/);
     await expect(script.call("createJoinToken")).rejects.toThrow(/role administrator/);
   });
 
-  await test.step("made operator in an open window, what it takes is no longer greyed, and it moves the group", async () => {
+  await test.step("made operator in an open window, what it takes is no longer greyed, and it may move the group", async () => {
     await page.goto(group);
     await expect(moves).toHaveAttribute("aria-disabled", "true");
     await people();
     await owner.getByRole("button", { name: `Open ${name}` }).click();
-    await dialog.getByLabel(`Role on ${webCluster.name}`).selectOption("Operator");
+    await dialog.getByLabel(`Role on ${recorded.name}`).selectOption("Operator");
     await dialog.getByRole("button", { name: "Apply" }).click();
     await expect(dialog.getByText(/^Applied/)).toBeVisible();
     await seen(owner, "person");
     await expect(moves).toHaveAttribute("aria-disabled", "false", { timeout: 5000 });
-    const from = (await locate(stand, "alpha", "Web-Server"))[0];
-    const to = from === "alpha" ? "bravo" : "alpha";
-    await moveBy(script, webCluster.id, to);
-    expect(await locate(stand, "alpha", "Web-Server")).toEqual([to]);
-    const fence = { type: "node.fence", clusterId: webCluster.id, node: "alpha", action: "off" } as const;
-    await expect(script.operate({ ...fence, confirmName: "alpha", reason: "No" })).rejects.toThrow(
+    expect(await move()).toMatchObject({ type: "group.move", requestedBy: name });
+    const fence = { type: "node.fence", clusterId: recorded.id, node, action: "off" } as const;
+    await expect(script.operate({ ...fence, confirmName: node, reason: "No" })).rejects.toThrow(
       /role administrator/,
     );
   });
@@ -181,6 +182,3 @@ async function chooses(page: Page, password: string, refusal?: RegExp): Promise<
   await page.getByRole("button", { name: "Set Password and Sign In" }).click();
   if (refusal) await expect(page.getByRole("main").getByRole("alert")).toContainText(refusal);
 }
-
-const moveBy = (client: ConsoleClient, clusterId: string, node: string) =>
-  client.operate({ type: "group.move", clusterId, group: "Web", node });

@@ -1,5 +1,5 @@
+import { expect, test } from "@/e2e/console-alone";
 import { seen } from "@/e2e/seen";
-import { expect, test } from "@/e2e/stand";
 import { BASE, LabLdapServer, SEARCH_ACCOUNT } from "@/lab/stand/ldap-server";
 
 const PASSWORD = "pat's domain password";

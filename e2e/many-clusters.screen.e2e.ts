@@ -1,4 +1,3 @@
-// Long test: it sets up a console of its own for a rare situation.
 import { chmod, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
