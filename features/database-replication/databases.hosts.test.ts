@@ -1,32 +1,60 @@
-// Long test: it installs and runs real applications on its hosts.
 import { randomUUID } from "node:crypto";
-import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
+import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished, vi } from "vitest";
+import { chooseCommand } from "@/e2e/menus";
 import { openStorageScreen, type StorageScreen } from "@/e2e/storage-screen";
 import { badInputs, fillDisk } from "@/features/database-replication/testing/bad-input";
 import {
   asAdministrator,
   type DatabaseClient,
 } from "@/features/database-replication/testing/database-client";
-import { DatabaseScene, engines } from "@/features/database-replication/testing/database-scene";
+import { DatabaseScene, databaseLab, engines } from "@/features/database-replication/testing/database-scene";
 import type { LabHost } from "@/lab/lab";
+import { joinServer, joinServers } from "@/lab/stand/join-servers";
+import { startAsNewMachine } from "@/lab/stand/new-machine";
 import { openStand, type Stand } from "@/lab/stand/stand";
 import { until } from "@/lab/stand/until";
+import { atDepth } from "@/lab/test-depth";
 
-vi.setConfig({ testTimeout: 3_600_000 });
+// One cluster with both engines, from the first refusal to its destruction.
+
+vi.setConfig({ testTimeout: atDepth({ all: 900_000, soak: 3_600_000 }) });
+const { FAILOVERS, INSERTS } = atDepth({
+  all: { FAILOVERS: 2, INSERTS: 5000 },
+  soak: { FAILOVERS: 20, INSERTS: 100_000 },
+});
+
 let stand: Stand;
 let scene: DatabaseScene;
 let screen: StorageScreen;
+let alpha: LabHost;
+let bravo: LabHost;
+let delta: LabHost;
 
 beforeAll(async () => {
-  stand = await openStand({ name: `databases-${process.pid}`, servers: 3 });
+  stand = await openStand({ name: `databases-${process.pid}`, ...databaseLab });
   scene = new DatabaseScene(stand);
+  [alpha, bravo] = scene.nodes;
   await scene.install();
+  if (process.env.FROM_STEP) await scene.setUp();
   screen = await openStorageScreen(stand, scene.clusterId);
 });
+beforeEach(() => open("/storage").then(() => {}));
 afterAll(async () => {
   await screen?.close();
   await stand?.close();
 });
+
+const open = (path = "") => screen.page.goto(`${stand.console.url}/clusters/${scene.clusterId}${path}`);
+const cluster = async () => (await stand.client.state()).clusters[scene.clusterId];
+
+async function giveToAlpha(): Promise<void> {
+  await scene.shown("protected");
+  if ((await scene.settled()).primary === alpha) return;
+  for (const { name: group } of scene.clients)
+    await stand.client.operate({ type: "group.move", clusterId: scene.clusterId, group, node: "alpha" });
+  await scene.settled(alpha);
+  await scene.shown("protected");
+}
 
 async function onEach(command: string, button: string, answer?: () => Promise<unknown>) {
   for (const { name } of scene.clients) {
@@ -53,7 +81,6 @@ const setUp = ({ engine, address, ...client }: DatabaseClient, name = client.nam
 it.each(badInputs.filter(({ engine }) => engines.includes(engine)))(
   "$engine refuses $cause, and leaves nothing behind",
   async ({ engine, make, sentence, undo }) => {
-    const [, bravo] = scene.nodes;
     try {
       await make(bravo);
       await expect(setUp(scene.clientOf(engine))).rejects.toThrow(sentence);
@@ -104,7 +131,6 @@ it("a database that was local answers only at its own addresses and on the repli
 it.runIf(engines.includes("mariadb"))(
   "MariaDB's standby refuses a primary with another certificate",
   async () => {
-    const [alpha, bravo] = scene.nodes;
     const pem = "/etc/mysql/understudy.pem";
     const reconnect = () => bravo.run(["mariadb", "-e", "stop slave io_thread; start slave io_thread"]);
     const status = () => bravo.run(["mariadb", "-E", "-e", "show slave status"]);
@@ -137,13 +163,12 @@ it("a primary that loses its clients' cable hands over with every write", async 
   await scene.shown("protected");
 });
 
-it("none of 100,000 inserts is lost in a power cut, a cable cut and 20 failovers, and each old primary follows again", async () => {
+it("no insert is lost in a power cut, a cable cut and failovers in a row, and each old primary follows again", async () => {
   await scene.onNodes(["systemctl", "disable", "--now", "understudy-agent"]);
   await stand.console.stop();
   onTestFinished(async () => {
     await stand.console.start();
     await scene.onNodes(["systemctl", "enable", "--now", "understudy-agent"]);
-    await screen.page.reload();
   }, 180_000);
   const acknowledged = () => Math.min(...scene.clients.map((client) => client.acknowledged.size - 1));
 
@@ -162,12 +187,16 @@ it("none of 100,000 inserts is lost in a power cut, a cable cut and 20 failovers
     await stand.lab.heal();
     await until("the cable", 30, () => cut.plug("private").then(() => true));
   });
-  for (let round = 1; round <= 20; round++) {
+  for (let round = 1; round <= FAILOVERS; round++) {
     const { primary, standby } = await scene.settled();
-    await survives(Math.max(1, round * 5000 - acknowledged()), () => primary.crash(), standby);
+    await survives(
+      Math.max(1, (round * INSERTS) / FAILOVERS - acknowledged()),
+      () => primary.crash(),
+      standby,
+    );
     console.log(`failover ${round}: ${acknowledged()} inserts acknowledged, none lost`);
   }
-  expect(acknowledged()).toBeGreaterThanOrEqual(100_000);
+  expect(acknowledged()).toBeGreaterThanOrEqual(INSERTS);
   await scene.expectEqualCopies();
 });
 
@@ -230,9 +259,7 @@ it("a stale standby is promoted only by a person who accepts the loss", async ()
       .getByTitle(/^(Failed|Offline)$/)
       .waitFor();
   await scene.each((client) =>
-    expect(client.ask("insert into orders values (-1)", standby.addresses.public)).rejects.toThrow(
-      /read-only/,
-    ),
+    expect(client.askOn(standby, "insert into orders values (-1)")).rejects.toThrow(/read-only/),
   );
   await onEach("Force Promotion…", `Use the Copy of ${standby.name}`, async () => {
     await screen.dialog.getByRole("radio", { name: standby.name }).check();
@@ -282,7 +309,6 @@ withPostgreSQL("a slot that fills the disk is reported, and its button releases 
   await scene.shown("alone");
   await onPrimary("select pg_logical_emit_message(false, 'a', 'b'), pg_switch_wal();\n".repeat(5));
   await fillDisk(primary, 200_000);
-  const storage = screen.page.url();
   await screen.page.goto(stand.console.url);
   await screen.shows(/Shop keeps \d+ MB of log/, "databases-log-large");
   await screen.page.getByRole("button", { name: /Release Retained Log/ }).click();
@@ -290,7 +316,6 @@ withPostgreSQL("a slot that fills the disk is reported, and its button releases 
   expect(await onPrimary("select slot_name from pg_replication_slots")).toBe("");
   await primary.run(["rm", "/var/filler"]);
   await standby.plug("private");
-  await screen.page.goto(storage);
   await scene.shown("protected");
   await scene.expectEqualCopies();
 });
@@ -324,15 +349,350 @@ it.each([
   await scene.expectEqualCopies();
 });
 
-it("removing the replication leaves an ordinary database on each node", async () => {
+const serverProcesses = () => scene.onNodes(["pgrep", "--oldest", "--exact", "postgres|mariadbd"]);
+const storedPassword = async (node: LabHost): Promise<string> =>
+  JSON.parse(await node.run(["cat", "/var/lib/understudy-databases/postgresql.json"])).password;
+const standings = async (application: string) => {
+  const { applications = {} } = (await cluster()) ?? {};
+  const copies = applications[application]?.dataSets[0]?.copies ?? [];
+  return Object.fromEntries(copies.map(({ place, standing }) => [place, standing]));
+};
+const move = (node: string) =>
+  stand.client.operate({ type: "group.move", clusterId: scene.clusterId, group: "Shop", node });
+
+it("a third node joins under a writer, and the databases are not restarted (L5)", async () => {
+  await giveToAlpha();
+  delta = await stand.lab.addHost();
+  await joinServers(stand.client, [delta]);
+  await stand.client.operate({ type: "cluster.clean", clusterId: scene.clusterId });
   await scene.shown("protected");
-  await onEach("Remove Database Replication…", "Delete Application");
-  await scene.onNodes(["systemctl", "restart", ...engines]);
-  await scene.expectNoTraces();
+  const before = await serverProcesses();
+  await scene.underLoad(10, async () => {
+    await open("/nodes");
+    await chooseCommand(screen.page, "File", /Add Node/);
+    await screen.dialog.getByRole("radio", { name: "delta" }).check();
+    const plug = screen.dialog.getByLabel(/power-switch/).first();
+    await screen.dialog.getByRole("button", { name: "Next" }).click();
+    await screen.dialog.getByRole("button", { name: "Next" }).click({ timeout: 120_000 });
+    await plug.fill("delta");
+    await screen.commit("Add");
+  });
+  await scene.shown("protected", ({ copies }) => copies[2]?.record === null);
+  expect(await serverProcesses()).toEqual(before);
+  expect((await cluster())?.failures).toEqual([]);
+  for (const { name } of scene.clients)
+    expect(await standings(name)).toEqual({ alpha: "newest", bravo: "current", delta: "absent" });
+  await scene.expectNoLoss();
+});
+
+it.runIf(engines.includes("mariadb"))("MariaDB refuses a third copy", async () => {
+  const request = { clusterId: scene.clusterId, resource: "Blog-Database", node: "delta" };
+  await expect(stand.client.operate({ type: "database.add-standby", ...request })).rejects.toThrow(
+    /already has two copies/,
+  );
+});
+
+withPostgreSQL("Add Standby installs PostgreSQL and gives the node a copy that can take over", async () => {
+  const before = await serverProcesses();
+  await screen.shows("no copy", "database-node-without-copy");
+  await scene.underLoad(10, async () => {
+    await screen.press("Add Standby…", "Shop: ");
+    await screen.commit("Add Standby");
+    await until("a current copy", 120, async () => (await standings("Shop")).delta === "current");
+  });
+  expect(await serverProcesses()).toEqual(before);
+  await screen.shows(/earlier data of delta is in .*\.original-/, "database-three-copies");
+  await move("delta");
+  await scene.clientOf("postgresql").write(10);
+  await scene.expectNoLoss();
+  await until("current standbys", 120, async () => (await standings("Shop")).alpha === "current");
+  await move("alpha");
+  await until("a current copy", 120, async () => (await standings("Shop")).delta === "current");
+  const secret = await storedPassword(delta);
+  const logs = ["sh", "-c", "journalctl; cat /var/log/pacemaker/* /var/log/postgresql/*; cibadmin --query"];
+  for (const host of [delta, ...scene.nodes])
+    expect((await host.exec(logs, { timeoutMs: 60_000 })).stdout.includes(secret)).toBe(false);
+});
+
+withPostgreSQL(
+  "an evicted node loses slot, access and password, and keeps its data read-only (L5)",
+  async () => {
+    const old = await storedPassword(delta);
+    await open("/nodes/delta");
+    await chooseCommand(screen.page, "Action", /Evict/);
+    await screen.dialog.getByLabel(/Type delta/).fill("delta");
+    await screen.commit("Evict");
+
+    const slots = () => asAdministrator(alpha, "postgresql", "select slot_name from pg_replication_slots");
+    await until("the end of delta's slot", 30, async () => (await slots()).trim() === "understudy_1");
+    await until("a new password on both nodes", 30, async () => {
+      const [one, other] = await Promise.all(scene.nodes.map(storedPassword));
+      return one !== old && one === other;
+    });
+    const rules = await scene.onNodes(["sh", "-c", "cat /etc/postgresql/*/main/pg_hba.conf"]);
+    expect(rules.join()).not.toContain(delta.addresses.private);
+    const login = (from: LabHost, address: string, password: string) =>
+      from.run([
+        "psql",
+        "-Xw",
+        `postgresql://understudy_replication:${password}@${address}/postgres`,
+        "-c",
+        "select",
+      ]);
+    const current = await storedPassword(alpha);
+    await login(bravo, alpha.addresses.private, current);
+    await expect(login(bravo, alpha.addresses.private, old)).rejects.toThrow(
+      /password authentication failed/,
+    );
+    await expect(login(delta, alpha.addresses.private, current)).rejects.toThrow(/pg_hba.conf rejects/);
+
+    expect(await delta.run(["ls", "/var/lib/understudy-databases"])).toBe("");
+    await delta.run(["systemctl", "start", "postgresql"], { timeoutMs: 60_000 });
+    await until(
+      "the data on delta",
+      30,
+      async () => Number(await scene.askOn(delta, "postgresql", "select count(*) from orders")) > 10,
+    );
+    await expect(scene.askOn(delta, "postgresql", "insert into orders values (-1)")).rejects.toThrow(
+      /read-only/,
+    );
+    await delta.crash();
+  },
+);
+
+withPostgreSQL("after an eviction the databases return from a power cut by themselves", async () => {
+  await scene.each((client) => client.write(10));
+  await Promise.all(scene.nodes.map((node) => node.crash()));
+  await Promise.all(scene.nodes.map((node) => node.start()));
+  await scene.settled(scene.nodes[0]);
+  await scene.expectNoLoss();
+});
+
+it.each([
+  ["the cluster", { type: "cluster.maintenance" }],
+  ["the standby's node", { type: "node.maintenance", node: "bravo" }],
+] as const)("in maintenance of %s, commits go on while the standby is stopped", async (_of, request) => {
+  const { clusterId } = scene;
+  const stops = {
+    postgresql: "pg_ctlcluster $(ls /etc/postgresql) main stop",
+    mariadb: "mariadb-admin shutdown",
+  };
+  await scene.shown("protected");
+  const { steps } = await stand.client.operate({ ...request, clusterId, on: true });
+  try {
+    expect(steps.at(-1)?.finding?.code).toBe("finding.database-paused");
+    await scene.shown("alone");
+    for (const engine of engines) await scene.nodes[1].run(["sh", "-ec", stops[engine]]);
+    expect(await scene.each((client) => client.commitsWait())).not.toContain(true);
+  } finally {
+    await stand.client.operate({ ...request, clusterId, on: false });
+  }
+  await scene.shown("protected");
+});
+
+const pressInWarning = (name: RegExp) => screen.page.getByRole("button", { name }).first().click();
+
+it("with only the outdated node left, the warning names the other, and no copy is preselected (L4)", async () => {
+  await giveToAlpha();
+  const { clusterId } = scene;
+  await scene.each((client) => client.write(10));
+  await bravo.unplug("private");
+  await scene.shown("alone");
+  await scene.each((client) => client.write(10));
+  await stand.client.operate({
+    type: "node.fence",
+    clusterId,
+    node: "alpha",
+    action: "off",
+    confirmName: "alpha",
+    reason: "Burnt",
+  });
+  await bravo.plug("private");
+  await scene.shown("no-primary");
+  await open();
+  await screen.shows(/waits for alpha, which has the newest data/, "database-waits-for-newest");
+  await expect(
+    stand.client.operate({
+      type: "node.evict",
+      clusterId,
+      node: "alpha",
+      confirmName: "alpha",
+      reason: "Burnt",
+    }),
+  ).rejects.toThrow(/only current copy/);
+  for (const [index] of engines.entries()) {
+    await until("the next warning", 60, async () => {
+      // The second database is folded below the first.
+      const folded = screen.page.locator("[data-consequences]:not([open]) > summary");
+      if ((await folded.count()) > 0) await folded.first().click({ timeout: 2000 });
+      const buttons = screen.page.getByRole("button", { name: /Force Promotion/ });
+      return (await buttons.count()) === engines.length - index;
+    });
+    await pressInWarning(/Force Promotion/);
+    await screen.dialog.getByRole("button", { name: "Switch On alpha" }).waitFor();
+    expect(await screen.dialog.locator("[data-copy=alpha]").textContent()).toMatch(/newest.*Served last/);
+    const outdated = screen.dialog.getByRole("radio", { name: "bravo" });
+    expect(await outdated.isChecked()).toBe(false);
+    await outdated.check();
+    await screen.dialog.getByRole("checkbox").check();
+    await screen.commit("Use the Copy of bravo");
+  }
+  await scene.each(async (client) => expect((await client.takeLoss()).rows).toBeGreaterThan(0));
+});
+
+it("a replaced server blocks no commit, and gets its databases back from the warning (L5)", async () => {
+  const { clusterId } = scene;
+  await startAsNewMachine(alpha);
+  await joinServer(stand.client, alpha);
+  await stand.client.waitForState("the new server", 60, ({ servers }) =>
+    Object.values(servers).some(
+      (each) => each.hostname === "alpha" && each.connection === "connected" && each.report,
+    ),
+  );
+  await open("/nodes/alpha");
+  await chooseCommand(screen.page, "Action", /Replace Server/);
+  await screen.dialog.getByLabel(/Type alpha/).fill("alpha");
+  await screen.commit("Replace Server");
+
+  for (const type of ["group.take-offline", "group.bring-online"] as const)
+    for (const { name } of scene.clients)
+      await stand.client.operate({ type, clusterId, group: `${name}-Replicas` });
+  await scene.shown("alone", ({ copies }) => copies[0]?.record === null);
+  await scene.each((client) => client.write(10));
+
+  await open();
+  await screen.shows(/alpha has no copy of/, "database-replaced-server");
+  for (const [index] of engines.entries()) {
+    await until(
+      "the next warning",
+      60,
+      async () =>
+        (await screen.page.getByRole("button", { name: /Add Standby/ }).count()) === engines.length - index,
+    );
+    await pressInWarning(/Add Standby/);
+    await screen.commit("Add Standby");
+  }
+  await scene.shown("protected");
+  await scene.underLoad(10, async () => {
+    await bravo.crash();
+    await scene.settled(alpha);
+  });
+  await scene.expectNoLoss();
+});
+
+it("the replication follows its network to other addresses", async () => {
+  const { clusterId } = scene;
+  await stand.lab.addSpareNetwork();
+  const interfaces = scene.nodes.map(({ name, addresses }) => ({
+    node: name,
+    adapter: "eth2",
+    address: addresses.spare,
+  }));
+  const subnet = scene.nodes[0].addresses.spare.replace(/\d+$/, "0/24");
+  const values = {
+    name: "private",
+    description: "",
+    enabled: true,
+    role: "private",
+    subnet,
+    interfaces,
+  } as const;
+  await stand.client.operate(
+    {
+      type: "configuration.change",
+      clusterId,
+      expectedRevision: (await cluster())?.revision ?? 0,
+      edits: [{ type: "set-network", network: "private", ...values }],
+    },
+    { seconds: 240 },
+  );
+  for (const node of scene.nodes) await node.unplug("private");
+  await scene.each((client) => client.write(10));
+  await scene.shown("protected");
+  await scene.expectEqualCopies();
+});
+
+async function expectOrdinaryDatabases(): Promise<void> {
+  await scene.onNodes(["systemctl", "start", ...engines]);
   for (const node of scene.nodes)
-    for (const engine of engines) {
-      const open = engine === "mariadb" ? "use shop;" : "\\c shop";
-      const change = "delete from orders where id = 0 returning id";
-      expect(await asAdministrator(node, engine, `${open}\n${change}`)).toContain("0");
-    }
+    for (const engine of engines)
+      await until(`a writable ${engine}`, 30, async () =>
+        (
+          await scene.askOn(
+            node,
+            engine,
+            "insert into orders values (-5); delete from orders where id = -5 returning id",
+          )
+        ).includes("-5"),
+      );
+}
+
+it("deleting a renamed database names the newest copy, and a node that was silent catches up (L5)", async () => {
+  const { clusterId } = scene;
+  await giveToAlpha();
+  await scene.each((client) => client.write(10));
+  await stand.client.operate({
+    type: "configuration.change",
+    clusterId,
+    expectedRevision: (await cluster())?.revision ?? 0,
+    edits: scene.clients.map(({ name }) => ({ type: "rename", id: name, name: `${name}2` })),
+  });
+  await scene.shown("protected");
+  await bravo.run(["systemctl", "stop", "understudy-agent"]);
+  await until("a silent agent", 60, async () => (await cluster())?.nodes.bravo?.agent === "silent");
+  for (const { name } of scene.clients) {
+    await screen.press("Remove Database Replication…", `${name}2: `);
+    await screen.dialog.getByText(/newest data of .* stays on alpha/).waitFor();
+    await screen.commit("Delete Application");
+  }
+  await bravo.run(["systemctl", "start", "understudy-agent"]);
+  await until(
+    "the clean-up of bravo",
+    90,
+    async () => (await bravo.run(["ls", "/var/lib/understudy-databases"])) === "",
+  );
+  await expectOrdinaryDatabases();
+  await scene.expectNoTraces();
+});
+
+it("a new set-up sets the former standby's copy aside (L4)", async () => {
+  await scene.setUp({ setAside: true });
+  await scene.shown("protected", ({ copies }) => Boolean(copies[1]?.report?.keptIn?.includes(".original-")));
+  await scene.expectNoLoss();
+});
+
+it("erasing leaves empty databases that start", async () => {
+  const { clusterId } = scene;
+  for (const { name } of scene.clients) {
+    const groups = (await cluster())?.applications[name]?.groups ?? [];
+    await stand.client.operate(
+      {
+        type: "application.delete",
+        clusterId,
+        application: name,
+        groups,
+        data: "erase",
+        confirmName: name,
+        reason: "Done",
+      },
+      { seconds: 300 },
+    );
+  }
+  await scene.onNodes(["systemctl", "start", ...engines]);
+  await until("databases that answer", 30, () => scene.expectNoTraces().then(() => true));
+  for (const node of scene.nodes)
+    for (const engine of engines)
+      await expect(scene.askOn(node, engine, "select 1")).rejects.toThrow(/database .shop./);
+});
+
+it("the nodes of a destroyed cluster keep writable databases", async () => {
+  const { clusterId } = scene;
+  await scene.each((client) => client.seed(scene.nodes[0]));
+  await scene.setUp();
+  await stand.client.operate(
+    { type: "cluster.destroy", clusterId, confirmName: "databases", reason: "Done" },
+    { seconds: 300 },
+  );
+  await expectOrdinaryDatabases();
+  expect((await scene.onNodes(["ls", "/var/lib/understudy-databases"])).join("")).toBe("");
 });

@@ -1,4 +1,3 @@
-// Long test: it kills real databases, and damages their files. Most cases come from the bug reports of Patroni.
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { Bench } from "@/features/database-replication/testing/bench";
 import type { BenchNode } from "@/features/database-replication/testing/bench-node";

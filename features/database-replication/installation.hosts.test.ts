@@ -1,4 +1,3 @@
-// Long test: it installs and runs real applications on its hosts.
 import { expect, it, onTestFinished } from "vitest";
 import { DatabaseScene } from "@/features/database-replication/testing/database-scene";
 import { makeCluster, openStand } from "@/lab/stand/stand";

@@ -1,4 +1,3 @@
-// Long test: it runs real databases with many settings.
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { Bench } from "@/features/database-replication/testing/bench";
 import { engines } from "@/features/database-replication/testing/database-scene";

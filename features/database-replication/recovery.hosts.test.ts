@@ -1,4 +1,3 @@
-// Long test: it damages, restarts and copies real databases.
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import type { Engine } from "@/features/database-replication/protocol";
 import { Bench } from "@/features/database-replication/testing/bench";

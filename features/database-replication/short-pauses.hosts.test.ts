@@ -1,4 +1,3 @@
-// Long test: it switches, freezes and crashes real databases.
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { Bench } from "@/features/database-replication/testing/bench";
 import type { BenchNode } from "@/features/database-replication/testing/bench-node";

@@ -1,4 +1,3 @@
-// Long test: it stops and crashes real databases while their clients hold on to them.
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { Bench } from "@/features/database-replication/testing/bench";
 import type { BenchNode } from "@/features/database-replication/testing/bench-node";

@@ -72,8 +72,8 @@ export const membership = {
       if (!(await scene.serves(90)))
         return scene.violated(`the application was shown as protected, but needs ${node}`);
       const host = scene.host(node);
-      const { lab, client } = scene.place.stand;
-      await startAsNewMachine(lab, host);
+      const { client } = scene.place.stand;
+      await startAsNewMachine(host);
       scene.agentless.delete(node);
       await scene.subject.prepare(host);
       await joinServer(client, host);

@@ -49,7 +49,7 @@ export function databaseSubject(engine: keyof typeof engines): Subject {
   };
   return {
     pasts: { all, run },
-    lab: { servers: 4 },
+    lab: { servers: 4, packages: { alpha: [server], bravo: [server], charlie: [server] } },
     servers: THREE_SERVERS,
     async prepare(host) {
       await host.resizeDisk(3 * 2 ** 30);

@@ -27,7 +27,7 @@ async function asService({ stand, address }: Place, script: string): Promise<str
 
 /** A folder that is synchronised one way, with one file per entry. */
 export const folderSubject: Subject = {
-  lab: { servers: 3 },
+  lab: { servers: 3, packages: Object.fromEntries(THREE_SERVERS.map((name) => [name, ["openssh-server"]])) },
   servers: THREE_SERVERS,
   async prepare(host) {
     await installOffered(host, ["openssh-server"]);

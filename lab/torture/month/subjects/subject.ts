@@ -26,7 +26,7 @@ export async function clusterAt({ stand, clusterId }: Place): Promise<ClusterSta
 
 /** One kind of data set: how it is set up, written, read and repaired. */
 export interface Subject {
-  lab: Pick<LabOptions, "servers" | "kernel" | "sharedDisks" | "sharedDiskMiB">;
+  lab: Pick<LabOptions, "servers" | "packages" | "kernel" | "sharedDisks" | "sharedDiskMiB">;
   /** The hosts that may be nodes. The first two are. */
   servers: string[];
   timing?: LabCluster["timing"];

@@ -1,0 +1,3 @@
+import { journeyOf } from "@/lab/torture/month/journey";
+
+journeyOf("postgresql");
