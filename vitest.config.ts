@@ -35,6 +35,7 @@ const onHosts = Object.entries(hostTestTimeouts).flatMap(([kind, testTimeout]) =
   const test = {
     name: kind,
     include: named.map((path) => `${folders}/**/${basename(path)}`),
+    setupFiles: ["e2e/start-at-step.ts"],
     // Each file has its own lab. The kinds share these two workers, after the unit tests.
     maxWorkers: 2,
     sequence: { groupOrder: 1 },

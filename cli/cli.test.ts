@@ -5,7 +5,7 @@ import { version } from "@/package.json";
 import { ConsoleUnderTest } from "@/server/testing/console-under-test";
 import { joinedCluster } from "@/server/testing/joined-cluster";
 
-/** Against a console with two clusters whose agents are not connected: what it does to a real one is e2e/tokens.e2e.ts. */
+/** Against a console with two clusters whose agents are not connected: what it does to a real one is e2e/move-group.e2e.ts. */
 describe("the command line", { timeout: 60_000 }, () => {
   let tested: ConsoleUnderTest;
   let owner: string;

@@ -1,4 +1,3 @@
-// Long test: it reconfigures a running cluster step by step.
 import { chooseCommand } from "@/e2e/menus";
 import { operationSucceeds } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";

@@ -1,4 +1,3 @@
-// Long test: it walks through dialogs whose rules unit tests cover.
 import type { Locator } from "@playwright/test";
 import { chooseCommand } from "@/e2e/menus";
 import { seen } from "@/e2e/seen";

@@ -1,4 +1,3 @@
-// Long test: it waits for the cluster in a rare failure.
 import type { Page } from "@playwright/test";
 import { seen } from "@/e2e/seen";
 import { expect } from "@/e2e/stand";

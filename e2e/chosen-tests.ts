@@ -1,3 +1,4 @@
+import type { Changes } from "@/e2e/changed-files";
 import { partNames, type TestFile } from "@/e2e/test-files";
 
 export interface Chosen {
@@ -6,22 +7,24 @@ export interface Chosen {
   files: TestFile[];
 }
 
+/** The only test on hosts that `npm test` runs without arguments. */
+export const MAIN_JOURNEY = "features/service-protection/protection.e2e.ts";
+
 /**
- * What `npm test -- WORD…` runs: `all`, `changed REV`, names of parts, or words from the paths of test files. Without any,
- * everything but the long tests.
+ * What `npm test -- WORD…` runs: `all`, `changed REV`, names of parts, or words from the paths of test files.
  * @throws Error for words that mean nothing
  */
 export function chosenTests(
   words: readonly string[],
   files: readonly TestFile[],
-  changedSince: (revision: string) => string[],
+  changesSince: (revision: string) => Changes,
 ): Chosen {
-  if (words.length === 0) return { checks: true, files: files.filter(({ isLong }) => !isLong) };
+  if (words.length === 0)
+    return chosenTests(["checks", "unit", "screens", MAIN_JOURNEY], files, changesSince);
   if (words[0] === "changed") {
     const [, revision, ...rest] = words;
     if (!revision || rest.length > 0) throw new Error("Name one Git revision: npm test -- changed main");
-    const folders = new Set(changedSince(revision).map(folderOf));
-    return { checks: true, files: files.filter(({ path }) => folders.has(folderOf(path))) };
+    return { checks: true, files: affectedBy(changesSince(revision), files) };
   }
   const unknown = words.find((word) => word !== "checks" && !files.some((file) => names(word, file)));
   if (unknown !== undefined)
@@ -37,29 +40,20 @@ function names(word: string, { part, path }: TestFile): boolean {
   return partNames.some((name) => name === word) ? part === word : path.includes(word);
 }
 
+/**
+ * The tests that import a changed file, also through other files. Tests that run the built product import none of it, so the
+ * folders of the changed files and of their direct importers count too.
+ */
+function affectedBy({ files: changed, importers }: Changes, tests: readonly TestFile[]): TestFile[] {
+  const importersOf = (file: string) => importers.get(file) ?? [];
+  const folders = new Set([...changed, ...changed.flatMap(importersOf)].map(folderOf));
+  const reached = new Set(changed);
+  for (const file of reached) for (const importer of importersOf(file)) reached.add(importer);
+  return tests.filter(({ path }) => reached.has(path) || folders.has(folderOf(path)));
+}
+
 /** At most a feature's level, because its tests lie above its `agent/`, `server/` and `ui/`. */
 function folderOf(path: string): string {
   const levels = path.startsWith("features/storage/") ? 3 : 2;
   return path.split("/").slice(0, -1).slice(0, levels).join("/");
-}
-
-/**
- * Share `K/N` of the tests. Files are dealt in turn, kind by kind, so that the shards take about equally long. The first has
- * the checks.
- * @throws Error unless 1 ≤ K ≤ N
- */
-export function shardOf({ checks, files }: Chosen, shard: string): Chosen {
-  const [index = 0, count = 0] = /^(\d+)\/(\d+)$/.exec(shard)?.slice(1).map(Number) ?? [];
-  if (index < 1 || index > count) throw new Error(`--shard needs K/N with K from 1 to N, not ${shard}.`);
-  const dealt = partNames.flatMap((part) =>
-    [true, false].flatMap((isLong) => files.filter((file) => file.part === part && file.isLong === isLong)),
-  );
-  return { checks: checks && index === 1, files: dealt.filter((_, at) => at % count === index - 1) };
-}
-
-/** The files of a part as runs of its test program, one after the other: those that share the machine, then each other. */
-export function runsOf(files: readonly TestFile[]): string[][] {
-  const together = files.filter(({ runsAlone }) => !runsAlone).map(({ path }) => path);
-  const alone = files.filter(({ runsAlone }) => runsAlone).map(({ path }) => [path]);
-  return [together, ...alone].filter((paths) => paths.length > 0);
 }

@@ -1,4 +1,3 @@
-// Long test: it waits for the cluster in a rare failure.
 import { changeDefinition } from "@/e2e/change-definition";
 import { enterPasswordIfAsked, expect, type Stand, type WebCluster } from "@/e2e/stand";
 import { CLICKS, isServed, others, served, test } from "@/e2e/trio";

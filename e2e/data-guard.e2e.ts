@@ -1,4 +1,3 @@
-// Long test: it needs a cluster of three nodes of its own.
 import { changeDefinition } from "@/e2e/change-definition";
 import { chooseCommand } from "@/e2e/menus";
 import { operationSucceeds } from "@/e2e/operation-succeeds";

@@ -1,4 +1,3 @@
-// Long test: it walks through dialogs whose rules unit tests cover.
 // Runs alone: beside a busy lab, it takes over twice as long and times out.
 import type { Locator, Page } from "@playwright/test";
 import { triedDialogs } from "@/e2e/dialogs";

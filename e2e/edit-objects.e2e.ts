@@ -1,4 +1,3 @@
-// Long test: it walks through dialogs whose rules unit tests cover.
 import { operationSucceeds } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
 import { expect, locate, test } from "@/e2e/stand";

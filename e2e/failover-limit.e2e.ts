@@ -1,4 +1,3 @@
-// Long test: it waits for the cluster in a rare failure.
 import { changeDefinition } from "@/e2e/change-definition";
 import { operationSucceeds } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";

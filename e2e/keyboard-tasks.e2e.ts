@@ -1,4 +1,3 @@
-// Long test: it walks through dialogs whose rules unit tests cover.
 import type { Locator, Page } from "@playwright/test";
 import { operationSucceeds } from "@/e2e/operation-succeeds";
 import { expect, locate, test } from "@/e2e/stand";

@@ -1,4 +1,3 @@
-// Long test: it visits every screen in each language, theme and width.
 import type { Page } from "@playwright/test";
 import { seen } from "@/e2e/seen";
 import { expect, test } from "@/e2e/stand";

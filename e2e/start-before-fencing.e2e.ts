@@ -1,4 +1,3 @@
-// Long test: it waits for a slow fence device.
 import { operationSucceeds } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
 import { expect } from "@/e2e/stand";

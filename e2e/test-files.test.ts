@@ -1,19 +1,16 @@
-import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
-import { mkdtemp, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { expect, it, onTestFinished } from "vitest";
-import { filesChangedSince, findTestFiles } from "@/e2e/test-files";
+import { expect, it } from "vitest";
+import { findTestFiles } from "@/e2e/test-files";
 
-it("finds the project's tests with their marks", () => {
+it("finds the project's tests with their marks and stands", () => {
   expect(findTestFiles()).toEqual(
     expect.arrayContaining([
-      { path: "e2e/test-files.test.ts", part: "unit", isLong: false, runsAlone: false },
-      { path: "e2e/screens.e2e.ts", part: "browser", isLong: true, runsAlone: false },
-      { path: "lab/uml/lab.uml.test.ts", part: "hosts", isLong: true, runsAlone: false },
-      { path: "lab/cib-law/law.lab.test.ts", part: "scheduler", isLong: false, runsAlone: false },
-      { path: "released/update.uml.test.ts", part: "hosts", isLong: true, runsAlone: true },
+      { path: "e2e/test-files.test.ts", part: "unit", runsAlone: false, stand: null },
+      { path: "e2e/people.screen.e2e.ts", part: "screens", runsAlone: false, stand: "screens-2" },
+      { path: "e2e/screens.e2e.ts", part: "browser", runsAlone: false, stand: "pair-2" },
+      { path: "e2e/data-guard.e2e.ts", part: "browser", runsAlone: false, stand: "data-guard" },
+      { path: "lab/cib-law/law.lab.test.ts", part: "scheduler", runsAlone: false, stand: null },
+      { path: "released/update.uml.test.ts", part: "hosts", runsAlone: true, stand: null },
     ]),
   );
 });
@@ -21,20 +18,4 @@ it("finds the project's tests with their marks", () => {
 it("has no unit test that replaces a module while it shares its modules with other files", () => {
   const sharing = findTestFiles().filter(({ path, part }) => part === "unit" && !path.includes(".mocks."));
   expect(sharing.filter(({ path }) => /^vi\.mock\(/m.test(readFileSync(path, "utf8")))).toEqual([]);
-});
-
-it("counts committed, edited, moved and new files as changed, and refuses an unknown revision", async () => {
-  const cwd = await mkdtemp(join(tmpdir(), "changed-"));
-  onTestFinished(() => rm(cwd, { recursive: true }));
-  const identity = ["-c", "user.name=Test", "-c", "user.email=test@example.org"];
-  const git = (...args: string[]) => execFileSync("git", [...identity, ...args], { cwd, stdio: "pipe" });
-  git("init");
-  for (const name of ["same", "edited", "old"]) await writeFile(join(cwd, name), name);
-  git("add", ".");
-  git("commit", "--message=First");
-  git("mv", "old", "moved");
-  git("commit", "--message=Second");
-  for (const name of ["edited", "新"]) await writeFile(join(cwd, name), "more");
-  expect(filesChangedSince("HEAD~", cwd)).toEqual(["edited", "moved", "old", "新"]);
-  expect(() => filesChangedSince("same", cwd)).toThrow("with the revision same");
 });

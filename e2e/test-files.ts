@@ -1,4 +1,3 @@
-import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 
@@ -20,19 +19,20 @@ export const testFolders = [
 /** The KIND of a file `NAME.KIND.test.ts` that needs real hosts, and the default timeout of its tests in ms. */
 export const hostTestTimeouts = { lab: 120_000, hosts: 240_000, uml: 400_000, found: 900_000 };
 
-export const partNames = ["checks", "unit", "scheduler", "hosts", "browser"] as const;
+export const partNames = ["checks", "unit", "screens", "scheduler", "hosts", "browser"] as const;
 export type PartName = (typeof partNames)[number];
 
 export interface TestFile {
   path: string;
   part: Exclude<PartName, "checks">;
-  /** `npm test` without arguments leaves it out. */
-  isLong: boolean;
   /** No other lab may slow its hosts. */
   runsAlone: boolean;
+  /** Browser tests with the same stand run in one process, on one console and lab. null: it has a lab of its own, or none. */
+  stand: string | null;
 }
 
 function partOf(path: string): TestFile["part"] | null {
+  if (path.endsWith(".screen.e2e.ts")) return "screens";
   if (path.endsWith(".e2e.ts")) return "browser";
   // It needs the hosts' Debian root, but no running host.
   if (path === "lab/cib-law/law.lab.test.ts") return "scheduler";
@@ -40,17 +40,21 @@ function partOf(path: string): TestFile["part"] | null {
   return /\.test\.tsx?$/.test(path) ? "unit" : null;
 }
 
-/** Reads the marks `// Long test: REASON.` and `// Runs alone: REASON.` null: the file is not a test. */
+/** Reads the mark `// Runs alone: REASON.` and the option `standName`. null: the file is not a test. */
 export function testFile(path: string, read: (path: string) => string): TestFile | null {
   const part = partOf(path);
   if (!part) return null;
   const text = read(path);
-  return {
-    path,
-    part,
-    isLong: /^\/\/ Long test: \S/m.test(text),
-    runsAlone: /^\/\/ Runs alone: \S/m.test(text),
-  };
+  const runsAlone = /^\/\/ Runs alone: \S/m.test(text);
+  return { path, part, runsAlone, stand: runsAlone ? null : standOf(path, part, text) };
+}
+
+/** The files that use a default stand are two fixed halves, so that two processes can share the work. */
+function standOf(path: string, part: TestFile["part"], text: string): string | null {
+  if (part === "screens") return path < "e2e/m" ? "screens-1" : "screens-2";
+  if (part !== "browser" || text.includes("openStand(")) return null;
+  const half = path < "e2e/n" ? "pair-1" : "pair-2";
+  return /\bstandName: "([\w-]+)"/.exec(text)?.[1] ?? (text.includes('"@/e2e/trio"') ? "trio" : half);
 }
 
 export const findTestFiles = (): TestFile[] =>
@@ -60,20 +64,3 @@ export const findTestFiles = (): TestFile[] =>
     )
     .sort()
     .flatMap((path) => testFile(path, (file) => readFileSync(file, "utf8")) ?? []);
-
-/**
- * Files that differ from a Git revision, including uncommitted and new ones. A moved file counts in both places.
- * @throws Error if Git does not know the revision
- */
-export function filesChangedSince(revision: string, cwd = "."): string[] {
-  const git = (...args: string[]) =>
-    execFileSync("git", args, { cwd, encoding: "utf8", stdio: "pipe" }).split("\0").filter(Boolean);
-  try {
-    return [
-      ...git("diff", "--name-only", "--no-renames", "-z", "--end-of-options", revision, "--"),
-      ...git("ls-files", "--others", "--exclude-standard", "-z"),
-    ];
-  } catch (cause) {
-    throw new Error(`Git cannot compare this folder with the revision ${revision}.`, { cause });
-  }
-}

@@ -1,100 +1,38 @@
 import { writeFileSync } from "node:fs";
-import { mkdir, readFile, rm } from "node:fs/promises";
+import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { parseArgs } from "node:util";
-import { type Chosen, chosenTests, runsOf, shardOf } from "@/e2e/chosen-tests";
-import { failedBrowserTests, failedVitestTests } from "@/e2e/failed-tests";
+import { changesSince } from "@/e2e/changed-files";
+import { chosenTests } from "@/e2e/chosen-tests";
+import { type FileResult, RESULTS_FILE, record, secondsOf, summaryOf } from "@/e2e/file-result";
 import { type Run, run, runWhenIdle } from "@/e2e/run-program";
-import { filesChangedSince, findTestFiles, type TestFile } from "@/e2e/test-files";
+import { findTestFiles } from "@/e2e/test-files";
+import { type Job, jobsOf, runInTurn, shardOf, type Times, takesTurns } from "@/e2e/test-jobs";
+import { cleanUpAfterThisProcess } from "@/lab/clean-up-after";
 import { missingForLab } from "@/lab/fitness";
 import { installSystemPackages } from "@/lab/system-packages";
 
-/**
- * `npm test`: the set-up of the demo, then the chosen tests, closing with a line that counts them. A part that
- * breaks before it can count (a check, the build) counts as one failed test. docs/internals/lab.md has the arguments.
- */
-interface Counts {
-  passed: number;
-  failed: number;
-  skipped: number;
-}
+// `npm test`. docs/internals/lab.md has its arguments.
 
-const results = "test-results";
-const total: Counts = { passed: 0, failed: 0, skipped: 0 };
-const summary: string[] = [];
-/** Names of what failed, with the first words of why: who reads only the end of the output finds them there. */
-const failures: string[] = [];
-
-/** Runs one part; `count` reads what its runner recorded. */
-async function part(name: string, work: () => Promise<boolean>, count: (ok: boolean) => Promise<Counts>) {
-  const started = performance.now();
-  const ok = await work();
-  const counts = await count(ok).catch(() => ({ passed: 0, failed: 1, skipped: 0 }));
-  if (!ok && counts.failed === 0) counts.failed = 1;
-  for (const key of ["passed", "failed", "skipped"] as const) total[key] += counts[key];
-  summary.push(
-    `${name}: ${counts.passed} passed, ${counts.failed} failed (${((performance.now() - started) / 1000).toFixed(0)} s)`,
-  );
-  return ok;
-}
-
-const oneTest = async (ok: boolean): Promise<Counts> => ({
-  passed: ok ? 1 : 0,
-  failed: ok ? 0 : 1,
-  skipped: 0,
-});
-
-const vitestCounts = (file: string) => async (): Promise<Counts> => {
-  const report = JSON.parse(await readFile(file, "utf8"));
-  failures.push(...failedVitestTests(report));
-  return {
-    passed: report.numPassedTests,
-    failed: report.numFailedTests + report.numFailedTestSuites - countFailedFilesWithTests(report),
-    skipped: report.numPendingTests,
-  };
-};
-
-/** A test file that failed because of its tests is counted by them already. */
-function countFailedFilesWithTests(report: { numFailedTestSuites: number; numFailedTests: number }): number {
-  return report.numFailedTests > 0 ? report.numFailedTestSuites : 0;
-}
-
-async function browserCounts(): Promise<Counts> {
-  const report = JSON.parse(await readFile(`${results}/e2e.json`, "utf8"));
-  failures.push(...failedBrowserTests(report));
-  const { stats } = report;
-  return { passed: stats.expected, failed: stats.unexpected + stats.flaky, skipped: stats.skipped };
-}
-
-function runFiles(name: string, paths: string[], isBrowser: boolean, how: Run): Promise<boolean> {
-  const title = `${name}: ${paths.length} ${paths.length === 1 ? "file" : "files"}`;
-  if (isBrowser) {
-    const playwright = ["playwright", "test", "--config", "e2e/playwright.config.ts"];
-    return part(name, () => how(title, "npx", [...playwright, ...paths]), browserCounts);
-  }
-  const file = `${results}/${name.replace(/\W+/g, "-")}.json`;
-  const reporters = ["--reporter=default", "--reporter=json", `--outputFile.json=${file}`];
-  // Not through npx, whose shell takes all paths as one argument of limited length.
-  const vitest = ["node_modules/vitest/vitest.mjs", "run", ...reporters];
-  return part(name, () => how(title, process.execPath, [...vitest, ...paths]), vitestCounts(file));
-}
-
-/** Parts with labs must run one after the other: each opens two at a time. */
-async function runPart(name: TestFile["part"], how: Run): Promise<void> {
-  const runs = runsOf(chosen.files.filter((file) => file.part === name));
-  for (const [index, paths] of runs.entries())
-    await runFiles(index === 0 ? name : `${name}, ${paths[0]}`, paths, name === "browser", how);
-}
+const TIMES_FILE = "e2e/test-times.json";
+const times: Times = JSON.parse(await readFile(TIMES_FILE, "utf8"));
 
 /** Exits if the arguments are wrong, or only ask for the list. */
-function readArguments(): Chosen {
+function readArguments() {
   try {
     const { positionals, values } = parseArgs({
       allowPositionals: true,
-      options: { shard: { type: "string", default: "1/1" }, list: { type: "boolean" } },
+      options: {
+        shard: { type: "string", default: "1/1" },
+        from: { type: "string", default: "" },
+        list: { type: "boolean" },
+        "keep-times": { type: "boolean" },
+      },
     });
-    const found = shardOf(chosenTests(positionals, findTestFiles(), filesChangedSince), values.shard);
-    if (!values.list) return found;
-    writeFileSync(process.stdout.fd, found.files.map(({ path }) => `${path}\n`).join(""));
+    const chosen = chosenTests(positionals, findTestFiles(), changesSince);
+    const jobs = shardOf(jobsOf(chosen, times), values.shard);
+    if (!values.list)
+      return { ...values, jobs, isAll: positionals.includes("all"), isShort: positionals.length === 0 };
+    writeFileSync(process.stdout.fd, jobs.flatMap(({ paths }) => paths.map((path) => `${path}\n`)).join(""));
     process.exit(0);
   } catch (error) {
     console.error(error instanceof Error ? error.message : error);
@@ -102,36 +40,75 @@ function readArguments(): Chosen {
   }
 }
 
-const chosen = readArguments();
+/** Not through npx, whose shell takes all paths as one argument of limited length. */
+function commandOf({ name, part, paths }: Job): [program: string, args: string[]] {
+  if (part === "checks") return ["npm", ["run", "--silent", "check"]];
+  const playwright = [
+    ...["node_modules/@playwright/test/cli.js", "test", "--config=e2e/playwright.config.ts"],
+    ...["--reporter=list,./e2e/playwright-reporter.ts", `--output=test-results/${name.replace(/\W+/g, "-")}`],
+  ];
+  const vitest = [
+    ...["node_modules/vitest/vitest.mjs", "run", "--reporter=./e2e/vitest-reporter.ts"],
+    part === "unit" ? "--reporter=default" : "--reporter=verbose",
+  ];
+  return [process.execPath, [...(part === "screens" || part === "browser" ? playwright : vitest), ...paths]];
+}
 
-await rm(results, { recursive: true, force: true });
-await mkdir(results, { recursive: true });
-await installSystemPackages("test", (line) => console.log(line));
+const readResults = async (): Promise<FileResult[]> =>
+  (await readFile(RESULTS_FILE, "utf8"))
+    .split("\n")
+    .filter(Boolean)
+    .map((line) => JSON.parse(line));
+
+/** A program counts as one test if it has no test files, or fails outside them. */
+async function runProgram(name: string, paths: string[], how: Run, command: [string, string[]]) {
+  const began = performance.now();
+  const ok = await how(name, ...command);
+  const seconds = Math.round((performance.now() - began) / 1000);
+  console.log(`── ${name}: ${ok ? "passed" : "FAILED"} in ${seconds} s`);
+  const own = (await readResults()).filter(({ path }) => paths.includes(path));
+  const result = { path: name, setUpSeconds: 0, testSeconds: 0, passed: 0, failed: [], skipped: [] };
+  const failed = [ok ? "no test ran" : "its output is above"];
+  if (paths.length === 0) record({ ...result, testSeconds: seconds, ...(ok ? { passed: 1 } : { failed }) });
+  else if (!own.some((file) => (ok ? file.passed : file.failed.length) > 0)) record({ ...result, failed });
+  return { ok, seconds, own };
+}
+
+async function runJob(job: Job, how: Run = run): Promise<void> {
+  const { ok, seconds, own } = await runProgram(job.name, job.paths, how, commandOf(job));
+  if (!ok) return;
+  if (takesTurns(job)) for (const file of own) times[file.path] = Math.round(secondsOf(file));
+  else times[job.part] = seconds;
+}
+
+const { jobs, isAll, isShort, from, "keep-times": keepsTimes } = readArguments();
+process.env.FROM_STEP = from;
+if (isShort) process.env.TEST_DEPTH = "short";
+await rm("test-results", { recursive: true, force: true });
+await mkdir("test-results");
+await writeFile(RESULTS_FILE, "");
+await installSystemPackages(isAll ? "all" : "test", console.log);
 const missing = await missingForLab();
-if (missing.length > 0) {
-  console.error(
-    `This machine cannot carry the lab, which most tests need:\n${missing.map((line) => `  - ${line}`).join("\n")}`,
-  );
+if (missing.length === 0) await cleanUpAfterThisProcess();
+else console.error(`This machine cannot carry the lab:\n${missing.map((line) => `  - ${line}`).join("\n")}`);
+
+await runProgram("build", [], run, ["npm", ["run", "--silent", "build"]]);
+const ofParts = (...parts: Job["part"][]) => jobs.filter(({ part }) => parts.includes(part));
+async function runTests(): Promise<void> {
+  for (const job of ofParts("unit")) await runJob(job);
+  await runInTurn(jobs.filter(takesTurns), runJob);
 }
-
-await part("build", () => run("build", "npm", ["run", "--silent", "build"]), oneTest);
-await runPart("unit", run);
-
-async function runLabs(): Promise<void> {
-  await runPart("hosts", run);
-  await runPart("browser", run);
+// Tests often wait for a database or a cluster. Work that only computes fills these gaps.
+async function fillGaps(): Promise<void> {
+  for (const job of ofParts("checks", "scheduler")) await runJob(job, runWhenIdle);
 }
+await Promise.all([runTests(), fillGaps()]);
 
-async function runComputations(): Promise<void> {
-  if (chosen.checks)
-    await part("checks", () => runWhenIdle("checks", "npm", ["run", "--silent", "check"]), oneTest);
-  await runPart("scheduler", runWhenIdle);
+if (keepsTimes) {
+  const paths = new Set(findTestFiles().map(({ path }) => path));
+  const kept = Object.entries(times).filter(([key]) => paths.has(key) || !key.includes("/"));
+  await writeFile(TIMES_FILE, `${JSON.stringify(Object.fromEntries(kept.sort()), null, 2)}\n`);
 }
-
-// Tests on hosts often wait for the cluster. Work that only computes fills these gaps.
-await Promise.all([runLabs(), runComputations()]);
-
-for (const failure of failures) console.log(`failed: ${failure}`);
-console.log(`\n${summary.join("\n")}`);
-console.log(`${total.passed} passed, ${total.failed} failed, ${total.skipped} skipped`);
-process.exit(total.failed === 0 ? 0 : 1);
+const { lines, ok } = summaryOf(await readResults(), isAll);
+console.log(`\n${lines.join("\n")}`);
+process.exit(ok ? 0 : 1);

@@ -1,4 +1,3 @@
-// Long test: it makes a database, a folder and a farm, and visits their pages in every look.
 import { seenInEveryLook } from "@/e2e/every-look";
 import { seen } from "@/e2e/seen";
 import { expect, locate, test } from "@/e2e/stand";

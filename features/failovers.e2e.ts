@@ -1,4 +1,3 @@
-// Long test: it makes a database, a folder and a farm, and waits for their recovery after each failure.
 import { testFailures } from "@/e2e/failure-scenes";
 import { test } from "@/e2e/stand";
 import { DatabaseClient } from "@/features/database-replication/testing/database-client";

@@ -1,4 +1,3 @@
-// Long test: its hosts boot a kernel of their own.
 // Runs alone: each host runs three applications on one processor, and their monitors time out beside another lab.
 import { expect, it } from "vitest";
 import { setDiskScene } from "@/e2e/disk-scene";
@@ -68,7 +67,7 @@ it("a dead node is replaced from the screen, and then takes over its disk, datab
     await survivor.run(["dd", `of=${folder}/meanwhile`, "conv=fsync"], { input: "written alone" });
 
   const known = Object.keys((await client.state()).servers);
-  await startAsNewMachine(lab, dead);
+  await startAsNewMachine(dead);
   await dead.run(["systemctl", "enable", "--now", "ssh"], { timeoutMs: 180_000 });
   await makeVolumes(dead, { fresh: 128 });
   await joinServer(client, dead);

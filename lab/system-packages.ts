@@ -27,22 +27,34 @@ const programs = {
     openssl: "/usr/bin/openssl",
     shellcheck: "/usr/bin/shellcheck",
   },
+  all: {
+    // Podman's other runtime, crun, refuses hybrid cgroups.
+    runc: "/usr/sbin/runc",
+    podman: "/usr/bin/podman",
+    catatonit: "/usr/bin/catatonit",
+    // An earlier major version, to migrate from.
+    postgresql: "/usr/lib/postgresql",
+  },
 };
 
 /**
- * Installs the Debian packages that are missing for the lab, or for the tests (which need the lab's too),
+ * Installs the Debian packages that are missing for the lab, for the tests, or for all tests (each includes the former),
  * saying which. Where there is no apt-get or no root it only says what is missing; the caller goes on and
  * finds out what works.
  */
 export async function installSystemPackages(
-  purpose: "lab" | "test",
+  purpose: keyof typeof programs,
   say: (line: string) => void,
 ): Promise<void> {
-  const wanted = Object.entries({ ...programs.lab, ...(purpose === "test" ? programs.test : {}) });
+  const wanted = Object.entries({
+    ...programs.lab,
+    ...(purpose !== "lab" && programs.test),
+    ...(purpose === "all" && programs.all),
+  });
   const missing = wanted.filter(([, path]) => !existsSync(path)).map(([name]) => name);
   const unpacked: string[] = [];
-  if (purpose === "test" && prometheusFolder() === null) unpacked.push("prometheus");
-  if (purpose === "test" && !slapdRuns()) unpacked.push("slapd");
+  if (purpose !== "lab" && prometheusFolder() === null) unpacked.push("prometheus");
+  if (purpose !== "lab" && !slapdRuns()) unpacked.push("slapd");
   const all = [...missing, ...unpacked].join(", ");
   if (all === "") return;
   if (process.platform !== "linux" || !existsSync("/usr/bin/apt-get") || process.getuid?.() !== 0) {

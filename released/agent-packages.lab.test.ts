@@ -1,4 +1,3 @@
-// Long test: it builds released agents, and updates each of them several times.
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,4 +1,3 @@
-// Long test: it builds a release, which protects a shop on hosts with their own kernel.
 import { chmod, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

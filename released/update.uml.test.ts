@@ -1,4 +1,3 @@
-// Long test: it builds a release, and updates and crashes a cluster of hosts with their own kernel.
 // Runs alone: each host runs three applications on one processor, and their monitors time out beside another lab.
 import { chmod, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";

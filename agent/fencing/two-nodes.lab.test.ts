@@ -1,4 +1,3 @@
-// Long test: it waits for the cluster in a rare failure.
 import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
 import type { LabHost } from "@/lab/lab";
 import { makeWebCluster, openStand, type Stand, type WebCluster } from "@/lab/stand/stand";

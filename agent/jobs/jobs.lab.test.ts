@@ -1,4 +1,3 @@
-// Long test: it installs the cluster's packages, and restarts agent, console and server meanwhile.
 import { randomUUID } from "node:crypto";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { joinServers } from "@/lab/stand/join-servers";

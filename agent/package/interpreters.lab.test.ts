@@ -1,4 +1,3 @@
-// Long test: it builds Node's packages and fetches Python 3.6.
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { paths } from "@/agent/paths";
 import type { LabHost } from "@/lab/lab";

@@ -1,4 +1,3 @@
-// Long test: it joins, updates and crashes a host of each RPM stand-in.
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { paths } from "@/agent/paths";
 import { handOutAgent, handOutBuilt } from "@/lab/stand/hand-out-agent";

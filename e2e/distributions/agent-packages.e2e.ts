@@ -1,4 +1,3 @@
-// Long test: the first run builds the stand-in.
 import { SLOW } from "@/e2e/distributions/journey";
 import { updateAgentsWithRollback } from "@/e2e/distributions/update-agents";
 import { expect, test } from "@/e2e/stand";

@@ -1,4 +1,3 @@
-// Long test: the first run builds the stand-in.
 import { journey, SLOW } from "@/e2e/distributions/journey";
 import { chooseCommand } from "@/e2e/menus";
 import { operationSucceeds } from "@/e2e/operation-succeeds";

@@ -1,4 +1,3 @@
-// Long test: the first run builds the stand-in.
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { operateWithPorts } from "@/features/firewalls/testing/open-ports";
 import { farmIs, tcpFarm } from "@/features/load-balancing/testing/farm-lab";

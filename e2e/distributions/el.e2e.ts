@@ -1,4 +1,3 @@
-// Long test: the first run builds the stand-in.
 import { databaseJourney } from "@/e2e/distributions/database-journey";
 import { journey, SLOW } from "@/e2e/distributions/journey";
 import { updateAgentsWithRollback } from "@/e2e/distributions/update-agents";

@@ -1,4 +1,3 @@
-// Long test: the first run builds the stand-in.
 import { test } from "@/e2e/distributions/database-cases";
 import { databaseJourney } from "@/e2e/distributions/database-journey";
 import { SLOW } from "@/e2e/distributions/journey";

@@ -1,4 +1,3 @@
-// Long test: the first run builds the stand-in.
 import { installCrashAndRemove, test } from "@/e2e/distributions/database-cases";
 import { engineNames, engineSchema } from "@/features/database-replication/protocol";
 

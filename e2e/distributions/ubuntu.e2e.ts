@@ -1,4 +1,3 @@
-// Long test: the first run builds the stand-in.
 import { journey, SLOW } from "@/e2e/distributions/journey";
 import { expect, test } from "@/e2e/stand";
 

@@ -1,4 +1,3 @@
-// Long test: it prepares hosts of its own, with locales, and makes a cluster of them.
 import { randomBytes } from "node:crypto";
 import type { Page } from "@playwright/test";
 import { seen } from "@/e2e/seen";

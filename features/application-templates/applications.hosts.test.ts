@@ -1,4 +1,3 @@
-// Long test: it installs and runs real applications on its hosts.
 import { describe } from "vitest";
 import { triedApplications } from "@/features/application-templates/testing/tried-applications";
 import { tryApplications } from "@/features/application-templates/testing/try-applications";

@@ -1,4 +1,3 @@
-// Long test: it installs and runs real applications on its hosts.
 import { describe, expect, it, onTestFinished } from "vitest";
 import { type DiskScene, setDiskScene } from "@/e2e/disk-scene";
 import type { TemplateId } from "@/features/application-templates/templates/all";

@@ -1,4 +1,3 @@
-// Long test: it installs and runs real applications on its hosts.
 import { readFile } from "node:fs/promises";
 import { beforeAll, expect, it } from "vitest";
 import { type DiskScene, setDiskScene } from "@/e2e/disk-scene";

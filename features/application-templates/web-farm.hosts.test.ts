@@ -1,4 +1,3 @@
-// Long test: it installs and runs real applications on its hosts.
 // Runs alone: three hosts with their own kernel time out beside another lab.
 import { expect, it } from "vitest";
 import { type DiskScene, setDiskScene } from "@/e2e/disk-scene";

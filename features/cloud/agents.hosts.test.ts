@@ -1,4 +1,3 @@
-// Long test: it installs and runs real applications on its hosts.
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { CLOUD_FENCE_TYPE } from "@/features/cloud/protocol";
 import { Account } from "@/features/cloud/testing/account";

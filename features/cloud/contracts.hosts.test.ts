@@ -1,4 +1,3 @@
-// Long test: it installs and runs real applications on its hosts.
 import { setTimeout as pause } from "node:timers/promises";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { providerIdSchema } from "@/features/cloud/protocol";

@@ -1,4 +1,3 @@
-// Long test: it installs and runs real applications on its hosts.
 import { type Browser, chromium } from "@playwright/test";
 import { afterAll, afterEach, beforeAll, expect, it, vi } from "vitest";
 import { fenceDeviceProperties } from "@/compiler/editing/fence-devices";

@@ -1,4 +1,3 @@
-// Long test: it runs a cluster on a host whose kernel has AppArmor.
 import { expect, it, onTestFinished } from "vitest";
 import { writeSite } from "@/features/confinement/testing/web-site";
 import { diskTiming } from "@/lab/stand/disk-cluster";

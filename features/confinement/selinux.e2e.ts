@@ -1,4 +1,3 @@
-// Long test: it runs a cluster with three disks under an enforcing SELinux.
 // Runs alone: hosts with their own kernel time out beside another lab.
 import { seenInEveryLook } from "@/e2e/every-look";
 import { seen } from "@/e2e/seen";

@@ -1,4 +1,3 @@
-// Long test: it installs a pair of consoles and fails it over.
 import { readFile } from "node:fs/promises";
 import { expect, type Page, test } from "@playwright/test";
 import { chooseCommand } from "@/e2e/menus";

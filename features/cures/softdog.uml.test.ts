@@ -1,4 +1,3 @@
-// Long test: its hosts have their own kernel.
 import { expect, it } from "vitest";
 import { applyCure } from "@/e2e/apply-cure";
 import { type DiskScene, setDiskScene } from "@/e2e/disk-scene";

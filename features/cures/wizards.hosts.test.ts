@@ -1,5 +1,3 @@
-// Long test: it installs and runs real applications on its hosts.
-
 import { beforeEach, expect, it } from "vitest";
 import { mountResource } from "@/compiler/editing/cluster-disks";
 import { applyCure } from "@/e2e/apply-cure";

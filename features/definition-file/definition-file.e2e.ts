@@ -1,4 +1,3 @@
-// Long test: it walks through dialogs whose rules unit tests cover.
 import { readFile } from "node:fs/promises";
 import { chooseCommand } from "@/e2e/menus";
 import { operationSucceeds } from "@/e2e/operation-succeeds";

@@ -1,4 +1,3 @@
-// Long test: its hosts boot a kernel of their own.
 // Runs alone: beside a busy lab, fence_sbd takes about as long as the fencing delay.
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { nginxPid } from "@/lab/stand/nginx";

@@ -1,4 +1,3 @@
-// Long test: its hosts boot a kernel of their own.
 import { expect, it } from "vitest";
 import { setDiskScene } from "@/e2e/disk-scene";
 import type { StorageScreen } from "@/e2e/storage-screen";

@@ -1,4 +1,3 @@
-// Long test: it waits for measurements or schedules in real time.
 import { seen } from "@/e2e/seen";
 import { expect, locate, test, waitHealthy } from "@/e2e/stand";
 import { verdictOf } from "@/features/drills/protocol";

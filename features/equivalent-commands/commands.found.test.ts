@@ -1,4 +1,3 @@
-// Long test: it builds clusters with other tools.
 import { randomUUID } from "node:crypto";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { applyEdits } from "@/compiler/editing/apply-edit";

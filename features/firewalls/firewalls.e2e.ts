@@ -1,4 +1,3 @@
-// Long test: it installs firewalls on hosts of its own, and follows a cluster from its analysis to its end.
 import { seenInEveryLook } from "@/e2e/every-look";
 import { chooseCommand } from "@/e2e/menus";
 import { operationSucceeds } from "@/e2e/operation-succeeds";

@@ -1,4 +1,3 @@
-// Long test: it waits for the cluster in a rare failure.
 import { readFileSync } from "node:fs";
 import { expect, it, onTestFinished } from "vitest";
 import { PrometheusUnderTest } from "@/features/metrics/testing/prometheus-under-test";

@@ -1,4 +1,3 @@
-// Long test: it installs NetworkManager, and waits for the checks of a cluster.
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { extraPackages, installPackages } from "@/lab/bench-packages";
 import type { LabHost } from "@/lab/lab";

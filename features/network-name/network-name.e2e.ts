@@ -1,4 +1,3 @@
-// Long test: it sets up BIND and Active Directory, and crashes, adds and evicts nodes.
 import { chooseFenceAgent } from "@/e2e/choose-fence-agent";
 import { seenInEveryLook } from "@/e2e/every-look";
 import { chooseCommand } from "@/e2e/menus";

@@ -1,4 +1,3 @@
-// Long test: it waits for the cluster in a rare failure.
 import { chooseCommand } from "@/e2e/menus";
 import { seen } from "@/e2e/seen";
 import { expect, locate, test, waitHealthy } from "@/e2e/stand";

@@ -1,4 +1,3 @@
-// Long test: it waits for measurements or schedules in real time.
 import { seen } from "@/e2e/seen";
 import { expect, test } from "@/e2e/stand";
 import { DISK_BYTES } from "@/lab/host-disk";

@@ -1,4 +1,3 @@
-// Long test: it walks through dialogs whose rules unit tests cover.
 import type { Locator, Page } from "@playwright/test";
 import { changeDefinition } from "@/e2e/change-definition";
 import { chooseCommand } from "@/e2e/menus";

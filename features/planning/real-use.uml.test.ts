@@ -1,4 +1,3 @@
-// Long test: its hosts boot a kernel of their own.
 import { expect, it } from "vitest";
 import { type DiskScene, setDiskScene } from "@/e2e/disk-scene";
 

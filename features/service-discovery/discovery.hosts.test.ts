@@ -1,4 +1,3 @@
-// Long test: it installs ten servers and Docker on a host.
 import { readFile } from "node:fs/promises";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { retry } from "@/common/poll";

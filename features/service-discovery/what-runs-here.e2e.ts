@@ -1,4 +1,3 @@
-// Long test: it installs PHP, MariaDB and Podman on a host.
 import { seen } from "@/e2e/seen";
 import { expect, test } from "@/e2e/stand";
 import { notesLedger, setUpNotes } from "@/lab/plain-server/notes";

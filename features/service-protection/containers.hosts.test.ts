@@ -1,5 +1,3 @@
-// Long test: it installs two container engines and a web shop on two hosts, and crashes one.
-
 import { readFile } from "node:fs/promises";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { mountResource } from "@/compiler/editing/cluster-disks";

@@ -1,5 +1,3 @@
-// Long test: it crashes a node, its agent and the console in the middle of hand-overs.
-
 import { randomUUID } from "node:crypto";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { bringBack } from "@/features/service-protection/testing/folder-hosts";

@@ -1,4 +1,3 @@
-// Long test: it makes and undoes a cluster several times, while console, agent and a node die.
 import { randomUUID } from "node:crypto";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { outcomeOf } from "@/features/service-protection/testing/outcome";

@@ -1,4 +1,3 @@
-// Long test: it installs a web shop twice, and crashes its owner.
 // Runs alone: hosts with their own kernel time out beside another lab.
 
 import { writeFile } from "node:fs/promises";
@@ -6,19 +5,43 @@ import { operationSucceeds } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
 import { commitDangerous, expect, test } from "@/e2e/stand";
 import { Writer } from "@/features/service-protection/testing/writer";
+import type { LabHost } from "@/lab/lab";
 import { notesLedger, setUpNotes } from "@/lab/plain-server/notes";
 import { plainPair, setUpPlainPair } from "@/lab/plain-server/plain-pair";
-import { setUpShop, shopLedger } from "@/lab/plain-server/shop";
+import { setUpShop, shopLedger, shopPackages } from "@/lab/plain-server/shop";
 import { setUpTickets, ticketsLedger } from "@/lab/plain-server/tickets";
 import { waitProtected } from "@/lab/stand/disk-cluster";
 import { groupAddress } from "@/lab/stand/web-cluster";
+import { atDepth, isDue } from "@/lab/test-depth";
 
-test.use({ standName: "protection", labOptions: plainPair });
+/** Installing the shop's packages on a host with its own kernel takes two minutes. */
+const isStandbyBlank = atDepth({ short: false, all: true });
+const packages = { alpha: shopPackages, bravo: isStandbyBlank ? [] : shopPackages };
+
+test.use({ standName: "protection", labOptions: { ...plainPair, packages } });
 
 const SLOW = { timeout: 180_000 };
+const STOP_SHOP = "systemctl disable --now nginx mariadb php$(ls /etc/php)-fpm";
 /** The pause grows with the number of files. */
 const OLD_NOTES = `cd $(podman volume inspect --format={{.Mountpoint}} notes-data)
 mkdir .old; seq 4000 | split --lines=1 - .old/`;
+
+async function setUpOldNotes(host: LabHost): Promise<void> {
+  await setUpNotes(host);
+  await host.run(["sh", "-ec", OLD_NOTES], { timeoutMs: SLOW.timeout });
+}
+
+const others = atDepth({
+  short: [],
+  all: [
+    { service: "tickets.service", ledger: ticketsLedger, setUp: setUpTickets },
+    { service: "podman:notes", ledger: notesLedger, setUp: setUpOldNotes },
+  ],
+});
+
+/** A step after the protection, which `--from` may leave out. */
+const step = (name: string, body: () => Promise<void>) =>
+  (isDue(name) ? test.step : test.step.skip)(name, body);
 
 test.afterEach(async ({ stand }, { status }) => {
   if (status !== "passed")
@@ -70,12 +93,9 @@ test("a shop on one plain server is protected, survives a crash, and is given ba
   }
   const clusterId = async () => Object.keys((await client.state()).clusters)[0] ?? "";
 
-  const { serverId } = await setUpPlainPair(stand, [setUpShop, setUpTickets, setUpNotes]);
-  await alpha.run(["sh", "-ec", OLD_NOTES], { timeoutMs: SLOW.timeout });
-  const others = [
-    { service: "tickets.service", ledger: ticketsLedger },
-    { service: "podman:notes", ledger: notesLedger },
-  ];
+  if (!isStandbyBlank) await bravo.run(["sh", "-ec", STOP_SHOP], { timeoutMs: SLOW.timeout });
+  const { serverId } = await test.step("both servers join", () =>
+    setUpPlainPair(stand, [setUpShop, ...others.map(({ setUp }) => setUp)]));
   const before = await startsAndJobs();
   const writer = new Writer(shopLedger, alpha.addresses.public);
   const all = [{ writer, address }];
@@ -104,8 +124,8 @@ test("a shop on one plain server is protected, survives a crash, and is given ba
     await press("Back");
   });
 
-  await test.step("it prepares the blank standby, and hands the shop to the cluster", async () => {
-    expect((await bravo.exec(["test", "-e", "/usr/sbin/mariadbd"])).code).toBe(1);
+  await test.step("it prepares the standby, and hands the shop to the cluster", async () => {
+    expect((await bravo.exec(["test", "-e", "/usr/sbin/mariadbd"])).code).toBe(isStandbyBlank ? 1 : 0);
     await dialog.getByLabel("Address for clients").fill(address);
     await seen(page, "protection-destination");
     await press("Next");
@@ -117,7 +137,7 @@ test("a shop on one plain server is protected, survives a crash, and is given ba
   });
 
   for (const [index, { service, ledger }] of others.entries())
-    await test.step(`${service} joins it with one answer`, async () => {
+    await step(`${service} joins it with one answer`, async () => {
       const other = {
         address: address.replace(/\d+$/, `${150 + index}`),
         writer: new Writer(ledger, alpha.addresses.public),
@@ -130,14 +150,14 @@ test("a shop on one plain server is protected, survives a crash, and is given ba
       await protect(service.replace(/\W/, "-"), other.writer, other.address);
     });
 
-  await test.step("the shop's page names its address and its original data", async () => {
+  await step("the shop's page names its address and its original data", async () => {
     await page.goto(`${stand.console.url}/clusters/${await clusterId()}/groups/Nginx`);
     await expect(page.getByRole("region", { name: "Data folders" })).toContainText("alpha", SLOW);
     await expect(page.getByRole("main")).toContainText(`${address}:80`);
     await seen(page, "protection-application");
   });
 
-  await test.step("after a crash, the standby has every order and runs the cron job", async () => {
+  await step("after a crash, the standby has every order and runs the cron job", async () => {
     await waitProtected(stand, await clusterId());
     await alpha.crash();
     for (const each of all) expect(await each.writer.lostAt(each.address)).toEqual([]);
@@ -152,10 +172,9 @@ test("a shop on one plain server is protected, survives a crash, and is given ba
     expect(await alpha.run(["find", "/var/lib/mysql", "/var/www/shop/uploads", "-mindepth", "1"])).toBe("");
   });
 
-  await test.step("the original data stays until it is released", async () => {
-    expect(await alpha.run(["find", "/var/lib/understudy-kept", "-name", "orders.ibd"])).toContain(
-      "/original/",
-    );
+  await step("the original data stays until it is released", async () => {
+    const kept = () => alpha.run(["find", "/var/lib", "-path", "/var/lib/understudy-kept/*/orders.ibd"]);
+    expect(await kept()).toContain("/original/");
     await page.getByRole("button", { name: "Release Original Data" }).click();
     await dialog.getByRole("radio", { name: /mariadb|mysql/ }).check();
     await dialog.getByLabel(/^Why/).fill("the failover was proven");
@@ -163,10 +182,10 @@ test("a shop on one plain server is protected, survives a crash, and is given ba
     await commitDangerous(dialog, "Delete", stand);
     await succeeds();
     await page.keyboard.press("Escape");
-    expect(await alpha.run(["find", "/var/lib/understudy-kept", "-name", "orders.ibd"])).toBe("");
+    expect(await kept()).toBe("");
   });
 
-  await test.step("Stop Protecting leaves the shop running as before", async () => {
+  await step("Stop Protecting leaves the shop running as before", async () => {
     await page.getByRole("button", { name: "Stop Protecting" }).click();
     await expect(dialog.getByLabel("Run it on")).toHaveValue("alpha");
     await seen(page, "protection-stop");

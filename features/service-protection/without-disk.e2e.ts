@@ -1,5 +1,3 @@
-// Long test: it protects a service twice, moves it, and crashes its owner.
-
 import { operationSucceeds } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
 import { expect, test } from "@/e2e/stand";

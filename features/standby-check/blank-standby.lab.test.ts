@@ -1,5 +1,3 @@
-// Long test: it installs a web server, Podman and a firewall on blank hosts.
-
 import { randomUUID } from "node:crypto";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { COPY_PORT } from "@/features/standby-check/protocol-tasks";

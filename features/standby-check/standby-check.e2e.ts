@@ -1,4 +1,3 @@
-// Long test: it waits for the console's own check, and restarts the console during a copy.
 import { randomUUID } from "node:crypto";
 import { operationSucceeds } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";

@@ -1,4 +1,3 @@
-// Long test: it reconfigures a running cluster, pulls a cable and crashes a node.
 // Runs alone: beside a busy lab, the power switch is too slow for a delay in milliseconds.
 import { operationSucceeds } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";

@@ -1,4 +1,3 @@
-// Long test: its hosts boot a kernel of their own.
 import { randomUUID } from "node:crypto";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { printEngineLogs, waitArmed } from "@/features/watchdog-fencing/testing/node-facts";

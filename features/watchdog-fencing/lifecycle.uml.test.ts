@@ -1,4 +1,3 @@
-// Long test: its hosts boot a kernel of their own.
 // Runs alone: three such hosts starve beside another lab.
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import {
@@ -55,7 +54,7 @@ describe("watchdog fencing behind a power switch", { timeout: 600_000 }, () => {
     );
     await power.behave({});
 
-    await startAsNewMachine(stand.lab, host(node));
+    await startAsNewMachine(host(node));
     await joinServer(stand.client, host(node));
     const serverId = await stand.client.waitForState(
       "the new server reports",

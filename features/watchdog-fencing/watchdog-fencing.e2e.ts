@@ -1,4 +1,3 @@
-// Long test: its hosts boot a kernel of their own.
 // Runs alone: hosts with their own kernel time out beside another such lab.
 import { seenInEveryLook } from "@/e2e/every-look";
 import { chooseCommand } from "@/e2e/menus";

@@ -1,4 +1,3 @@
-// Long test: it installs a web shop on a host with its own kernel.
 // Runs alone: only one demo can run at a time.
 import { afterEach, expect, it } from "vitest";
 import { Demo, endDemos, remains } from "@/lab/demo/testing/demo-process";

@@ -1,4 +1,3 @@
-// Long test: it builds clusters with other tools.
 import { afterEach, beforeEach, it } from "vitest";
 import { adoptAndChange } from "@/lab/found/change-found-cluster";
 import { clusterKinds } from "@/lab/found/cluster-kinds";

@@ -1,4 +1,3 @@
-// Long test: it needs a root of Debian 11.
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { movePauseAndDrain } from "@/lab/found/change-found-cluster";
 import { FoundCluster } from "@/lab/found/found-cluster";

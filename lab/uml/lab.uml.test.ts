@@ -1,4 +1,3 @@
-// Long test: its hosts boot a kernel of their own.
 import { readFile } from "node:fs/promises";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { Lab } from "@/lab/lab";

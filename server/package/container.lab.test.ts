@@ -1,4 +1,3 @@
-// Long test: it builds and installs the package.
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";

@@ -1,4 +1,3 @@
-// Long test: it builds and installs the package.
 import { chmod, mkdtemp, readdir, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

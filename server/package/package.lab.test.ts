@@ -1,4 +1,3 @@
-// Long test: it builds and installs the package.
 import { chromium } from "@playwright/test";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import config from "@/e2e/playwright.config";

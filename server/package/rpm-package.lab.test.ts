@@ -1,4 +1,3 @@
-// Long test: it builds and installs the package.
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";

@@ -1,4 +1,3 @@
-// Long test: its hosts boot a kernel of their own.
 // Runs alone: three hosts with their own kernel time out beside another such lab.
 
 import { expect, it } from "vitest";

@@ -1,4 +1,3 @@
-// Long test: it makes several disks, and restarts the console and the hosts.
 import { expect, it } from "vitest";
 import { setDiskScene } from "@/e2e/disk-scene";
 import type { StorageScreen } from "@/e2e/storage-screen";

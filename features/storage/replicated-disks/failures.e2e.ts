@@ -1,4 +1,3 @@
-// Long test: it waits for a replicated disk's recovery after each failure.
 // Runs alone: hosts with their own kernel time out beside another lab.
 import { testFailures } from "@/e2e/failure-scenes";
 import { test } from "@/e2e/stand";

@@ -1,4 +1,3 @@
-// Long test: its hosts boot a kernel of their own.
 // Runs alone: three hosts with their own kernel time out beside another such lab.
 import { expect, it } from "vitest";
 import { setDiskScene } from "@/e2e/disk-scene";
@@ -171,7 +170,7 @@ it(
     await dead.crash();
     await waitMounted(survivor);
     await write(survivor, "survived");
-    await startAsNewMachine(stand.lab, dead);
+    await startAsNewMachine(dead);
     const serverId = await join(dead);
     await stand.client.operate(
       { type: "node.replace-server", ...confirmed(dead), serverId },

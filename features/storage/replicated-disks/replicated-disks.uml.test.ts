@@ -1,4 +1,3 @@
-// Long test: its hosts boot a kernel of their own.
 import { chromium } from "@playwright/test";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import config from "@/e2e/playwright.config";

@@ -1,4 +1,3 @@
-// Long test: its hosts boot a kernel of their own.
 // Runs alone: its rollbacks time out beside a busy lab.
 import { expect, it } from "vitest";
 import { setDiskScene } from "@/e2e/disk-scene";

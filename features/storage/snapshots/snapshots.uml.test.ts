@@ -1,4 +1,3 @@
-// Long test: its hosts boot a kernel of their own.
 import { readFile } from "node:fs/promises";
 import { describe, expect, it } from "vitest";
 import { setDiskScene } from "@/e2e/disk-scene";

@@ -1,4 +1,3 @@
-// Long test: it waits for copies to fall behind, and adds, replaces and evicts a node.
 import { describe, expect, it } from "vitest";
 import { type DiskScene, setDiskScene } from "@/e2e/disk-scene";
 import { installOffered, readPackageLists } from "@/lab/install-offered";

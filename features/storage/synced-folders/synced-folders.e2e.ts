@@ -1,5 +1,3 @@
-// Long test: it walks through the whole life of a folder in the browser.
-
 import type { Page } from "@playwright/test";
 import { operationSucceeds } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";

@@ -1,4 +1,3 @@
-// Long test: it lets a node leave in three ways.
 import { mkdir, rmdir } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
@@ -156,7 +155,7 @@ it("a server that was replaced neither joins nor gets a vote, and is cleaned (L1
   await switchOffBravo();
   const server = await nginxPid(host("alpha"));
   const useOldServer = await keepDisk("old");
-  await startAsNewMachine(stand.lab, host("bravo"));
+  await startAsNewMachine(host("bravo"));
   await joinServer(stand.client, host("bravo"));
   const serverId = await freeBravo();
   const replaced = await stand.client.operate({ type: "node.replace-server", serverId, ...bravo() }, LONG);

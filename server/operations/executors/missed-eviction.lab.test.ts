@@ -1,4 +1,3 @@
-// Long test: it makes a cluster of three nodes for one rare situation.
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { makeCluster, openStand, type Stand } from "@/lab/stand/stand";
 import { until } from "@/lab/stand/until";

@@ -1,4 +1,3 @@
-// Long test: it lets nodes fail in the middle of changes of the witness.
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { joinServers } from "@/lab/stand/join-servers";
 import { nginxPid } from "@/lab/stand/nginx";

@@ -1,5 +1,3 @@
-// Long test: it writes 20,000 files.
-
 import { execFileSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";

@@ -1,4 +1,3 @@
-// Long test: it mounts a loop device.
 import { execFileSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { mkdir, mkdtemp, readdir, rm } from "node:fs/promises";

@@ -1,4 +1,3 @@
-// Long test: it writes two gigabytes.
 import { execFileSync } from "node:child_process";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";

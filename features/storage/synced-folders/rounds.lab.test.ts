@@ -1,4 +1,3 @@
-// Long test: it runs the rounds with real Unison and real file systems, without a cluster. It needs root.
 import { copyFile, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -70,7 +69,7 @@ const batchesOf = async (node: SandboxNode, query = {}) =>
     await node.task("folder.versions", { kind: "kept", search: "", before: null, ...query }),
   ).batches;
 
-describe.skipIf(process.getuid?.() !== 0)("the rounds of a folder", { timeout: 180_000 }, () => {
+describe("the rounds of a folder", { timeout: 180_000 }, () => {
   beforeAll(async () => {
     directory = await mkdtemp(`${tmpdir()}/folder-rounds-`);
     await prepareSandboxes(directory);
