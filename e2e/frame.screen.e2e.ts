@@ -96,6 +96,7 @@ test("tree, menus and search offer what concerns the object", async ({ signedIn:
     await page.keyboard.press("Control+K");
     await dialog.getByRole("combobox").fill("does not join");
     await page.keyboard.press("Enter");
+    await expect(page.getByLabel("Search the manual")).toHaveValue("does not join");
     await expect(page.getByRole("heading", { name: "A server does not join" })).toBeVisible();
     await seen(page, "manual-from-search");
     await page.getByLabel("Search the manual").fill("");
