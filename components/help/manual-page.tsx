@@ -23,8 +23,9 @@ export function ManualPage({ only }: { only?: string }) {
   const [words, topic] = [asked.get("search"), asked.get("topic")];
   const ofTopic = topic && sectionFor(manual, [topic])?.id;
   useEffect(() => {
+    if (location.hash) return;
     if (words) setQuery(words);
-    if (ofTopic && !location.hash) document.getElementById(ofTopic)?.scrollIntoView();
+    if (ofTopic) document.getElementById(ofTopic)?.scrollIntoView();
   }, [words, ofTopic]);
   useEffect(() => {
     const target = () => document.getElementById(location.hash.slice(1));
