@@ -3,6 +3,9 @@ import { chooseCommand } from "@/e2e/menus";
 import { operationSucceeds } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
 import { expect, test } from "@/e2e/stand";
+import { operateWithPorts } from "@/features/firewalls/testing/open-ports";
+import { farmIs, tcpFarm } from "@/features/load-balancing/testing/farm-lab";
+import { changeDefinition } from "@/lab/stand/cluster-commands";
 import { joinServers } from "@/lab/stand/join-servers";
 import { makeCluster } from "@/lab/stand/stand";
 import { groupAddress } from "@/lab/stand/web-cluster";
@@ -14,7 +17,7 @@ test("the wizards install applications with EL's layouts and open their ports", 
   signedIn: page,
   stand,
 }) => {
-  test.setTimeout(840_000);
+  test.setTimeout(1_200_000);
   const { lab, client } = stand;
   const { dialog, button } = journey(page, stand);
   const [alpha, bravo, charlie] = [lab.host("alpha"), lab.host("bravo"), lab.host("charlie")];
@@ -180,6 +183,31 @@ test("the wizards install applications with EL's layouts and open their ports", 
     await operationSucceeds(dialog, SLOW.timeout);
     for (const { name } of [alpha, bravo])
       await expect.poll(() => fetchPage(`${farm}:8000`), SLOW).toBe(`served by ${name}`);
+  });
+
+  await test.step("a farm with HAProxy serves from both nodes", async () => {
+    for (const host of [alpha, bravo]) await host.writeFile("/var/www/html/health", "正常");
+    const settings = tcpFarm(["alpha", "bravo"], 8080);
+    await operateWithPorts(client, {
+      type: "farm.create",
+      clusterId,
+      name: "Proxy",
+      address: at(5),
+      mechanism: "haproxy",
+      settings,
+    });
+    await farmIs({ stand, clusterId }, "Proxy", "serving");
+    for (const { name } of [alpha, bravo]) await servedBy(`${at(5)}:8080`, name);
+  });
+
+  await test.step("the nodes ask each other for the time, and return to their own settings", async () => {
+    const command = () => alpha.run(["ps", "-C", "chronyd", "-o", "args="]);
+    await changeDefinition(client, clusterId, [{ type: "set-time", time: { sources: [] } }]);
+    await client.operate({ type: "firewall.open", clusterId });
+    expect(await command()).toContain("-f /etc/chrony-understudy.conf -x");
+    await expect.poll(() => alpha.run(["chronyc", "ntpdata"]), SLOW).toMatch(/Total RX +: [1-9]/);
+    await changeDefinition(client, clusterId, [{ type: "set-time", time: null }]);
+    expect(await command()).toContain("-f /etc/chrony.conf");
   });
 
   await test.step("all fail over, and Replace Server opens their ports on the new server", async () => {

@@ -5,7 +5,7 @@ import { seen } from "@/e2e/seen";
 import { commitDangerous, expect, type Stand } from "@/e2e/stand";
 import { createStorage } from "@/e2e/storage-screen";
 import type { Engine } from "@/features/database-replication/protocol";
-import { DatabaseClient } from "@/features/database-replication/testing/database-client";
+import { asAdministrator, DatabaseClient } from "@/features/database-replication/testing/database-client";
 import { installOffered } from "@/lab/install-offered";
 import { until } from "@/lab/stand/until";
 import { groupAddress } from "@/lab/stand/web-cluster";
@@ -78,7 +78,7 @@ export function databaseJourney(page: Page, stand: Stand, clusterId: string, eng
 
     /** No node has the engine yet. Only the application's account and table are made outside the console. */
     async installAndCreate(): Promise<void> {
-      for (const node of [alpha, bravo]) await node.resizeDisk(3 * 2 ** 30);
+      for (const host of [alpha, bravo, charlie]) await host.resizeDisk(3 * 2 ** 30);
       await fillForm();
       await expect(dialog).toContainText(/is not installed on alpha.*is not installed on bravo/, SLOW);
       await expect(button("Set Up Replication")).toBeDisabled();
@@ -105,7 +105,7 @@ export function databaseJourney(page: Page, stand: Stand, clusterId: string, eng
       await seen(page, `${engine}-after-the-crash`);
     },
 
-    /** The nodes keep their data. */
+    /** The nodes keep ordinary databases with all data, and no trace of the replication. */
     async remove(): Promise<void> {
       // On each node: its peer, and the clients.
       expect(await openRules()).toHaveLength(4);
@@ -121,6 +121,24 @@ export function databaseJourney(page: Page, stand: Stand, clusterId: string, eng
       await commitDangerous(dialog, "Delete Application", stand);
       await operationSucceeds(dialog, SLOW.timeout);
       await expect.poll(openRules, SLOW).toEqual([]);
+      for (const node of [alpha, bravo]) {
+        await node.run(["systemctl", "start", engine], { timeoutMs: 120_000 });
+        const open = engine === "mariadb" ? "use shop;" : "\\c shop";
+        const deleted = await asAdministrator(node, engine, `${open}\ndelete from orders returning id`);
+        expect(deleted.split("\n")).toEqual(
+          expect.arrayContaining([...application.acknowledged.keys()].map(String)),
+        );
+        await node.run(["systemctl", "stop", engine], { timeoutMs: 120_000 });
+        const traces = "grep -s understudy /var/lib/pgsql/data/*.conf; ls /etc/my.cnf.d /var/lib/pgsql";
+        expect((await node.exec(["sh", "-c", traces])).stdout).not.toMatch(/understudy|left-cluster|\.own-/);
+      }
     },
   };
+}
+
+export async function installCrashAndRemove(...journey: Parameters<typeof databaseJourney>): Promise<void> {
+  const steps = databaseJourney(...journey);
+  await steps.installAndCreate();
+  await steps.crashPrimary();
+  await steps.remove();
 }

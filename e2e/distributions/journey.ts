@@ -18,8 +18,8 @@ export function journey(page: Page, stand: Stand) {
   const dialog = page.getByRole("dialog");
   const button = (name: string | RegExp) => dialog.getByRole("button", { name, exact: true });
   const next = () => button("Next").click(SLOW);
-  const cluster = { id: "", name: "webpair", address: groupAddress(lab, 50), createMs: 0 };
-  const openCluster = () => page.goto(`${stand.console.url}/clusters/${cluster.id}`);
+  const cluster = { id: "", url: "", name: "webpair", address: groupAddress(lab, 50), createMs: 0 };
+  const openCluster = () => page.goto(cluster.url);
 
   return {
     cluster,
@@ -54,6 +54,7 @@ export function journey(page: Page, stand: Stand) {
       await button("Create").click();
       await button("Open webpair").click(SLOW);
       cluster.id = Object.keys((await client.state()).clusters)[0] ?? "";
+      cluster.url = `${stand.console.url}/clusters/${cluster.id}`;
     },
 
     async createWebApplication(): Promise<void> {

@@ -1,12 +1,12 @@
-import { test } from "@/e2e/distributions/database-cases";
 import { databaseJourney } from "@/e2e/distributions/database-journey";
 import { SLOW } from "@/e2e/distributions/journey";
 import { seen } from "@/e2e/seen";
-import { expect } from "@/e2e/stand";
+import { expect, test } from "@/e2e/stand";
 import { asAdministrator } from "@/features/database-replication/testing/database-client";
 import { installOffered } from "@/lab/install-offered";
 import type { LabHost } from "@/lab/lab";
-import { joinServers } from "@/lab/stand/join-servers";
+import { addNode } from "@/lab/stand/cluster-commands";
+import { makeCluster } from "@/lab/stand/stand";
 
 test.use({ standName: "pgdg-databases", labOptions: { suite: "el", servers: 3 } });
 
@@ -39,11 +39,18 @@ async function expectOwnSettings(host: LabHost): Promise<void> {
 test("with settings in the data folder, each node keeps its own through copy, rewind and erasure (L4)", async ({
   signedIn: page,
   stand,
-  clusterId,
 }) => {
   test.setTimeout(840_000);
   const { lab, client } = stand;
   const [alpha, bravo, charlie] = [lab.host("alpha"), lab.host("bravo"), lab.host("charlie")];
+  for (const host of lab.hosts) {
+    await host.resizeDisk(3 * 2 ** 30);
+    await sh(
+      host,
+      "firewall-cmd --permanent --add-service=high-availability; firewall-cmd --add-service=high-availability",
+    );
+  }
+  const { id: clusterId } = await makeCluster(stand, { name: "databases", hosts: ["alpha", "bravo"] });
   const { application, dialog, protectedOn, ...steps } = databaseJourney(
     page,
     stand,
@@ -122,22 +129,7 @@ test("with settings in the data folder, each node keeps its own through copy, re
 
   await test.step("a new standby without a database gets the primary's limits", async () => {
     await sh(charlie, AS_PGDG);
-    const serverId = (await joinServers(client, [charlie])).get("charlie") ?? "";
-    const adapters = await client.waitForState(
-      "charlie's report",
-      60,
-      ({ servers }) => servers[serverId]?.report?.interfaces,
-    );
-    const at = (address: string) => ({
-      address,
-      adapter:
-        adapters.find(({ addresses }) => addresses.some((each) => each.address === address))?.name ?? "",
-    });
-    const interfaces = { public: at(charlie.addresses.public), private: at(charlie.addresses.private) };
-    await client.operate(
-      { type: "cluster.add-node", clusterId, serverId, interfaces, plugs: { "power-switch": "charlie" } },
-      patiently,
-    );
+    await addNode(client, clusterId, charlie, patiently);
     await client.operate({ type: "firewall.open", clusterId }, patiently);
     await client.operate({ type: "database.add-standby", ...database, node: "charlie" }, patiently);
     expect(await sql(charlie, "select status from pg_stat_wal_receiver")).toBe("streaming");
