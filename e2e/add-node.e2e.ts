@@ -1,7 +1,7 @@
 import { chooseCommand } from "@/e2e/menus";
-import { operationSucceeds } from "@/e2e/operation-succeeds";
+import { closeWhenDone, operationSucceeds } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
-import { commitDangerous, expect, test } from "@/e2e/stand";
+import { commitDangerous, expect, locate, test } from "@/e2e/stand";
 import { joinServer, joinServers } from "@/lab/stand/join-servers";
 import { until } from "@/lab/stand/until";
 
@@ -17,7 +17,7 @@ test("a server without the cluster's packages gets them from the wizard, becomes
 
   const dialog = page.getByRole("dialog");
   const next = () => dialog.getByRole("button", { name: "Next" }).click();
-  await page.goto(`${stand.console.url}/clusters/${webCluster.id}/nodes`);
+  await page.goto(`${webCluster.url}/nodes`);
   await chooseCommand(page, "File", /Add Node/);
   await dialog.getByRole("radio", { name: host.name }).check();
   await next();
@@ -56,28 +56,30 @@ test("a server without the cluster's packages gets them from the wizard, becomes
     await expect(add).toBeEnabled({ timeout: 60_000 });
   });
   await add.click();
-  await operationSucceeds(dialog, 120_000);
-  await dialog.getByRole("button", { name: "Close" }).last().click();
+  await closeWhenDone(dialog, 120_000);
   await expect(page.getByRole("row").filter({ hasText: host.name }).first()).toContainText("Up");
   expect(await stand.lab.host("alpha").run(["crm_node", "--list"])).toMatch(
     new RegExp(`${host.name} member`),
   );
 
   await test.step("with one of three nodes off a network the other two still have it: it is partitioned", async () => {
-    await page.goto(`${stand.console.url}/clusters/${webCluster.id}/networks/private`);
+    await page.goto(`${webCluster.url}/networks/private`);
     const row = page.locator("[data-row=private]");
     const matrix = page.getByRole("table", { name: "Links between the nodes on private" });
-    await expect(matrix.getByText("Connected")).toHaveCount(6, { timeout: 15_000 });
+    await expect(matrix.getByText("Connected")).toHaveCount(6);
+    const owner = await locate(stand, "alpha", "Web-Server");
     await host.unplug("private");
-    await expect(row).toContainText("Partitioned", { timeout: 15_000 });
+    await expect(row).toContainText("Partitioned");
     await expect(matrix.getByText("Connected")).toHaveCount(2);
     await expect(matrix.getByText("Broken")).toHaveCount(4);
+    await expect(page.locator("[data-row=public]")).toContainText("Up");
+    expect(await locate(stand, "alpha", "Web-Server")).toEqual(owner);
     await seen(page, "partitioned");
     await host.plug("private");
-    await expect(row).toContainText("Up", { timeout: 15_000 });
+    await expect(row).toContainText("Up");
   });
 
-  const nodePage = `${stand.console.url}/clusters/${webCluster.id}/nodes/${host.name}`;
+  const nodePage = `${webCluster.url}/nodes/${host.name}`;
   await test.step("another machine of its name is another server; it joins as another server and takes its place back", async () => {
     const engine = (await host.run(["pidof", "corosync"])).trim();
     await host.run(["systemctl", "stop", "understudy-agent"]);
@@ -97,8 +99,7 @@ test("a server without the cluster's packages gets them from the wizard, becomes
     await expect(dialog.getByRole("button", { name: "Replace Server", exact: true })).toBeDisabled();
     await dialog.getByLabel(new RegExp(`Type ${host.name}`)).fill(host.name);
     await commitDangerous(dialog, "Replace Server", stand);
-    await operationSucceeds(dialog);
-    await dialog.getByRole("button", { name: "Close" }).last().click();
+    await closeWhenDone(dialog);
     await until("the node has its agent again", 30, async () => (await node())?.agent === "connected");
     expect((await host.run(["pidof", "corosync"])).trim()).toBe(engine);
   });

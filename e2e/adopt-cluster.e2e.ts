@@ -1,5 +1,5 @@
 import { chooseCommand } from "@/e2e/menus";
-import { operationSucceeds } from "@/e2e/operation-succeeds";
+import { commit } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
 import { expect, test } from "@/e2e/stand";
 import type { LabHost } from "@/lab/lab";
@@ -45,9 +45,7 @@ test("a cluster made by hand is adopted without a change on its nodes, and one e
     await expect(dialog.getByRole("alert")).toBeVisible();
     await expect(dialog.getByRole("button", { name: "Adopt", exact: true })).toBeDisabled();
     await shown.fill("handmade");
-    await dialog.getByRole("button", { name: "Adopt", exact: true }).click();
-    await operationSucceeds(dialog);
-    await dialog.getByRole("button", { name: "Close" }).last().click();
+    await commit(dialog, "Adopt");
     expect(await configurationOf(first)).toBe(before);
     expect(await first.run(["sha256sum", "/etc/corosync/corosync.conf"])).toBe(conf);
   });
@@ -74,9 +72,7 @@ test("a cluster made by hand is adopted without a change on its nodes, and one e
   await test.step("taking a group offline changes that alone", async () => {
     await page.goto(`${stand.console.url}/clusters/${state.id}/groups/p_alone`);
     await page.getByRole("toolbar").getByRole("button", { name: "Take Offline" }).click();
-    await dialog.getByRole("button", { name: "Take group offline" }).click();
-    await operationSucceeds(dialog);
-    await dialog.getByRole("button", { name: "Close" }).last().click();
+    await commit(dialog, "Take group offline");
     const after = await configurationOf(first);
     expect(after).toContain("do not move in office hours");
     expect(after).toContain(`value="${password}"`);
@@ -97,26 +93,18 @@ test("a cluster made by hand is adopted without a change on its nodes, and one e
     await page.getByRole("toolbar").getByRole("button", { name: "Move Group" }).click();
     await expect(dialog.getByText("Move the primary role of c_db")).toBeVisible();
     await dialog.getByRole("radio", { name: to }).check();
-    await expect(dialog.getByText(new RegExp(`p_db:\\d is promoted on ${to}`))).toBeVisible({
-      timeout: 15_000,
-    });
-    await dialog.getByRole("button", { name: "Move", exact: true }).click();
-    await operationSucceeds(dialog);
-    await dialog.getByRole("button", { name: "Close" }).last().click();
+    await expect(dialog.getByText(new RegExp(`p_db:\\d is promoted on ${to}`))).toBeVisible();
+    await commit(dialog, "Move");
     expect(await promoted()).toBe(to);
     expect(await first.run(["cibadmin", "--query", "--scope", "constraints"])).toBe(constraints);
-    await expect(page.locator("[data-details=c_db] header")).toContainText(`on ${to}`, { timeout: 15_000 });
+    await expect(page.locator("[data-details=c_db] header")).toContainText(`on ${to}`);
   });
 
   await test.step("asked to, it tells what it does, and its history has Pacemaker's own times", async () => {
     await page.goto(`${stand.console.url}/clusters/${state.id}`);
     await page.getByRole("button", { name: "Report Events" }).click();
-    await expect(dialog.getByRole("row").filter({ hasText: "understudy-alert" })).toBeVisible({
-      timeout: 15_000,
-    });
-    await dialog.getByRole("button", { name: "Apply" }).click();
-    await operationSucceeds(dialog);
-    await dialog.getByRole("button", { name: "Close" }).last().click();
+    await expect(dialog.getByRole("row").filter({ hasText: "understudy-alert" })).toBeVisible();
+    await commit(dialog, "Apply");
     await expect(page.getByRole("button", { name: "Report Events" })).toBeHidden();
     await stand.client.operate({ type: "group.bring-online", clusterId: state.id, group: "p_alone" });
     await until("the start is told with its duration", 20, async () => {
@@ -167,9 +155,7 @@ test("a cluster made by hand is adopted without a change on its nodes, and one e
   await test.step("released, it goes on by itself and is found again", async () => {
     await page.goto(`${stand.console.url}/clusters/${state.id}`);
     await chooseCommand(page, "Action", /Release Cluster/);
-    await dialog.getByRole("button", { name: "Release cluster" }).click();
-    await operationSucceeds(dialog, 30_000);
-    await dialog.getByRole("button", { name: "Close" }).last().click();
+    await commit(dialog, "Release cluster", 30_000);
     expect(await first.run(["crm_mon", "-1"])).toContain("p_app");
     await page.goto(stand.console.url);
     await expect(page.getByText("Clusters found on servers")).toBeVisible();

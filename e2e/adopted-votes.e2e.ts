@@ -2,6 +2,7 @@ import { chooseCommand } from "@/e2e/menus";
 import { operationSucceeds } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
 import { expect, test } from "@/e2e/stand";
+import { evictNode } from "@/lab/stand/cluster-commands";
 import { makeForeignCluster, removeForeignCluster } from "@/lab/stand/foreign-cluster";
 import { joinServers } from "@/lab/stand/join-servers";
 
@@ -29,8 +30,7 @@ test("an adopted pair without two_node keeps both nodes until the refusal's advi
   const { id: clusterId } = await client.waitForState("the pair is known", 20, ({ clusters }) =>
     Object.values(clusters).find(({ name, quorum }) => name === "duo" && quorum?.quorate),
   );
-  const evict = () =>
-    client.operate({ type: "node.evict", clusterId, node, confirmName: node, reason: "tried" });
+  const evict = () => evictNode(client, clusterId, node);
 
   const dialog = page.getByRole("dialog");
   await page.goto(`${console.url}/clusters/${clusterId}/nodes/${node}`);

@@ -1,19 +1,16 @@
 import type { Locator } from "@playwright/test";
+import { BELL } from "@/e2e/bad-fields";
 import { chooseCommand } from "@/e2e/menus";
-import { operationSucceeds } from "@/e2e/operation-succeeds";
+import { commit } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
 import { expect, locate, test } from "@/e2e/stand";
 import { until } from "@/lab/stand/until";
-
-/** Rings a bell: no text may hold it. */
-const BELL = "a\u0007b";
 
 test("the wizard makes a whole application of a service and its address, and clients reach it", async ({
   signedIn: page,
   stand,
   webCluster,
 }) => {
-  test.setTimeout(180_000);
   const dialog = page.getByRole("dialog");
   const next = dialog.getByRole("button", { name: "Next" });
   const alpha = stand.lab.host("alpha");
@@ -28,7 +25,7 @@ test("the wizard makes a whole application of a service and its address, and cli
     await host.run(["systemctl", "daemon-reload"]);
   }
   await stand.lab.host("bravo").run(["systemctl", "enable", "till"]);
-  await page.goto(`${stand.console.url}/clusters/${webCluster.id}`);
+  await page.goto(webCluster.url);
   await chooseCommand(page, "File", /New Application/);
 
   const back = dialog.getByRole("button", { name: "Back" });
@@ -136,9 +133,7 @@ test("the wizard makes a whole application of a service and its address, and cli
     await next.click();
     await dialog.getByLabel("bravo", { exact: true }).check();
     await seen(page, "application-review");
-    await dialog.getByRole("button", { name: "Create" }).click();
-    await operationSucceeds(dialog, 90_000);
-    await dialog.getByRole("button", { name: "Close" }).last().click();
+    await commit(dialog, "Create", 90_000);
     expect(await locate(stand, "alpha", "Till-Service")).toEqual(["bravo"]);
     const bravo = stand.lab.host("bravo");
     expect((await bravo.run(["systemctl", "is-active", "till.service"])).trim()).toBe("active");

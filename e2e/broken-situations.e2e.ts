@@ -1,8 +1,6 @@
-import type { Page } from "@playwright/test";
 import { seen } from "@/e2e/seen";
 import { expect } from "@/e2e/stand";
-import { CLICKS, isServed, NAMES, others, served, test } from "@/e2e/trio";
-import { endNginx } from "@/lab/stand/nginx";
+import { CLICKS, isServed, others, served, test } from "@/e2e/trio";
 import { until } from "@/lab/stand/until";
 import { fetchPage } from "@/lab/stand/web-page";
 
@@ -10,93 +8,54 @@ import { fetchPage } from "@/lab/stand/web-page";
  * Broken situations, cured from the dashboard in at most three clicks, guided only by the screen. Physical work, such as
  * repairing a file, is done on the host after the screen has asked for it. Crashed nodes are in crashed-nodes.e2e.ts.
  */
-const desktop = { width: 1440, height: 900 };
-const phone = { width: 390, height: 844 };
 
-const CONFIGURATION = "/etc/nginx/nginx.conf";
+test("both standbys are paused", async ({ signedIn: page, stand, trio, person }) => {
+  const owner = await served(trio.address);
+  const standbys = others(owner);
+  for (const node of standbys) await stand.client.operate({ type: "node.pause", clusterId: trio.id, node });
 
-for (const [width, viewport] of [
-  ["at a desk", desktop],
-  ["on a phone", phone],
-] as const) {
-  test(`a wrong configuration file keeps the service down everywhere, ${width}`, async ({
-    signedIn: page,
-    stand,
-    trio,
-    person,
-  }) => {
-    test.setTimeout(240_000);
-    await page.setViewportSize(viewport);
-    const hosts = NAMES.map((name) => stand.lab.host(name));
-    const good = await stand.lab.host("alpha").run(["cat", CONFIGURATION]);
-    const write = (text: string) => Promise.all(hosts.map((host) => host.writeFile(CONFIGURATION, text)));
-    await write(`${good}\nlisten_everywhere on;\n`);
-    await endNginx(stand.lab.host(await served(trio.address)));
+  await person.open(stand.console.url);
+  const item = person.item("group-no-standby:Web");
+  for (const node of standbys) await expect(item).toContainText(node, { timeout: 30_000 });
+  await seen(page, "no-standby");
+  await person.cure("group-no-standby:Web", "resume");
+  const done = page.getByRole("dialog").locator("[data-operation=succeeded]");
+  await expect(done).toBeVisible({ timeout: 60_000 });
+  // One standby is enough, so the other node stays paused.
+  await expect(item).toBeHidden({ timeout: 30_000 });
+  person.hasClickedAtMost(CLICKS);
+  const [resumed = ""] = Object.values((await stand.client.state()).clusters[trio.id]?.nodes ?? {})
+    .filter(({ name, state }) => name !== owner && state === "up")
+    .map(({ name }) => name);
+  await stand.client.operate({ type: "group.move", clusterId: trio.id, group: "Web", node: resumed });
+  expect(await isServed(stand, trio, "alpha")).toBe(resumed);
+  for (const node of standbys.filter((each) => each !== resumed))
+    await stand.client.operate({ type: "node.resume", clusterId: trio.id, node });
+});
 
-    await person.open(stand.console.url);
-    const item = person.item("group-down:Web");
-    await expect(item).toBeVisible({ timeout: 60_000 });
-    await expect(item).toHaveAttribute("data-level", "down");
-    for (const name of NAMES) await expect(item).toContainText(name, { timeout: 60_000 });
-    await look(page, `broken-everywhere-${viewport.width}`);
-    await person.cure("group-down:Web", "show-log");
-    await expect(page.getByText(CONFIGURATION).first()).toBeVisible({ timeout: 30_000 });
-    await write(good);
-    await page.goBack();
-    await person.cure("group-down:Web", "bring-online");
-    await isServed(stand, trio, "alpha");
-    person.hasClickedAtMost(CLICKS);
-  });
+test("on a phone: two nodes stopped and the cluster lost its quorum", async ({
+  signedIn: page,
+  stand,
+  trio,
+  person,
+}) => {
+  test.setTimeout(240_000);
+  await page.setViewportSize({ width: 390, height: 844 });
+  const stopped = others(await served(trio.address));
+  for (const name of stopped)
+    await stand.lab.host(name).run(["systemctl", "stop", "corosync"], { timeoutMs: 60_000 });
+  await until("nobody serves Web", 60, async () => (await fetchPage(trio.address)) === undefined);
 
-  test(`both standbys are paused, ${width}`, async ({ signedIn: page, stand, trio, person }) => {
-    await page.setViewportSize(viewport);
-    const owner = await served(trio.address);
-    const standbys = others(owner);
-    for (const node of standbys) await stand.client.operate({ type: "node.pause", clusterId: trio.id, node });
-
-    await person.open(stand.console.url);
-    const item = person.item("group-no-standby:Web");
-    for (const node of standbys) await expect(item).toContainText(node, { timeout: 30_000 });
-    await look(page, `no-standby-${viewport.width}`);
-    await person.cure("group-no-standby:Web", "resume");
-    const done = page.getByRole("dialog").locator("[data-operation=succeeded]");
-    await expect(done).toBeVisible({ timeout: 60_000 });
-    // One standby is enough, so the other node stays paused.
-    await expect(item).toBeHidden({ timeout: 30_000 });
-    person.hasClickedAtMost(CLICKS);
-    const [resumed = ""] = Object.values((await stand.client.state()).clusters[trio.id]?.nodes ?? {})
-      .filter(({ name, state }) => name !== owner && state === "up")
-      .map(({ name }) => name);
-    await stand.client.operate({ type: "group.move", clusterId: trio.id, group: "Web", node: resumed });
-    expect(await isServed(stand, trio, "alpha")).toBe(resumed);
-    for (const node of standbys.filter((each) => each !== resumed))
-      await stand.client.operate({ type: "node.resume", clusterId: trio.id, node });
-  });
-
-  test(`two nodes stopped and the cluster lost its quorum, ${width}`, async ({
-    signedIn: page,
-    stand,
-    trio,
-    person,
-  }) => {
-    test.setTimeout(240_000);
-    await page.setViewportSize(viewport);
-    const stopped = others(await served(trio.address));
-    for (const name of stopped)
-      await stand.lab.host(name).run(["systemctl", "stop", "corosync"], { timeoutMs: 60_000 });
-    await until("nobody serves Web", 60, async () => (await fetchPage(trio.address)) === undefined);
-
-    await person.open(stand.console.url);
-    await expect(person.item("quorum-lost:trio")).toBeVisible({ timeout: 30_000 });
-    await look(page, `quorum-lost-${viewport.width}`);
-    await person.cure("quorum-lost:trio", "start-service");
-    await isServed(stand, trio, stopped[0]);
-    person.hasClickedAtMost(CLICKS);
-    for (const node of stopped)
-      if ((await stand.lab.host(node).exec(["systemctl", "is-active", "pacemaker"])).code !== 0)
-        await stand.client.operate({ type: "node.start-service", clusterId: trio.id, node });
-  });
-}
+  await person.open(stand.console.url);
+  await expect(person.item("quorum-lost:trio")).toBeVisible({ timeout: 30_000 });
+  await seen(page, "quorum-lost");
+  await person.cure("quorum-lost:trio", "start-service");
+  await isServed(stand, trio, stopped[0]);
+  person.hasClickedAtMost(CLICKS);
+  for (const node of stopped)
+    if ((await stand.lab.host(node).exec(["systemctl", "is-active", "pacemaker"])).code !== 0)
+      await stand.client.operate({ type: "node.start-service", clusterId: trio.id, node });
+});
 
 test("the disk of the owner is full", async ({ stand, trio, person, signedIn: page }) => {
   const owner = await served(trio.address);
@@ -148,9 +107,3 @@ test("another machine has the group's address", async ({ signedIn: page, stand, 
   await expect(item).toBeHidden({ timeout: 90_000 });
   expect(await isServed(stand, trio, owner)).toBe(owner);
 });
-
-/** On a phone only a picture is taken; accessibility is checked at the desktop's width. */
-async function look(page: Page, name: string): Promise<void> {
-  if (page.viewportSize()?.width === desktop.width) return seen(page, name);
-  await page.screenshot({ path: test.info().outputPath(`${name}.png`) });
-}

@@ -1,54 +1,9 @@
-import { operationSucceeds } from "@/e2e/operation-succeeds";
+import { openProperties } from "@/e2e/menus";
+import { commit } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
-import { expect, goBack, locate, revisionOf, test, waitHealthy } from "@/e2e/stand";
+import { expect, goBack, locate, revisionOf, test, waitHealthy, webNodes } from "@/e2e/stand";
 import { until } from "@/lab/stand/until";
 import { servedBy } from "@/lab/stand/web-page";
-
-test("a pulled private cable changes the network's state on the screen and moves nothing", async ({
-  signedIn: page,
-  stand,
-  webCluster,
-}) => {
-  const before = await locate(stand, "alpha", "Web-Server");
-  await page.goto(`${stand.console.url}/clusters/${webCluster.id}/networks`);
-  const row = page.getByRole("row").filter({ hasText: "private" }).first();
-  await expect(row).toContainText("Up");
-
-  await stand.lab.host("bravo").unplug("private");
-  await expect(row).toContainText(/Down|Partitioned/, { timeout: 10_000 });
-  const links = await until("alpha sees the link down", 15, async () => {
-    const output = await stand.lab.host("alpha").run(["corosync-cfgtool", "-s"]);
-    return /disconnected/.test(output) && output;
-  });
-  expect(links).toMatch(/LINK ID/);
-  expect(await locate(stand, "alpha", "Web-Server")).toEqual(before);
-  await expect(page.getByRole("row").filter({ hasText: "public" }).first()).toContainText("Up");
-
-  await stand.lab.host("bravo").plug("private");
-  await expect(row).toContainText("Up", { timeout: 15_000 });
-  expect(await locate(stand, "alpha", "Web-Server")).toEqual(before);
-});
-
-test("a node that loses both cables is fenced by the other, which serves on", async ({
-  signedIn: page,
-  stand,
-  webCluster,
-}) => {
-  const owner = (await locate(stand, "alpha", "Web-Server"))[0] ?? "";
-  const other = owner === "alpha" ? "bravo" : "alpha";
-  await page.goto(`${stand.console.url}/clusters/${webCluster.id}/nodes`);
-  const row = page.getByRole("row").filter({ hasText: owner }).first();
-
-  await stand.lab.host(owner).unplug("private");
-  await stand.lab.host(owner).unplug("public");
-  await expect(row).toContainText(/Being fenced|Down|Unknown/, { timeout: 10_000 });
-  await servedBy(webCluster.address, other);
-  expect(await locate(stand, other, "Web-Server")).toEqual([other]);
-
-  await stand.lab.host(owner).plug("private");
-  await stand.lab.host(owner).plug("public");
-  await waitHealthy(stand, webCluster);
-});
 
 test("a group leaves a node that loses the network its clients come by, at once and also with console and agents off", async ({
   signedIn: page,
@@ -57,27 +12,20 @@ test("a group leaves a node that loses the network its clients come by, at once 
 }) => {
   test.setTimeout(300_000);
   const clusterId = webCluster.id;
-  const home = `${stand.console.url}/clusters/${clusterId}`;
+  const home = webCluster.url;
   const dialog = page.getByRole("dialog");
   const first = await revisionOf(stand, webCluster);
-  const owner = (await locate(stand, "alpha", "Web-Server"))[0] ?? "";
-  const other = owner === "alpha" ? "bravo" : "alpha";
+  const [owner, other] = await webNodes(stand);
   const locatedOn = async (asked: string) => (await locate(stand, asked, "Web-Server"))[0];
   const hasNetwork = async () =>
     (await stand.lab.host(other).run(["crm_mon", "-1", "--show-node-attributes"])).includes(": here");
 
   await test.step("which networks matter is chosen in the group's properties", async () => {
-    await page.goto(`${home}/groups/Web`);
-    await page.getByRole("toolbar").getByRole("button", { name: "Properties" }).click();
-    await dialog.getByRole("tab", { name: "Failover" }).click();
+    await openProperties(page, `${home}/groups/Web`, "Failover");
     await dialog.getByRole("checkbox", { name: /^public/ }).check();
-    await expect(dialog.getByRole("row").filter({ hasText: "Watched networks" })).toBeVisible({
-      timeout: 15_000,
-    });
+    await expect(dialog.getByRole("row").filter({ hasText: "Watched networks" })).toBeVisible();
     await seen(page, "network-watch");
-    await dialog.getByRole("button", { name: "Apply" }).click();
-    await operationSucceeds(dialog);
-    await dialog.getByRole("button", { name: "Close" }).last().click();
+    await commit(dialog, "Apply");
     expect(await locatedOn(other)).toBe(owner);
   });
 

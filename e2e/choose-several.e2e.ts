@@ -9,7 +9,7 @@ test("several resources are taken offline and brought online with one confirmati
   stand,
   webCluster,
 }) => {
-  await page.goto(`${stand.console.url}/clusters/${webCluster.id}/resources`);
+  await page.goto(`${webCluster.url}/resources`);
   const row = (name: string) => page.locator(`main [data-row="${name}"]`);
   const verb = (id: string) => page.getByRole("toolbar").locator(`[data-verb=${id}]`);
   const dialog = page.getByRole("dialog");

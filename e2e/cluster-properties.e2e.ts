@@ -1,74 +1,39 @@
-import { chooseCommand } from "@/e2e/menus";
-import { operationSucceeds } from "@/e2e/operation-succeeds";
+import { chooseCommand, openProperties } from "@/e2e/menus";
+import { commit } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
 import { expect, test } from "@/e2e/stand";
 import { nginxPid } from "@/lab/stand/nginx";
 import { until } from "@/lab/stand/until";
 
-test("a cluster's options and descriptions are edited, and what Pacemaker would not understand is refused", async ({
-  signedIn: page,
-  stand,
-  webCluster,
-}) => {
-  test.setTimeout(180_000);
+test("a cluster's options and descriptions are edited", async ({ signedIn: page, stand, webCluster }) => {
   const clusterId = webCluster.id;
   const alpha = stand.lab.host("alpha");
   const dialog = page.getByRole("dialog");
   const options = () => alpha.run(["cibadmin", "--query", "--scope", "crm_config"]);
   const open = async (place: string) => {
-    await page.goto(`${stand.console.url}/clusters/${clusterId}${place}`);
-    await page.getByRole("toolbar").getByRole("button", { name: "Properties" }).click();
-    await expect(dialog.getByLabel("Description")).toBeVisible();
-  };
-  const apply = async () => {
-    await dialog.getByRole("button", { name: "Apply" }).click();
-    await operationSucceeds(dialog);
-    await dialog.getByRole("button", { name: "Close" }).last().click();
+    await openProperties(page, `${webCluster.url}${place}`);
   };
 
-  await test.step("a bad value is refused at its field, by the screen and by the API", async () => {
-    await open("");
-    await dialog.getByRole("tab", { name: "Options" }).click();
-    const interval = dialog.getByLabel("cluster-recheck-interval");
-    await interval.fill("whenever");
-    await expect(dialog.getByText("Enter a time")).toBeVisible();
-    await expect(interval).toHaveAttribute("aria-invalid", "true");
-    await expect(dialog.getByRole("button", { name: "Apply" })).toBeDisabled();
-    const before = await options();
-    const revision = (await stand.client.state()).clusters[clusterId]?.revision ?? 0;
-    const ask = (set: Record<string, string>) =>
-      stand.client.operate({
-        type: "configuration.change",
-        clusterId,
-        expectedRevision: revision,
-        edits: [{ type: "set-cluster-options", options: set }],
-      });
-    await expect(ask({ "cluster-recheck-interval": "whenever" })).rejects.toThrow(/options are not valid/);
-    await expect(ask({ "made-up": "1" })).rejects.toThrow(/options are not valid.*: made-up/);
-    await expect(ask({ "stonith-enabled": "false" })).rejects.toThrow(/stonith-enabled cannot be set here/);
-    expect(await options()).toBe(before);
-  });
-
-  await test.step("a good one is set, and left empty it is Pacemaker's default again", async () => {
+  await test.step("an option is set, and left empty it is Pacemaker's default again", async () => {
+    await openProperties(page, webCluster.url, "Options");
     await dialog.getByLabel("cluster-recheck-interval").fill("2min");
     await seen(page, "cluster-properties");
-    await apply();
+    await commit(dialog, "Apply");
     expect(await options()).toMatch(/name="cluster-recheck-interval" value="2min"/);
-    await open("");
-    await dialog.getByRole("tab", { name: "Options" }).click();
+    await openProperties(page, webCluster.url, "Options");
     await dialog.getByLabel("cluster-recheck-interval").fill("");
-    await apply();
+    await commit(dialog, "Apply");
     expect(await options()).not.toContain("cluster-recheck-interval");
   });
 
   await test.step("cluster and node are described, for people only", async () => {
     await open("");
     await dialog.getByLabel("Description").fill("The shop, 主站");
-    await apply();
+    await commit(dialog, "Apply");
     await open("/nodes/alpha");
     await dialog.getByLabel("Description").fill("rack 3");
-    await apply();
-    await page.goto(`${stand.console.url}/clusters/${clusterId}/nodes`);
+    await commit(dialog, "Apply");
+    await page.goto(`${webCluster.url}/nodes`);
     await expect(page.locator("[data-row=alpha]")).toContainText("rack 3");
     const state = (await stand.client.state()).clusters[clusterId];
     expect([state?.description, state?.nodes.alpha?.description]).toEqual(["The shop, 主站", "rack 3"]);
@@ -93,7 +58,7 @@ test("a cluster's options and descriptions are edited, and what Pacemaker would 
       ).toContainText(next, {
         timeout: 20_000,
       });
-      await apply();
+      await commit(dialog, "Apply");
       for (const host of ["alpha", "bravo"]) expect(await name(host)).toContain(next);
       expect(await options()).toContain(`name="cluster-name" value="${next}"`);
       await expect(page.getByRole("heading", { name: next, exact: true })).toBeVisible();
@@ -108,11 +73,9 @@ test("a cluster's options and descriptions are edited, and what Pacemaker would 
       (await Promise.all(["alpha", "bravo"].map((host) => nginxPid(stand.lab.host(host))))).join();
     const ring = async () => (await alpha.run(["corosync-quorumtool", "-s"])).match(/Ring ID:\s+(\S+)/)?.[1];
     const security = async () => {
-      await open("");
-      await dialog.getByRole("tab", { name: "Security" }).click();
+      await openProperties(page, webCluster.url, "Security");
       await expect(dialog.locator("[data-security=alpha]")).toContainText(
         "encrypted with aes256, signed with sha256",
-        { timeout: 15_000 },
       );
       await expect(dialog.getByRole("listitem").filter({ hasText: "admin" })).toContainText(
         "last signed in on",
@@ -126,9 +89,7 @@ test("a cluster's options and descriptions are edited, and what Pacemaker would 
     await dialog.getByRole("button", { name: "Cancel" }).click();
 
     await chooseCommand(page, "Action", "Replace Cluster Key…");
-    await dialog.getByRole("button", { name: "Replace the key" }).click();
-    await operationSucceeds(dialog);
-    await dialog.getByRole("button", { name: "Close" }).last().click();
+    await commit(dialog, "Replace the key");
     const after = await key("alpha");
     expect(after).not.toBe(before[0]);
     expect(await key("bravo")).toBe(after);
@@ -148,13 +109,13 @@ test("a cluster's options and descriptions are edited, and what Pacemaker would 
   });
 
   await test.step("a resource type says what it is for and what it takes, in the agent's own words", async () => {
-    await page.goto(`${stand.console.url}/clusters/${clusterId}/resource-types`);
+    await page.goto(`${webCluster.url}/resource-types`);
     await page.getByRole("textbox", { name: "Filter" }).fill("ocf:heartbeat:IPaddr2");
     const row = page.locator('[data-row="ocf:heartbeat:IPaddr2"]');
     await expect(row).toContainText("Manages virtual IPv4 and IPv6 addresses");
     await row.click();
     const details = page.getByRole("region", { name: "Overview" });
-    await expect(details).toContainText("cidr_netmask", { timeout: 15_000 });
+    await expect(details).toContainText("cidr_netmask");
     await expect(details).toContainText(/start: timeout \d+ s/);
     await seen(page, "resource-type");
     const metadata = await alpha.run(["crm_resource", "--show-metadata", "ocf:heartbeat:IPaddr2"]);

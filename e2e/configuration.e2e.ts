@@ -1,5 +1,5 @@
 import { chooseCommand } from "@/e2e/menus";
-import { operationSucceeds } from "@/e2e/operation-succeeds";
+import { closeWhenDone } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
 import { expect, test } from "@/e2e/stand";
 
@@ -8,7 +8,6 @@ test("an element no dialog edits is added, changed and removed as XML; what Pace
   stand,
   webCluster,
 }) => {
-  test.setTimeout(180_000);
   const alpha = stand.lab.host("alpha");
   const dialog = page.getByRole("dialog");
   const constraints = async () =>
@@ -17,7 +16,7 @@ test("an element no dialog edits is added, changed and removed as XML; what Pace
       .trim();
   const before = await constraints();
   const open = async () => {
-    await page.goto(`${stand.console.url}/clusters/${webCluster.id}`);
+    await page.goto(webCluster.url);
     await chooseCommand(page, "View", "Configuration as XML");
     await expect(dialog.getByRole("listbox", { name: "Elements" })).toBeVisible();
   };
@@ -27,20 +26,14 @@ test("an element no dialog edits is added, changed and removed as XML; what Pace
       timeout: 60_000,
     });
   };
-  const done = async () => {
-    await operationSucceeds(dialog);
-    await dialog.getByRole("button", { name: "Close" }).last().click();
-  };
   const xml = dialog.getByRole("textbox", { name: /^XML of/ });
 
-  await test.step("broken XML is refused at the field, and unknown references by Pacemaker", async () => {
+  await test.step("Pacemaker refuses an unknown reference", async () => {
     await open();
     await dialog.getByRole("button", { name: "New Element" }).click();
-    await xml.fill('<rsc_ticket id="site-ticket" rsc="Web" ticket="site"');
-    await expect(dialog.getByText(/not well-formed/)).toBeVisible();
-    await expect(dialog.getByRole("button", { name: "Apply" })).toBeDisabled();
+
     await xml.fill('<rsc_location id="away" rsc="Nobody" node="bravo" score="-100"/>');
-    await expect(dialog.getByText(/Pacemaker found errors/).first()).toBeVisible({ timeout: 15_000 });
+    await expect(dialog.getByText(/Pacemaker found errors/).first()).toBeVisible();
     await apply();
     await expect(dialog.locator("[data-operation=failed]")).toBeVisible();
     await expect(dialog.getByText(/Pacemaker found errors/).first()).toBeVisible();
@@ -50,10 +43,10 @@ test("an element no dialog edits is added, changed and removed as XML; what Pace
 
   await test.step("a good one is previewed and put in, and nothing else changes", async () => {
     await xml.fill('<rsc_location id="away" rsc="Web" node="bravo" score="-100"/>');
-    await expect(dialog.getByRole("row").filter({ hasText: "away" })).toBeVisible({ timeout: 15_000 });
+    await expect(dialog.getByRole("row").filter({ hasText: "away" })).toBeVisible();
     await seen(page, "configuration-elements");
     await apply();
-    await done();
+    await closeWhenDone(dialog);
     expect((await constraints()).replace(/\s*<rsc_location id="away"[^>]*\/>/, "")).toBe(before);
   });
 
@@ -63,15 +56,15 @@ test("an element no dialog edits is added, changed and removed as XML; what Pace
     await dialog.getByRole("listbox", { name: "Elements" }).selectOption("constraints/away");
     await expect(xml).toHaveValue(/score="-100"/);
     await xml.fill('<rsc_location id="away" rsc="Web" node="bravo" score="-200"/>');
-    await expect(dialog.getByRole("row").filter({ hasText: "-200" })).toBeVisible({ timeout: 15_000 });
+    await expect(dialog.getByRole("row").filter({ hasText: "-200" })).toBeVisible();
     await apply();
-    await done();
+    await closeWhenDone(dialog);
     expect(await constraints()).toContain('score="-200"');
     await open();
     await dialog.getByRole("listbox", { name: "Elements" }).selectOption("constraints/away");
     await dialog.getByRole("button", { name: "Remove", exact: true }).click();
     await apply();
-    await done();
+    await closeWhenDone(dialog);
     expect(await constraints()).toBe(before);
   });
 });

@@ -1,7 +1,7 @@
-import { changeDefinition } from "@/e2e/change-definition";
 import { enterPasswordIfAsked, expect, type Stand, type WebCluster } from "@/e2e/stand";
 import { CLICKS, isServed, others, served, test } from "@/e2e/trio";
 import type { LabHost } from "@/lab/lab";
+import { changeDefinition } from "@/lab/stand/cluster-commands";
 import { joinServers } from "@/lab/stand/join-servers";
 import { until } from "@/lab/stand/until";
 import { SwitchControl } from "@/lab/switch-control";
@@ -75,7 +75,7 @@ test("the service hangs as it stops, on the node whose agent moves it", async ({
   const host = stand.lab.host(owner);
   const [target] = others(owner);
   // A long timeout, as databases have: the cluster does not act on the hanging stop during this test.
-  await changeDefinition(stand, trio, [
+  await changeDefinition(stand.client, trio.id, [
     { type: "set-timing", resource: "Web-Server", pendingTimeoutSeconds: 600 },
   ]);
   await hangAtStop(host);
@@ -125,7 +125,7 @@ test("the witness and a node are lost", async ({ stand, trio, person }) => {
   test.setTimeout(300_000);
   const witness = stand.lab.host("delta");
   const serverId = (await joinServers(stand.client, [witness])).get("delta") ?? "";
-  await changeDefinition(stand, trio, [
+  await changeDefinition(stand.client, trio.id, [
     { type: "set-witness", witness: { serverId, address: witness.addresses.public } },
   ]);
   const [lost, left] = others(await served(trio.address));

@@ -1,5 +1,6 @@
 import { dirname } from "node:path";
-import type { Locator, Page } from "@playwright/test";
+import type { Page } from "@playwright/test";
+import { refuses } from "@/e2e/bad-fields";
 import { chooseFenceAgent } from "@/e2e/choose-fence-agent";
 import { chooseCommand } from "@/e2e/menus";
 import { operationSucceeds } from "@/e2e/operation-succeeds";
@@ -87,7 +88,7 @@ test("the wizard makes a cluster of two joined servers, and it is destroyed agai
   await seen(page, "wizard-7-fencing");
   await next(page);
   await dialog.getByLabel(/address of its own/).check();
-  await expect(dialog.getByText(/is free/)).toBeVisible({ timeout: 15_000 });
+  await expect(dialog.getByText(/is free/)).toBeVisible();
   const address = await dialog.getByLabel("Address", { exact: true }).inputValue();
   await seen(page, "wizard-8-address");
   await next(page);
@@ -172,22 +173,13 @@ test("bad answers are refused where they are given, and nothing is half-made", a
   await page.keyboard.press("Escape");
 
   await answerUntilFencing(page, stand, "doomed");
-  const refuses = async (field: Locator, bad: string, said: RegExp) => {
-    const good = await field.inputValue();
-    await field.fill(bad);
-    await expect(field).toHaveAttribute("aria-invalid", "true");
-    await expect(field).toHaveAccessibleDescription(said);
-    await expect(dialog.getByRole("button", { name: "Next" })).toBeDisabled();
-    await field.fill(good);
-    await expect(field).not.toHaveAttribute("aria-invalid", "true");
-  };
   await test.step("names of networks are refused at their fields", async () => {
     for (const _ of ["time", "priority", "networks"])
       await dialog.getByRole("button", { name: "Back" }).click();
     const [first, second] = [dialog.getByLabel("Name").first(), dialog.getByLabel("Name").last()];
-    for (const bad of ["../x", "a b", "网"]) await refuses(first, bad, /letter first/);
-    await refuses(first, "", /required/);
-    await refuses(first, await second.inputValue(), /taken already/);
+    for (const bad of ["../x", "a b", "网"]) await refuses(first, "Next", [bad, /letter first/]);
+    await refuses(first, "Next", ["", /required/]);
+    await refuses(first, "Next", [await second.inputValue(), /taken already/]);
     await next(page);
     await next(page);
   });
@@ -195,14 +187,14 @@ test("bad answers are refused where they are given, and nothing is half-made", a
     await dialog.getByRole("radio", { name: /Common NTP servers/ }).check();
     const servers = dialog.getByRole("textbox", { name: "NTP servers" });
     await servers.fill("ntp.example.net");
-    await refuses(servers, "10.78.0", /neither a DNS name nor an IP address/);
+    await refuses(servers, "Next", ["10.78.0", /neither a DNS name nor an IP address/]);
     await dialog.getByRole("radio", { name: /each server uses its own time settings/ }).check();
     await next(page);
   });
   await test.step("going without fencing wants the name typed", async () => {
     await dialog.getByLabel("Continue without fencing").check();
     await expect(dialog.getByText(/split brain/)).toBeVisible();
-    await refuses(dialog.getByLabel(/^Type doomed/), "doomsday", /not doomed/);
+    await refuses(dialog.getByLabel(/^Type doomed/), "Next", ["doomsday", /not doomed/]);
     await expect(dialog.getByRole("button", { name: "Next" })).toBeDisabled();
     await dialog.getByLabel("Continue without fencing").uncheck();
   });
@@ -226,20 +218,20 @@ test("bad answers are refused where they are given, and nothing is half-made", a
   });
   await chooseSwitch(page, stand);
   await test.step("so are parameters of the device and what it calls the nodes", async () => {
-    await refuses(dialog.getByLabel("Plug of delta"), "a\\b", /backslash/);
-    await refuses(dialog.getByLabel("Plug of delta"), "", /required/);
-    await refuses(dialog.getByLabel(/^password$/), "a\u0007b", /control characters/);
+    await refuses(dialog.getByLabel("Plug of delta"), "Next", ["a\\b", /backslash/]);
+    await refuses(dialog.getByLabel("Plug of delta"), "Next", ["", /required/]);
+    await refuses(dialog.getByLabel(/^password$/), "Next", ["a\u0007b", /control characters/]);
   });
   await next(page);
 
   await test.step("a taken address is noticed", async () => {
     await dialog.getByLabel(/address of its own/).check();
-    await expect(dialog.getByText(/is free/)).toBeVisible({ timeout: 15_000 });
+    await expect(dialog.getByText(/is free/)).toBeVisible();
     const address = dialog.getByLabel("Address", { exact: true });
-    await refuses(address, "10.78", /not an IP address/);
-    await refuses(address, "203.0.113.9", /not the address of a host/);
+    await refuses(address, "Next", ["10.78", /not an IP address/]);
+    await refuses(address, "Next", ["203.0.113.9", /not the address of a host/]);
     await dialog.getByLabel("Address", { exact: true }).fill(lab.host("alpha").addresses.public);
-    await expect(dialog.getByText(/is taken/)).toBeVisible({ timeout: 15_000 });
+    await expect(dialog.getByText(/is taken/)).toBeVisible();
     await expect(dialog.getByRole("button", { name: "Next" })).toBeDisabled();
     await dialog.getByLabel(/address of its own/).uncheck();
   });

@@ -1,5 +1,5 @@
 import { chooseCommand } from "@/e2e/menus";
-import { operationSucceeds } from "@/e2e/operation-succeeds";
+import { commit } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
 import { expect, locate, test } from "@/e2e/stand";
 import { until } from "@/lab/stand/until";
@@ -13,7 +13,7 @@ test("a group with an address and a web server is made through the dialogs, take
 }) => {
   const address = groupAddress(stand.lab, 1);
   const dialog = page.getByRole("dialog");
-  await page.goto(`${stand.console.url}/clusters/${webCluster.id}/groups`);
+  await page.goto(`${webCluster.url}/groups`);
   await chooseCommand(page, "File", "New Group…");
   await dialog.getByLabel("Name").fill("Shop");
   await dialog.getByLabel("Description").fill('网店 "><script>alert(1)</script>');
@@ -27,9 +27,7 @@ test("a group with an address and a web server is made through the dialogs, take
   await dialog.getByRole("radio", { name: "ocf:heartbeat:IPaddr2" }).check();
   await dialog.getByLabel(/^IP address/).fill(address);
   await seen(page, "new-resource");
-  await dialog.getByRole("button", { name: "Create", exact: true }).click();
-  await operationSucceeds(dialog);
-  await dialog.getByRole("button", { name: "Close" }).last().click();
+  await commit(dialog, "Create");
 
   const owner = await until(
     "Shop-Address runs",
@@ -47,7 +45,7 @@ test("a group with an address and a web server is made through the dialogs, take
   if (web === owner) expect(await fetchPage(address)).toBe(`served by ${owner}`);
 
   await test.step("a resource agent's refusal is shown, and nothing is made", async () => {
-    await page.goto(`${stand.console.url}/clusters/${webCluster.id}/groups/Shop`);
+    await page.goto(`${webCluster.url}/groups/Shop`);
     await chooseCommand(page, "File", /New Resource/);
     await dialog.getByLabel("Name").fill("Broken");
     await dialog.getByRole("radio", { name: "ocf:heartbeat:IPaddr2" }).check();
@@ -69,11 +67,9 @@ test("a group with an address and a web server is made through the dialogs, take
   });
 
   await test.step("taken offline and deleted again", async () => {
-    await page.goto(`${stand.console.url}/clusters/${webCluster.id}/resources/Shop-Address`);
+    await page.goto(`${webCluster.url}/resources/Shop-Address`);
     await chooseCommand(page, "Action", /Delete/);
-    await dialog.getByRole("button", { name: "Delete resource" }).click();
-    await operationSucceeds(dialog);
-    await dialog.getByRole("button", { name: "Close" }).last().click();
+    await commit(dialog, "Delete resource");
     expect(await stand.lab.host("alpha").run(["cibadmin", "--query", "--scope", "resources"])).not.toContain(
       "Shop",
     );

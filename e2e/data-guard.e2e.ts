@@ -1,9 +1,9 @@
-import { changeDefinition } from "@/e2e/change-definition";
 import { chooseCommand } from "@/e2e/menus";
 import { operationSucceeds } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
 import { commitDangerous, expect, revisionOf } from "@/e2e/stand";
 import { NAMES, others, test } from "@/e2e/trio";
+import { changeDefinition, evictNode } from "@/lab/stand/cluster-commands";
 import { until } from "@/lab/stand/until";
 
 test.use({ standName: "data-guard" });
@@ -40,7 +40,7 @@ test("no ordinary command takes an application from its only current copy", asyn
     parameters: { ip: trio.address.replace(/\d+$/, "161") },
   };
   await client.operate({ type: "group.create", clusterId, group: { name: "Ledger", resources: [address] } });
-  await changeDefinition(stand, trio, [
+  await changeDefinition(stand.client, trio.id, [
     { type: "set-element", section: "resources", id: null, xml: clone },
     { type: "set-element", section: "constraints", id: null, xml: colocation },
   ]);
@@ -94,9 +94,7 @@ test("no ordinary command takes an application from its only current copy", asyn
     await expect(dialog.getByRole("button", { name: "Evict", exact: true })).toBeDisabled();
     await seen(page, "evict-refused");
     const revision = await revisionOf(stand, trio);
-    await expect(
-      client.operate({ type: "node.evict", clusterId, node: primary, confirmName: primary, reason: "tried" }),
-    ).rejects.toMatchObject({
+    await expect(evictNode(client, clusterId, primary)).rejects.toMatchObject({
       problem: { code: "safety.last-copy-leaves" },
     });
     await expect(

@@ -1,4 +1,5 @@
-import { operationSucceeds } from "@/e2e/operation-succeeds";
+import { openProperties } from "@/e2e/menus";
+import { commit } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
 import { expect, goBack, locate, revisionOf, test, waitHealthy } from "@/e2e/stand";
 import { endNginx, nginxRuns } from "@/lab/stand/nginx";
@@ -55,14 +56,7 @@ test("a dead process is noticed at once, counted once, and what is watched only 
     return seconds;
   };
   const openAdvanced = async () => {
-    await page.goto(`${stand.console.url}/clusters/${webCluster.id}/resources/Web-Server`);
-    await page.getByRole("toolbar").getByRole("button", { name: "Properties" }).click();
-    await dialog.getByRole("tab", { name: "Advanced" }).click();
-  };
-  const apply = async () => {
-    await dialog.getByRole("button", { name: "Apply" }).click();
-    await operationSucceeds(dialog);
-    await dialog.getByRole("button", { name: "Close" }).last().click();
+    await openProperties(page, `${webCluster.url}/resources/Web-Server`, "Advanced");
   };
 
   await test.step("fast is chosen in the properties; nothing restarts for it, and its process is watched", async () => {
@@ -76,11 +70,9 @@ test("a dead process is noticed at once, counted once, and what is watched only 
     await expect(dialog.getByRole("button", { name: "Apply" })).toBeDisabled();
     await file.fill("");
     await dialog.getByLabel("Interval, seconds").first().fill(String(CHECKED_EVERY_S));
-    await expect(dialog.getByRole("row").filter({ hasText: "Failure detection" })).toBeVisible({
-      timeout: 15_000,
-    });
+    await expect(dialog.getByRole("row").filter({ hasText: "Failure detection" })).toBeVisible();
     await seen(page, "detection-fast");
-    await apply();
+    await commit(dialog, "Apply");
     expect(await isWatched()).toBe(pid);
     await openAdvanced();
     await expect(dialog.getByText(`Monitoring process ${pid} on ${node.name}`)).toBeVisible();
@@ -97,7 +89,7 @@ test("a dead process is noticed at once, counted once, and what is watched only 
     expect(await failures()).toBe(1);
     expect((await owner()).name).toBe(node.name);
     const next = await isWatched();
-    await page.goto(`${stand.console.url}/clusters/${webCluster.id}/events`);
+    await page.goto(`${webCluster.url}/events`);
     const told = page
       .getByRole("row")
       .filter({ hasText: /Resource failed/ })
@@ -154,27 +146,22 @@ test("a dead process is noticed at once, counted once, and what is watched only 
   });
 
   await test.step("watched only: its failure is shown, counted, and nothing acts on it", async () => {
-    await page.goto(`${stand.console.url}/clusters/${webCluster.id}/resources/Web-Server`);
-    await page.getByRole("toolbar").getByRole("button", { name: "Properties" }).click();
-    await dialog.getByRole("tab", { name: "Advanced" }).click();
+    await openProperties(page, `${webCluster.url}/resources/Web-Server`, "Advanced");
     await dialog.getByRole("radio", { name: /^Watched only/ }).check();
     await dialog.getByLabel("Interval, seconds").first().fill("2");
     await expect(dialog.getByLabel("Restarts before it moves")).toBeDisabled();
     await expect(dialog.getByRole("row").filter({ hasText: "Failure detection" })).toContainText(
       "watched only",
-      {
-        timeout: 15_000,
-      },
     );
     await dialog.getByText(/^Configuration elements/).click();
     await expect(dialog.getByText("on-fail").first()).toBeVisible();
-    await apply();
+    await commit(dialog, "Apply");
     await alpha.run(["crm_resource", "--cleanup", "--resource", "Web-Server"]);
     await alpha.run(["crm_resource", "--wait", "--timeout=30s"], { timeoutMs: 40_000 });
     await until("no agent watches its process any more", 20, async () => (await watchedPid()) === null);
     const node = await owner();
     await endNginx(node);
-    await page.goto(`${stand.console.url}/clusters/${webCluster.id}/resources/Web-Server`);
+    await page.goto(`${webCluster.url}/resources/Web-Server`);
     await expect(page.getByText(/does nothing, because this resource is only watched/).first()).toBeVisible({
       timeout: 20_000,
     });

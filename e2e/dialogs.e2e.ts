@@ -1,10 +1,10 @@
 // Runs alone: beside a busy lab, it takes over twice as long and times out.
+
 import type { Locator, Page } from "@playwright/test";
+import { BELL } from "@/e2e/bad-fields";
 import { triedDialogs } from "@/e2e/dialogs";
 import { expect, test } from "@/e2e/stand";
 
-/** Rings a bell: no name, number, address, time or text may hold it. */
-const BELL = "a\u0007b";
 /** Fields that are typed into; boxes that narrow a list take anything. */
 const FIELDS =
   "input:not([type=checkbox], [type=radio], [type=search], [data-filter], [disabled], [readonly]), textarea";
@@ -34,7 +34,7 @@ test("every dialog is reached, walked and left by keyboard alone, and each of it
       await expect(page.locator("[data-live=live]")).toBeVisible();
       await expect(page.locator("main")).not.toBeEmpty();
       await openByKeyboard(page, verb);
-      await expect(dialog.getByRole("button").last()).toBeVisible({ timeout: 15_000 });
+      await expect(dialog.getByRole("button").last()).toBeVisible();
       await staysInside(page, dialog);
       await fill?.(dialog, page);
       const button = commit ? dialog.getByRole("button", { name: commit, exact: true }) : null;

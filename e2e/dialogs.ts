@@ -265,7 +265,7 @@ export const triedElsewhere: Record<string, string> = {
   "tell-events": "e2e/adopt-cluster.e2e.ts › a cluster made by hand is adopted",
   approvals: "e2e/approval.e2e.ts › what waits is empty, then is approved by a second person",
   emergencies: "e2e/approval.e2e.ts › what waits is empty, then is approved by a second person",
-  configuration: "e2e/bad-values.e2e.ts › configuration as XML",
+  configuration: "e2e/bad-values.screen.e2e.ts › configuration as XML",
   several: "e2e/choose-several.e2e.ts › several resources are taken offline and brought online",
   validate: "e2e/validate.e2e.ts › a running cluster is validated",
   "forget-server": "e2e/create-cluster.e2e.ts › it is destroyed again with its name typed",

@@ -1,4 +1,4 @@
-import { operationSucceeds } from "@/e2e/operation-succeeds";
+import { closeWhenDone, commit } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
 import { expect, locate, test, waitHealthy } from "@/e2e/stand";
 import { until } from "@/lab/stand/until";
@@ -10,7 +10,7 @@ test("changes made with other tools appear field by field, are kept by emergency
   webCluster,
 }) => {
   const alpha = stand.lab.host("alpha");
-  const cluster = `${stand.console.url}/clusters/${webCluster.id}`;
+  const cluster = webCluster.url;
   const dialog = page.getByRole("dialog");
   const notice = page.locator("[data-drift]");
   const setInterval = (value: string) =>
@@ -37,8 +37,7 @@ test("changes made with other tools appear field by field, are kept by emergency
     await notice.getByRole("button", { name: button }).click();
     if (preview) await expect(dialog.getByRole("row").filter({ hasText: preview })).toBeVisible();
     await dialog.getByRole("button", { name: action }).click();
-    await operationSucceeds(dialog);
-    await dialog.getByRole("button", { name: "Close" }).last().click();
+    await closeWhenDone(dialog);
     await expect(notice).toHaveCount(0, { timeout: 10_000 });
   };
   await page.goto(cluster);
@@ -65,9 +64,7 @@ test("changes made with other tools appear field by field, are kept by emergency
     expect(refusal).toBe("cluster.drifted");
     await page.goto(`${cluster}/groups/Web`);
     await page.getByRole("toolbar").getByRole("button", { name: "Take Offline" }).click();
-    await dialog.getByRole("button", { name: "Take group offline" }).click();
-    await operationSucceeds(dialog);
-    await dialog.getByRole("button", { name: "Close" }).last().click();
+    await commit(dialog, "Take group offline");
     expect(await locate(stand, "alpha", "Web-Server")).toEqual([]);
     expect(await parameter()).toBe("http://127.0.0.1/one");
     await page.getByRole("toolbar").getByRole("button", { name: "Bring Online" }).click();

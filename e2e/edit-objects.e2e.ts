@@ -1,4 +1,4 @@
-import { operationSucceeds } from "@/e2e/operation-succeeds";
+import { closeWhenDone } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
 import { expect, locate, test } from "@/e2e/stand";
 
@@ -25,12 +25,11 @@ test("groups and resources are renamed, regrouped, made to depend and deleted, e
     return [...xml.matchAll(/<primitive[^>]* id="([^"]+)"/g)].map(([, id]) => id);
   };
   const done = async () => {
-    await operationSucceeds(dialog, 90_000);
-    await dialog.getByRole("button", { name: "Close" }).last().click();
+    await closeWhenDone(dialog, 90_000);
     await expect(dialog).toBeHidden();
   };
   const at = async (path: string) => {
-    await page.goto(`${stand.console.url}/clusters/${clusterId}/${path}`);
+    await page.goto(`${webCluster.url}/${path}`);
     await expect(page.getByRole("grid").or(page.getByRole("table")).first()).toBeVisible();
   };
   const openDependencies = async (resource: string) => {

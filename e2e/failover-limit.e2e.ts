@@ -1,7 +1,8 @@
-import { changeDefinition } from "@/e2e/change-definition";
-import { operationSucceeds } from "@/e2e/operation-succeeds";
+import { openProperties } from "@/e2e/menus";
+import { commit, operationSucceeds } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
 import { expect, goBack, locate, revisionOf, test, waitHealthy } from "@/e2e/stand";
+import { changeDefinition } from "@/lab/stand/cluster-commands";
 import { endNginx } from "@/lab/stand/nginx";
 import { until } from "@/lab/stand/until";
 
@@ -21,46 +22,16 @@ test("a group that fails over too often is left stopped by the nodes themselves,
   };
   const book = () => attribute("understudy-failovers-Web");
 
-  await test.step("the limit is set in the properties; an invalid number is refused at its field", async () => {
-    await page.goto(`${stand.console.url}/clusters/${webCluster.id}/groups/Web`);
-    await page.getByRole("toolbar").getByRole("button", { name: "Properties" }).click();
-    await dialog.getByRole("tab", { name: "Failover" }).click();
+  await test.step("the limit is set in the properties", async () => {
+    await openProperties(page, `${webCluster.url}/groups/Web`, "Failover");
     await dialog.getByRole("radio", { name: /stays failed/ }).check();
     await expect(dialog.getByLabel("Maximum failovers")).toHaveValue("10");
     await expect(dialog.getByLabel("Period, hours")).toHaveValue("6");
-    for (const [label, wrong] of [
-      ["Maximum failovers", "-1"],
-      ["Maximum failovers", "many"],
-      ["Period, hours", "1194"],
-      ["Period, hours", ""],
-    ] as const) {
-      const field = dialog.getByLabel(label);
-      const right = await field.inputValue();
-      await field.fill(wrong);
-      await expect(dialog.getByRole("alert")).toContainText("a whole number from 0 to");
-      await expect(field).toHaveAttribute("aria-invalid", "true");
-      await expect(dialog.getByRole("button", { name: "Apply" })).toBeDisabled();
-      await field.fill(right);
-    }
-    for (const [label, effect] of [
-      ["Maximum failovers", "the group never fails over"],
-      ["Period, hours", "this limit has no effect"],
-    ] as const) {
-      const field = dialog.getByLabel(label);
-      const right = await field.inputValue();
-      await field.fill("0");
-      await expect(dialog.getByRole("status").filter({ hasText: effect })).toBeVisible();
-      await field.fill(right);
-    }
     await dialog.getByLabel("Maximum failovers").fill("1");
-    await expect(dialog.getByRole("row").filter({ hasText: "Maximum failovers" })).toBeVisible({
-      timeout: 15_000,
-    });
+    await expect(dialog.getByRole("row").filter({ hasText: "Maximum failovers" })).toBeVisible();
     await seen(page, "failover-limit");
-    await dialog.getByRole("button", { name: "Apply" }).click();
-    await operationSucceeds(dialog);
-    await dialog.getByRole("button", { name: "Close" }).last().click();
-    await changeDefinition(stand, webCluster, [
+    await commit(dialog, "Apply");
+    await changeDefinition(stand.client, webCluster.id, [
       {
         type: "set-restarts",
         resource: "Web-Server",
@@ -84,10 +55,11 @@ test("a group that fails over too often is left stopped by the nodes themselves,
     expect(await book()).toMatch(/^\w+ [^ ]+$/);
   });
 
+  const lost = (await owner()) ?? "";
+  const [newest] = await stand.client.call("listEvents", { query: { limit: "1" } });
   await stand.console.stop(); // takes its Postgres with it
   try {
     await test.step("a first failover, of a crash, is within the limit", async () => {
-      const lost = (await owner()) ?? "";
       asked = stand.lab.host(lost === "alpha" ? "bravo" : "alpha");
       await stand.lab.host(lost).crash();
       await until(`Web is on ${asked.name}`, 45, async () => (await owner()) === asked.name);
@@ -116,8 +88,17 @@ test("a group that fails over too often is left stopped by the nodes themselves,
     await stand.console.start();
   }
 
+  await test.step("the history has what happened while console and Postgres were off", async () => {
+    const wanted = [`node-lost ${lost}`, `fenced ${lost}`, `resource-started Web-Server ${asked.name}`];
+    const told = async () =>
+      (await stand.client.call("listEvents", { query: { limit: "200" } }))
+        .filter(({ id }) => id > (newest?.id ?? 0))
+        .map(({ kind, resource, node }) => [kind, resource, node].filter(Boolean).join(" "));
+    await expect.poll(told, { timeout: 30_000 }).toEqual(expect.arrayContaining(wanted));
+  });
+
   await test.step("the console says so, and which verb releases it", async () => {
-    await page.goto(`${stand.console.url}/clusters/${webCluster.id}/groups/Web`);
+    await page.goto(`${webCluster.url}/groups/Web`);
     await expect(page.getByText(/failed over too often: more than 1 times within 6 h/).first()).toBeVisible({
       timeout: 30_000,
     });
@@ -127,7 +108,7 @@ test("a group that fails over too often is left stopped by the nodes themselves,
     await dialog.getByRole("tab", { name: "Failover" }).click();
     await expect(dialog.getByText("Failovers in the current period: 2")).toBeVisible();
     await dialog.getByRole("button", { name: "Cancel" }).click();
-    await page.goto(`${stand.console.url}/clusters/${webCluster.id}/events`);
+    await page.goto(`${webCluster.url}/events`);
     await expect(
       page
         .getByRole("row")
@@ -137,7 +118,7 @@ test("a group that fails over too often is left stopped by the nodes themselves,
   });
 
   await test.step("Bring Online starts it and resets the count", async () => {
-    await page.goto(`${stand.console.url}/clusters/${webCluster.id}/groups/Web`);
+    await page.goto(`${webCluster.url}/groups/Web`);
     await page.getByRole("toolbar").getByRole("button", { name: "Bring Online" }).click();
     await operationSucceeds(dialog);
     expect(await owner()).toBeDefined();

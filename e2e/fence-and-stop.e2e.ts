@@ -1,7 +1,7 @@
 import { chooseCommand } from "@/e2e/menus";
-import { operationSucceeds } from "@/e2e/operation-succeeds";
+import { commit, operationSucceeds } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
-import { commitDangerous, expect, locate, test, waitHealthy } from "@/e2e/stand";
+import { commitDangerous, expect, test, waitHealthy, webNodes } from "@/e2e/stand";
 import { until } from "@/lab/stand/until";
 import { servedBy } from "@/lab/stand/web-page";
 
@@ -11,13 +11,11 @@ test("a node is fenced by name: its group goes on elsewhere, and it comes back w
   webCluster,
 }) => {
   test.setTimeout(300_000);
-  const clusterId = webCluster.id;
   const dialog = page.getByRole("dialog");
-  const owner = (await locate(stand, "alpha", "Web-Server"))[0] ?? "";
-  const other = owner === "alpha" ? "bravo" : "alpha";
+  const [owner, other] = await webNodes(stand);
   const surviving = stand.lab.host(other);
   const action = async (node: string, name: RegExp) => {
-    await page.goto(`${stand.console.url}/clusters/${clusterId}/nodes/${node}`);
+    await page.goto(`${webCluster.url}/nodes/${node}`);
     await expect(page.locator(`[data-row=${node}]`)).toBeVisible();
     await chooseCommand(page, "Action", name);
   };
@@ -25,9 +23,7 @@ test("a node is fenced by name: its group goes on elsewhere, and it comes back w
   await test.step("the dialog shows the effect and asks for the name", async () => {
     await action(owner, /^Fence/);
     await dialog.getByRole("radio", { name: "Switch it off" }).check();
-    await expect(dialog.getByText(`Web-Server starts on ${other}`)).toBeVisible({
-      timeout: 15_000,
-    });
+    await expect(dialog.getByText(`Web-Server starts on ${other}`)).toBeVisible();
     await dialog.getByLabel("Why (kept with the operation)").fill("its fan is on fire");
     await dialog.getByLabel(/^Type /).fill(other);
     await expect(dialog.getByRole("button", { name: "Switch Off" })).toBeDisabled();
@@ -48,7 +44,7 @@ test("a node is fenced by name: its group goes on elsewhere, and it comes back w
     const history = await surviving.run(["stonith_admin", "--history", owner, "--verbose"]);
     expect(history).toMatch(new RegExp(`(turn )?off.*${owner}`));
     await servedBy(webCluster.address, other);
-    await page.goto(`${stand.console.url}/clusters/${clusterId}/nodes`);
+    await page.goto(`${webCluster.url}/nodes`);
     await expect(page.locator(`[data-row=${owner}]`)).toContainText("Down", { timeout: 20_000 });
   });
 
@@ -67,7 +63,6 @@ test("a cluster is stopped on all its nodes, with its name typed, and started ag
   webCluster,
 }) => {
   test.setTimeout(300_000);
-  const clusterId = webCluster.id;
   const dialog = page.getByRole("dialog");
   const hosts = ["alpha", "bravo"].map((name) => stand.lab.host(name));
   const active = async () =>
@@ -75,25 +70,20 @@ test("a cluster is stopped on all its nodes, with its name typed, and started ag
       hosts.map(async (host) => (await host.exec(["systemctl", "is-active", "corosync"])).stdout.trim()),
     );
   const action = async (name: RegExp) => {
-    await page.goto(`${stand.console.url}/clusters/${clusterId}`);
+    await page.goto(webCluster.url);
     await chooseCommand(page, "Action", name);
   };
   await action(/Stop Cluster…/);
   await expect(dialog.getByText(/These groups go offline: .*Web/)).toBeVisible();
   await dialog.getByLabel(/^Type /).fill("webpair");
-  await dialog.getByRole("button", { name: "Stop", exact: true }).click();
-  await operationSucceeds(dialog, 90_000);
-  await dialog.getByRole("button", { name: "Close" }).last().click();
+  await commit(dialog, "Stop", 90_000);
   expect(await active()).toEqual(["inactive", "inactive"]);
   await expect(page.getByRole("heading", { name: "webpair", exact: true }).locator("..")).toContainText(
     "Down",
-    {
-      timeout: 15_000,
-    },
   );
-  await page.goto(`${stand.console.url}/clusters/${clusterId}/networks`);
+  await page.goto(`${webCluster.url}/networks`);
   for (const network of ["private", "public"])
-    await expect(page.locator(`[data-row=${network}]`)).toContainText("Unavailable", { timeout: 15_000 });
+    await expect(page.locator(`[data-row=${network}]`)).toContainText("Unavailable");
   await action(/Start Cluster$/);
   await until("Corosync runs on both nodes", 60, async () =>
     (await active()).every((word) => word === "active"),

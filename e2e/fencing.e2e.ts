@@ -1,8 +1,18 @@
 import { chooseFenceAgent } from "@/e2e/choose-fence-agent";
 import { chooseCommand } from "@/e2e/menus";
-import { operationSucceeds } from "@/e2e/operation-succeeds";
+import { closeWhenDone, commit } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
-import { commitDangerous, expect, goBack, locate, revisionOf, test, waitHealthy } from "@/e2e/stand";
+import {
+  commitDangerous,
+  expect,
+  goBack,
+  locate,
+  revisionOf,
+  test,
+  waitHealthy,
+  webNodes,
+} from "@/e2e/stand";
+import { changeDefinition } from "@/lab/stand/cluster-commands";
 import { nginxRuns } from "@/lab/stand/nginx";
 import { until } from "@/lab/stand/until";
 import { servedBy } from "@/lab/stand/web-page";
@@ -16,7 +26,7 @@ test("fence devices are added, tested and removed; of one that cannot fence, the
 }) => {
   test.setTimeout(300_000);
   const clusterId = webCluster.id;
-  const home = `${stand.console.url}/clusters/${clusterId}`;
+  const home = webCluster.url;
   const dialog = page.getByRole("dialog");
   const alpha = stand.lab.host("alpha");
   const power = new SwitchControl(stand.lab);
@@ -28,10 +38,6 @@ test("fence devices are added, tested and removed; of one that cannot fence, the
     await page.goto(`${home}/${at}`);
     await expect(page.locator("[data-live=live]")).toBeVisible();
     await chooseCommand(page, menu, name);
-  };
-  const succeeded = async () => {
-    await operationSucceeds(dialog);
-    await dialog.getByRole("button", { name: "Close" }).last().click();
   };
 
   await test.step("a cluster warns of a device that was never tested; tested, it says when and from where", async () => {
@@ -52,7 +58,7 @@ test("fence devices are added, tested and removed; of one that cannot fence, the
     await expect(
       dialog.getByText("Query power-switch from bravo for the power state of alpha"),
     ).toBeVisible();
-    await succeeded();
+    await closeWhenDone(dialog);
     await expect(page.locator("[data-attention='fence-device-untested:power-switch']")).toHaveCount(0);
     await page.goto(`${home}/fence-devices`);
     await expect(page.getByRole("row").filter({ hasText: "power-switch" })).toContainText(
@@ -68,10 +74,9 @@ test("fence devices are added, tested and removed; of one that cannot fence, the
     await dialog.getByLabel(/^password\b/).fill("not-the-password");
     await dialog.getByLabel("Node that is fenced later").selectOption("bravo");
     await dialog.getByLabel("Delay, seconds").fill("3");
-    await expect(dialog.getByText(/second starts on/)).toBeVisible({ timeout: 15_000 });
+    await expect(dialog.getByText(/second starts on/)).toBeVisible();
     await seen(page, "new-fence-device");
-    await dialog.getByRole("button", { name: "Add Fence Device" }).click();
-    await succeeded();
+    await commit(dialog, "Add Fence Device");
     expect(await configuration()).toMatch(/name="pcmk_delay_base" value="bravo:3s"/);
     await action("fence-devices/second", "Test Fence Device");
     await expect(dialog.getByText(/fence device queries failed/).first()).toBeVisible({
@@ -89,12 +94,11 @@ test("fence devices are added, tested and removed; of one that cannot fence, the
     await expect(dialog.getByLabel(/^password\b/)).toHaveValue("");
     await expect(dialog.getByRole("button", { name: "Apply" })).toBeDisabled();
     await dialog.getByLabel(/^password\b/).fill(stand.lab.powerSwitch.password);
-    await dialog.getByRole("button", { name: "Apply" }).click();
-    await succeeded();
+    await commit(dialog, "Apply");
     expect((await device("second"))?.test).toBeNull();
     await power.behave({ answerDelayMs: 3000 });
     await action("fence-devices/second", "Test Fence Device");
-    await succeeded();
+    await closeWhenDone(dialog);
     await page.goto(home);
     await expect(page.locator("[data-attention='fence-delay-short:second']")).toContainText(
       /The fencing delay for bravo must be at least ([5-9]|1[0-5]) s, but is 3 s/,
@@ -109,8 +113,7 @@ test("fence devices are added, tested and removed; of one that cannot fence, the
     ).toBeVisible();
     await power.behave({});
     await dialog.getByLabel("Delay, seconds").fill("15");
-    await dialog.getByRole("button", { name: "Apply" }).click();
-    await succeeded();
+    await commit(dialog, "Apply");
     await expect(page.locator("[data-attention='fence-delay-short:second']")).toHaveCount(0);
     expect((await device("second"))?.test?.answers.map(({ power }) => power)).toEqual([
       "on",
@@ -129,18 +132,14 @@ test("fence devices are added, tested and removed; of one that cannot fence, the
   });
 
   await test.step("a delay in milliseconds wraps the device's agent, and its test stays valid", async () => {
-    await stand.client.operate({
-      type: "configuration.change",
-      clusterId,
-      expectedRevision: await revisionOf(stand, webCluster),
-      edits: [{ type: "set-fence-delay", device: "second", delay: delayOfMilliseconds("bravo", 2500) }],
-    });
+    await changeDefinition(stand.client, clusterId, [
+      { type: "set-fence-delay", device: "second", delay: delayOfMilliseconds("bravo", 2500) },
+    ]);
     await action("fence-devices/second", "Properties");
     await expect(dialog.getByRole("checkbox", { name: /^Count in milliseconds/ })).toBeChecked();
     await dialog.getByLabel("Delay, milliseconds").fill("2600");
     await seen(page, "head-start-in-milliseconds");
-    await dialog.getByRole("button", { name: "Apply" }).click();
-    await succeeded();
+    await commit(dialog, "Apply");
     expect(await configuration()).toMatch(/name="understudy_delay" value="bravo:2600ms"/);
     expect(await device("second")).toMatchObject({ type: "fence_lab", test: { current: true } });
   });
@@ -156,16 +155,14 @@ test("fence devices are added, tested and removed; of one that cannot fence, the
       .getByRole("checkbox", { name: "power-switch" })
       .check();
     await seen(page, "fencing-levels");
-    await dialog.getByRole("button", { name: "Apply" }).click();
-    await succeeded();
+    await commit(dialog, "Apply");
     expect(await configuration()).toMatch(/target="bravo" index="1" devices="second"/);
     expect(await configuration()).toMatch(/target="bravo" index="2" devices="power-switch"/);
   });
 
   await test.step("one of two is removed just so, out of the levels too; the last one wants the cluster's name", async () => {
     await action("fence-devices/second", "Delete…");
-    await dialog.getByRole("button", { name: "Remove Fence Device" }).click();
-    await succeeded();
+    await commit(dialog, "Remove Fence Device");
     expect(await configuration()).not.toContain("second");
     await action("fence-devices/power-switch", "Delete…");
     await expect(dialog.getByRole("alert").first()).toContainText("split brain");
@@ -174,26 +171,21 @@ test("fence devices are added, tested and removed; of one that cannot fence, the
     await dialog.getByLabel(/^Type webpair/).fill("webpai");
     await expect(remove).toBeDisabled();
     await dialog.getByLabel(/^Type webpair/).fill("webpair");
-    await expect(remove).toBeEnabled({ timeout: 15_000 });
+    await expect(remove).toBeEnabled();
     await seen(page, "remove-last-fence-device");
     await dialog.getByRole("button", { name: "Cancel" }).click();
-    const refused = stand.client.operate({
-      type: "configuration.change",
-      clusterId,
-      expectedRevision: await revisionOf(stand, webCluster),
-      edits: [{ type: "remove-fence-device", device: "power-switch", confirmNoFencing: null }],
-    });
+    const refused = changeDefinition(stand.client, clusterId, [
+      { type: "remove-fence-device", device: "power-switch", confirmNoFencing: null },
+    ]);
     await expect(refused).rejects.toThrow();
   });
 
-  const owner = (await locate(stand, "alpha", "Web-Server"))[0] ?? "";
-  const other = owner === "alpha" ? "bravo" : "alpha";
+  const [owner, other] = await webNodes(stand);
 
   await test.step("a plug that is no longer right makes the test old, and the next one fail", async () => {
     await action("fence-devices/power-switch", "Properties");
     await dialog.getByLabel(`Plug of ${owner}`).fill("nowhere");
-    await dialog.getByRole("button", { name: "Apply" }).click();
-    await succeeded();
+    await commit(dialog, "Apply");
     await page.goto(`${home}/fence-devices/power-switch`);
     await expect(page.locator("[data-proof=changed]").first()).toBeVisible();
     await action("fence-devices/power-switch", "Test Fence Device");
@@ -221,7 +213,7 @@ test("fence devices are added, tested and removed; of one that cannot fence, the
     await expect(confirm).toBeEnabled();
     await seen(page, "confirm-off");
     await commitDangerous(dialog, "Confirm That It Is Off", stand);
-    await succeeded();
+    await closeWhenDone(dialog);
     await page.setViewportSize(wide);
     await servedBy(webCluster.address, other);
     await until(`${other} has the group`, 30, async () =>
@@ -242,7 +234,7 @@ test("fence devices are added, tested and removed; of one that cannot fence, the
     await stand.lab.host(owner).start();
     await waitHealthy(stand, webCluster);
     await action("fence-devices/power-switch", "Test Fence Device");
-    await succeeded();
+    await closeWhenDone(dialog);
     expect((await device("power-switch"))?.test?.current).toBe(true);
   });
 });

@@ -25,13 +25,13 @@ test("a console whose disk is full says so on every page, until there is space a
     const filler = join(disk, "filler");
     const free = Number((await command(["df", "--output=avail", "-B1", disk])).split("\n")[1]);
     await writeFile(filler, Buffer.alloc(free - 32 * 1024 * 1024));
-    await expect(told).toBeVisible({ timeout: 15_000 });
+    await expect(told).toBeVisible();
     await seen(page, "full-disk");
     await page.getByRole("button", { name: "Language: 中文" }).click();
     await expect(page.getByText("存放控制台数据的磁盘已满。")).toBeVisible();
 
     await rm(filler);
-    await expect(page.getByText("存放控制台数据的磁盘已满。")).toHaveCount(0, { timeout: 15_000 });
+    await expect(page.getByText("存放控制台数据的磁盘已满。")).toHaveCount(0);
   } finally {
     await server?.stop();
     // The log file of the console is still open.

@@ -1,7 +1,7 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { chooseCommand } from "@/e2e/menus";
 import { seen } from "@/e2e/seen";
-import { expect, locate, test, waitHealthy } from "@/e2e/stand";
+import { expect, locate, test, waitHealthy, webNodes } from "@/e2e/stand";
 import { OutageProbe } from "@/lab/stand/outage-probe";
 import { until } from "@/lab/stand/until";
 import { servedBy } from "@/lab/stand/web-page";
@@ -12,8 +12,7 @@ test("after a crash the incident is shown phase by phase, the slider shows the c
   webCluster,
 }) => {
   test.setTimeout(300_000);
-  const owner = (await locate(stand, "alpha", "Web-Server"))[0] ?? "";
-  const other = owner === "alpha" ? "bravo" : "alpha";
+  const [owner, other] = await webNodes(stand);
   const params = { id: webCluster.id };
   await until("a while in which it stood still, for the slider to find", 60, async () => {
     const { entries } = await stand.client.call("listHistory", { params, query: { limit: "1" } });
@@ -24,13 +23,13 @@ test("after a crash the incident is shown phase by phase, the slider shows the c
   const crashedAt =
     await test.step("the owner is shown as down, its group moves, and it rejoins", async () => {
       const rowOf = (name: string) => page.getByRole("row").filter({ hasText: name }).first();
-      await page.goto(`${stand.console.url}/clusters/${webCluster.id}/nodes`);
+      await page.goto(`${webCluster.url}/nodes`);
       await expect(rowOf(owner)).toContainText("Up");
       const at = Date.now();
       await stand.lab.host(owner).crash();
       await expect(rowOf(owner)).toContainText(/Being fenced|Down|Unknown/, { timeout: 10_000 });
       await servedBy(webCluster.address, other);
-      await page.goto(`${stand.console.url}/clusters/${webCluster.id}/groups`);
+      await page.goto(`${webCluster.url}/groups`);
       for (const words of ["Online", other]) await expect(rowOf("Web")).toContainText(words);
       await waitHealthy(stand, webCluster);
       return at;
@@ -68,7 +67,7 @@ test("after a crash the incident is shown phase by phase, the slider shows the c
   await writeFile(test.info().outputPath("crash-events.json"), JSON.stringify(recorded.entries, null, 1));
 
   await test.step("the incident, from the menu", async () => {
-    await page.goto(`${stand.console.url}/clusters/${webCluster.id}/events`);
+    await page.goto(`${webCluster.url}/events`);
     await chooseCommand(page, "View", "History");
     await expect(page.getByRole("heading", { name: "History of webpair" })).toBeVisible();
     await page.getByRole("tab", { name: "Incidents" }).click();
@@ -100,7 +99,7 @@ test("after a crash the incident is shown phase by phase, the slider shows the c
   });
 
   await test.step("back to before the crash, where nothing can be commanded", async () => {
-    await page.goto(`${stand.console.url}/clusters/${webCluster.id}/history`);
+    await page.goto(`${webCluster.url}/history`);
     await page.getByRole("button", { name: "15 min" }).click();
     const slider = page.getByRole("slider", { name: "Time" });
     await slider.evaluate((element: HTMLInputElement, at) => {
@@ -177,7 +176,7 @@ test("after a crash the incident is shown phase by phase, the slider shows the c
     await page.context().addCookies([{ name: "understudy-language", value: "zh", url: stand.console.url }]);
     await page.emulateMedia({ colorScheme: "dark", reducedMotion: "reduce" });
     await page.setViewportSize({ width: 1024, height: 800 });
-    await page.goto(`${stand.console.url}/clusters/${webCluster.id}/history/groups/Web`);
+    await page.goto(`${webCluster.url}/history/groups/Web`);
     await expect(page.getByRole("heading", { name: "Web 的历史" })).toBeVisible();
     await expect(page.locator("[data-live=live]")).toBeVisible();
     await seen(page, "history-zh-dark");

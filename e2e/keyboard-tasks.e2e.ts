@@ -1,13 +1,13 @@
 import type { Locator, Page } from "@playwright/test";
 import { operationSucceeds } from "@/e2e/operation-succeeds";
-import { expect, locate, test } from "@/e2e/stand";
+import { expect, locate, test, webNodes } from "@/e2e/stand";
+import { changeDefinition } from "@/lab/stand/cluster-commands";
 
 test("groups, resources and nodes are administered by keyboard alone", async ({
   signedIn: page,
   stand,
   webCluster,
 }) => {
-  test.setTimeout(180_000);
   const { client } = stand;
   const clusterId = webCluster.id;
   const dialog = page.getByRole("dialog");
@@ -39,8 +39,7 @@ test("groups, resources and nodes are administered by keyboard alone", async ({
   await expect(page.locator("[data-live=live]")).toBeVisible();
 
   await test.step("a group is moved", async () => {
-    const from = (await locate(stand, "alpha", "Web-Server"))[0] ?? "";
-    const to = from === "alpha" ? "bravo" : "alpha";
+    const [, to] = await webNodes(stand);
     await find("Web", /^Web\s*Group in/);
     await find("Move Group");
     await press(dialog.getByRole("radio", { name: to }), "Space");
@@ -67,19 +66,15 @@ test("groups, resources and nodes are administered by keyboard alone", async ({
       params: { id: clusterId, name: "Web" },
     });
     expect(properties.failback.when).toBe("at-once");
-    const { revision } = await client.call("getDefinition", { params: { id: clusterId } });
-    await client.operate({
-      type: "configuration.change",
-      clusterId,
-      expectedRevision: revision,
-      edits: [{ type: "set-failback", group: "Web", failback: { when: "never" } }],
-    });
+    await changeDefinition(client, clusterId, [
+      { type: "set-failback", group: "Web", failback: { when: "never" } },
+    ]);
   });
 
   await test.step("a resource is made in it, taken offline, brought online and deleted", async () => {
     await find("New Resource");
     const type = dialog.getByRole("radio", { name: "ocf:pacemaker:Dummy" });
-    await expect(type).toBeAttached({ timeout: 15_000 });
+    await expect(type).toBeAttached();
     await reach(page, dialog.getByRole("searchbox"));
     await page.keyboard.type("pacemaker:Dummy");
     await press(type, "Space");
@@ -126,7 +121,7 @@ test("groups, resources and nodes are administered by keyboard alone", async ({
 
 /** Tab by Tab, as far as it takes. */
 async function reach(page: Page, control: Locator): Promise<void> {
-  await expect(control).toBeEnabled({ timeout: 15_000 });
+  await expect(control).toBeEnabled();
   const isThere = () => control.evaluate((element) => element === document.activeElement);
   for (let pressed = 0; !(await isThere()); pressed++) {
     expect(pressed, "presses of Tab").toBeLessThan(60);

@@ -7,6 +7,15 @@ export async function chooseCommand(page: Page, menu: Name, name: Name): Promise
   await (await commandIn(page, menu, name)).click();
 }
 
+/** Opens the properties of the object at this address. */
+export async function openProperties(page: Page, url: string, tab?: string): Promise<void> {
+  await page.goto(url);
+  await page.getByRole("toolbar").getByRole("button", { name: "Properties" }).click();
+  const dialog = page.getByRole("dialog");
+  if (tab) await dialog.getByRole("tab", { name: tab }).click();
+  else await expect(dialog.getByLabel("Description")).toBeVisible();
+}
+
 /** Opens a menu of the menu bar and the submenus down to a command, and returns the command. */
 export async function commandIn(page: Page, menu: Name, name: Name): Promise<Locator> {
   // Menus are almost empty until the page has loaded the state and the user's rights.

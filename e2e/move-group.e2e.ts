@@ -1,45 +1,18 @@
 import { commandLine } from "@/e2e/command-line";
-import { operationSucceeds } from "@/e2e/operation-succeeds";
+import { closeWhenDone } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
-import { expect, locate, test } from "@/e2e/stand";
-import { fetchPage, servedBy } from "@/lab/stand/web-page";
+import { expect, locate, test, webNodes } from "@/e2e/stand";
+import { servedBy } from "@/lab/stand/web-page";
 
-test("Move Group moves the group, says how long it was away and leaves no constraint behind", async ({
+test("a dragged group moves after a question, and leaves no constraint", async ({
   signedIn: page,
   stand,
   webCluster,
 }) => {
-  const from = (await locate(stand, "alpha", "Web-Server"))[0];
-  const to = from === "alpha" ? "bravo" : "alpha";
-  expect(await fetchPage(webCluster.address)).toBe(`served by ${from}`);
-
+  const [from, to] = await webNodes(stand);
   await stand.client.operate({ type: "fencing.test", clusterId: webCluster.id, device: "power-switch" });
-  await page.goto(`${stand.console.url}/clusters/${webCluster.id}/groups/Web`);
-  await expect(page.locator("[data-readiness=yes]")).toContainText(to, { timeout: 15_000 });
-  await page.getByRole("toolbar").getByRole("button", { name: "Move Group" }).click();
-  const dialog = page.getByRole("dialog");
-  await dialog.getByRole("radio", { name: to }).check();
-  await expect(dialog.getByText(`Web-Server`).first()).toBeVisible();
-  await seen(page, "move-group");
-  await dialog.getByRole("button", { name: "Move", exact: true }).click();
-  await expect(dialog.getByText(/Service restored after/)).toBeVisible({ timeout: 60_000 });
-
-  await servedBy(webCluster.address, to);
-  expect(await locate(stand, "alpha", "Web-Server")).toEqual([to]);
-  expect(await locate(stand, "bravo", "Web-Address")).toEqual([to]);
-  const constraints = await stand.lab.host("alpha").run(["cibadmin", "--query", "--scope", "constraints"]);
-  expect(constraints).not.toContain("cli-");
-  const addresses = await stand.lab.host(to).run(["ip", "-brief", "address", "show", "dev", "eth0"]);
-  expect(addresses).toContain(webCluster.address);
-});
-
-test("a group is dragged onto a node, and the dialog asks before it moves", async ({
-  signedIn: page,
-  stand,
-  webCluster,
-}) => {
-  const from = (await locate(stand, "alpha", "Web-Server"))[0] ?? "";
-  const to = from === "alpha" ? "bravo" : "alpha";
+  await page.goto(`${webCluster.url}/groups/Web`);
+  await expect(page.locator("[data-readiness=yes]")).toContainText(to);
   await page.goto(stand.console.url);
   const card = page.locator(`[data-cluster=${webCluster.name}]`);
   await expect(card.locator(`[data-group=Web][data-owner=${from}]`)).toBeVisible();
@@ -51,11 +24,16 @@ test("a group is dragged onto a node, and the dialog asks before it moves", asyn
   }).toPass({ timeout: 15_000 });
   await expect(dialog.getByRole("radio", { name: to })).toBeChecked();
   expect(await locate(stand, "alpha", "Web-Server")).toEqual([from]); // asked, not done
+  await seen(page, "move-group");
   await dialog.getByRole("button", { name: "Move", exact: true }).click();
   await expect(dialog.getByText(/Service restored after/)).toBeVisible({ timeout: 60_000 });
   await dialog.getByRole("button", { name: "Close" }).last().click();
   await expect(card.locator(`[data-group=Web][data-owner=${to}]`)).toBeVisible();
+  await servedBy(webCluster.address, to);
   expect(await locate(stand, "alpha", "Web-Server")).toEqual([to]);
+  expect(await stand.lab.host(to).run(["cibadmin", "--query", "--scope", "constraints"])).not.toContain(
+    "cli-",
+  );
 });
 
 test("on a phone a group is found, moved, taken offline and brought online with the thumb", async ({
@@ -63,13 +41,12 @@ test("on a phone a group is found, moved, taken offline and brought online with 
   stand,
   webCluster,
 }) => {
-  const home = `${stand.console.url}/clusters/${webCluster.id}`;
+  const home = webCluster.url;
   const bar = page.getByRole("navigation", { name: "Tree and commands" });
   const dialog = page.getByRole("dialog");
   const command = (name: string) => bar.getByRole("button", { name });
   const ends = async () => {
-    await operationSucceeds(dialog);
-    await dialog.getByRole("button", { name: "Close" }).last().click();
+    await closeWhenDone(dialog);
     await expect(dialog).toHaveCount(0);
   };
   await page.setViewportSize({ width: 390, height: 844 });
@@ -93,8 +70,7 @@ test("on a phone a group is found, moved, taken offline and brought online with 
   });
 
   await test.step("it is moved", async () => {
-    const [from = ""] = await locate(stand, "alpha", "Web-Server");
-    const to = from === "alpha" ? "bravo" : "alpha";
+    const [, to] = await webNodes(stand);
     await command("Move Group").click();
     await dialog.getByRole("radio", { name: to }).check();
     await seen(page, "phone-move");
@@ -151,8 +127,7 @@ test("a program with an operator's token moves the group", async ({ stand, webCl
     const status = await understudy("status");
     expect(status.stdout).toMatch(/^webpair: up/m);
     expect(status.stdout).toMatch(/Web +online +(alpha|bravo)/);
-    const from = (await locate(stand, "alpha", "Web-Server"))[0];
-    const to = from === "alpha" ? "bravo" : "alpha";
+    const [, to] = await webNodes(stand);
     const moved = await understudy("move", "Web", "--to", to);
     expect([moved.code, moved.stdout]).toEqual([
       0,

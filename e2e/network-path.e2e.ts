@@ -1,7 +1,8 @@
-import { changeDefinition } from "@/e2e/change-definition";
-import { operationSucceeds } from "@/e2e/operation-succeeds";
+import { openProperties } from "@/e2e/menus";
+import { commit } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
-import { expect, goBack, locate, revisionOf, test, waitHealthy } from "@/e2e/stand";
+import { expect, goBack, locate, revisionOf, test, waitHealthy, webNodes } from "@/e2e/stand";
+import { changeDefinition } from "@/lab/stand/cluster-commands";
 import { until } from "@/lab/stand/until";
 import { servedBy } from "@/lab/stand/web-page";
 
@@ -16,8 +17,7 @@ test("a node for which the network is dead beyond its cable loses the group to o
   const home = `${own.url}/clusters/${clusterId}`;
   const dialog = page.getByRole("dialog");
   const first = await revisionOf(stand, webCluster);
-  const [owner = ""] = await locate(stand, "alpha", "Web-Server");
-  const other = owner === "alpha" ? "bravo" : "alpha";
+  const [owner, other] = await webNodes(stand);
   const both = [owner, other];
   const locatedOn = async () => (await locate(stand, other, "Web-Server"))[0];
   const paths = async () => {
@@ -36,7 +36,7 @@ test("a node for which the network is dead beyond its cable loses the group to o
     lab.host(other).run(["crm_resource", "--wait", "--timeout=30s"], { timeoutMs: 40_000 });
 
   await test.step("without targets, a watched network's gateway is pinged: the group leaves a node that misses it", async () => {
-    await changeDefinition(stand, webCluster, [
+    await changeDefinition(stand.client, webCluster.id, [
       { type: "set-network-watch", group: "Web", networks: ["public"] },
     ]);
     await until("both nodes have reached the gateway", 20, async () => (await paths()) === "here,here");
@@ -47,25 +47,19 @@ test("a node for which the network is dead beyond its cable loses the group to o
   });
 
   await test.step("what must answer is said in the network's properties; what would always answer is refused", async () => {
-    await page.goto(`${home}/networks/public`);
-    await page.getByRole("toolbar").getByRole("button", { name: "Properties" }).click();
-    await dialog.getByRole("tab", { name: "Path" }).click();
+    await openProperties(page, `${home}/networks/public`, "Path");
     await dialog.getByLabel("Target 1").fill(lab.gateway.replace(/1$/, "300"));
     await expect(dialog.getByRole("alert")).toContainText("not an IP address");
     await dialog.getByLabel("Target 1").fill(lab.host(other).addresses.public);
-    await expect(dialog.getByRole("alert").filter({ hasText: "own address" }).first()).toBeVisible({
-      timeout: 15_000,
-    });
+    await expect(dialog.getByRole("alert").filter({ hasText: "own address" }).first()).toBeVisible();
     await expect(dialog.getByRole("button", { name: "Apply" })).toBeDisabled();
     await dialog.getByLabel("Target 1").fill("");
     await dialog.getByRole("button", { name: `Use ${lab.gateway}` }).click();
     await expect(dialog.getByLabel("Target 1")).toHaveValue(lab.gateway);
     await dialog.getByLabel("Lost after, seconds").fill("2");
-    await expect(dialog.getByText(/understudy-path/).first()).toBeVisible({ timeout: 15_000 });
+    await expect(dialog.getByText(/understudy-path/).first()).toBeVisible();
     await seen(page, "network-path");
-    await dialog.getByRole("button", { name: "Apply" }).click();
-    await operationSucceeds(dialog);
-    await dialog.getByRole("button", { name: "Close" }).last().click();
+    await commit(dialog, "Apply");
     await until("both nodes have the path", 20, async () => (await paths()) === "here,here");
     await page.goto(`${home}/networks/public`);
     await expect(page.getByText("Path connected").first()).toBeVisible();

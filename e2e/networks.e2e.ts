@@ -1,5 +1,6 @@
 import type { Locator, Page } from "@playwright/test";
-import { operationSucceeds } from "@/e2e/operation-succeeds";
+import { openProperties } from "@/e2e/menus";
+import { closeWhenDone } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
 import { expect, locate, type Stand, test, type WebCluster, waitHealthy } from "@/e2e/stand";
 import { nginxPid } from "@/lab/stand/nginx";
@@ -34,17 +35,14 @@ function hands(page: Page, stand: Stand, { id, ...cluster }: WebCluster) {
       await expect(dialog).toBeVisible();
     },
     async properties(network: string) {
-      await page.goto(`${stand.console.url}/clusters/${id}/networks/${network}`);
-      await page.getByRole("toolbar").getByRole("button", { name: "Properties" }).click();
-      await expect(dialog.getByLabel("Description")).toBeVisible();
+      await openProperties(page, `${stand.console.url}/clusters/${id}/networks/${network}`);
     },
     /** The change as it is shown before it is made: a value of corosync.conf. */
     told: (field: string): Locator =>
       dialog.getByRole("row", { includeHidden: true }).filter({ hasText: field }).first(),
     async done(button: string) {
       await dialog.getByRole("button", { name: button, exact: true }).click();
-      await operationSucceeds(dialog);
-      await dialog.getByRole("button", { name: "Close" }).last().click();
+      await closeWhenDone(dialog);
       await expect(dialog).toBeHidden();
     },
     revision: async () => (await stand.client.state()).clusters[id]?.revision,
@@ -92,10 +90,10 @@ test("networks of a running cluster come, carry, move to other addresses and go,
       const matrix = page.getByRole("table", { name: "Links between the nodes on storage" });
       await expect(matrix.getByText("Connected")).toHaveCount(2);
       await bravo.unplug("spare");
-      await expect(matrix.getByText("Broken")).toHaveCount(2, { timeout: 15_000 });
+      await expect(matrix.getByText("Broken")).toHaveCount(2);
       await seen(page, "link-matrix");
       await bravo.plug("spare");
-      await expect(matrix.getByText("Connected")).toHaveCount(2, { timeout: 15_000 });
+      await expect(matrix.getByText("Connected")).toHaveCount(2);
     });
 
     await test.step("it carries the heartbeat beside the others, and becomes the first in their order", async () => {
@@ -211,7 +209,6 @@ test("a corosync.conf changed by hand is shown value by value, and is restored o
   stand,
   webCluster,
 }) => {
-  test.setTimeout(180_000);
   const { dialog, conf } = hands(page, stand, webCluster);
   const notice = page.locator("[data-drift]");
   const nodes = ["alpha", "bravo"];
@@ -220,13 +217,12 @@ test("a corosync.conf changed by hand is shown value by value, and is restored o
   const settle = async (button: string, action: string) => {
     await notice.getByRole("button", { name: button }).click();
     await dialog.getByRole("button", { name: action }).click();
-    await operationSucceeds(dialog);
-    await dialog.getByRole("button", { name: "Close" }).last().click();
+    await closeWhenDone(dialog);
     await expect(notice).toHaveCount(0, { timeout: 10_000 });
   };
   const token = async (host: string) =>
     (await stand.lab.host(host).run(["corosync-cmapctl", "-g", "runtime.config.totem.token"])).trim();
-  await page.goto(`${stand.console.url}/clusters/${webCluster.id}`);
+  await page.goto(webCluster.url);
   await expect(page.locator("[data-group=Web]").first()).toBeVisible();
   await expect(notice).toHaveCount(0);
   const before = await conf("bravo");

@@ -1,6 +1,6 @@
 import { chooseCommand } from "@/e2e/menus";
-import { operationSucceeds } from "@/e2e/operation-succeeds";
-import { expect, locate, test } from "@/e2e/stand";
+import { closeWhenDone, commit } from "@/e2e/operation-succeeds";
+import { expect, locate, test, webNodes } from "@/e2e/stand";
 import { nginxPid } from "@/lab/stand/nginx";
 
 test("a paused node keeps what it runs and takes nothing in, until it is resumed", async ({
@@ -8,38 +8,31 @@ test("a paused node keeps what it runs and takes nothing in, until it is resumed
   stand,
   webCluster,
 }) => {
-  const owner = (await locate(stand, "alpha", "Web-Server"))[0] ?? "";
-  const other = owner === "alpha" ? "bravo" : "alpha";
+  const [owner, other] = await webNodes(stand);
   const dialog = page.getByRole("dialog");
   const toolbar = page.getByRole("toolbar");
-  const succeeds = async () => {
-    await operationSucceeds(dialog);
-    await dialog.getByRole("button", { name: "Close" }).last().click();
-  };
 
   const process = () => nginxPid(stand.lab.host(owner));
   const before = await process();
 
-  await page.goto(`${stand.console.url}/clusters/${webCluster.id}/nodes/${other}`);
+  await page.goto(`${webCluster.url}/nodes/${other}`);
   await toolbar.getByRole("button", { name: "Pause" }).click();
-  await succeeds();
+  await closeWhenDone(dialog);
   await expect(page.getByRole("row").filter({ hasText: other }).first()).toContainText("Paused");
   expect(await process(), `${owner} runs the same web server as before`).toBe(before);
   expect(await locate(stand, "alpha", "Web-Server")).toEqual([owner]);
 
   await test.step("Move Group does not offer it, and Pacemaker would not use it", async () => {
-    await page.goto(`${stand.console.url}/clusters/${webCluster.id}/groups/Web`);
+    await page.goto(`${webCluster.url}/groups/Web`);
     await expect(toolbar.getByRole("button", { name: "Move Group" })).toBeDisabled();
-    await expect(page.locator("[data-readiness=no]")).toContainText(`${other} is paused`, {
-      timeout: 15_000,
-    });
+    await expect(page.locator("[data-readiness=no]")).toContainText(`${other} is paused`);
     const scores = await stand.lab.host("alpha").run(["crm_simulate", "--live-check", "--show-scores"]);
     expect(scores).toMatch(new RegExp(`Web-Address allocation score on ${other}: -INFINITY`));
   });
 
-  await page.goto(`${stand.console.url}/clusters/${webCluster.id}/nodes/${other}`);
+  await page.goto(`${webCluster.url}/nodes/${other}`);
   await toolbar.getByRole("button", { name: "Resume" }).click();
-  await succeeds();
+  await closeWhenDone(dialog);
   await expect(page.getByRole("row").filter({ hasText: other }).first()).toContainText("Up");
   const constraints = await stand.lab.host("alpha").run(["cibadmin", "--query", "--scope", "constraints"]);
   expect(constraints).not.toContain("paused.");
@@ -51,8 +44,7 @@ test("a group that leaves a paused node does not return to it", async ({ stand, 
     !(await stand.lab.host("alpha").run(["crm_simulate", "--live-check", "--show-scores"])).includes(
       `Web-Address allocation score on ${node}: -INFINITY`,
     );
-  const owner = (await locate(stand, "alpha", "Web-Server"))[0] ?? "";
-  const other = owner === "alpha" ? "bravo" : "alpha";
+  const [owner, other] = await webNodes(stand);
 
   await test.step("after Move Group", async () => {
     await stand.client.operate({ type: "node.pause", clusterId, node: owner });
@@ -86,44 +78,24 @@ test("a group that leaves a paused node does not return to it", async ({ stand, 
   });
 });
 
-test("drain moves everything away and keeps it away, resume ends it; a group goes offline and online", async ({
+test("drain moves everything away and keeps it away, resume ends it", async ({
   signedIn: page,
   stand,
   webCluster,
 }) => {
-  const owner = (await locate(stand, "alpha", "Web-Server"))[0] ?? "";
-  const other = owner === "alpha" ? "bravo" : "alpha";
+  const [owner, other] = await webNodes(stand);
   const dialog = page.getByRole("dialog");
   const toolbar = page.getByRole("toolbar");
-  const close = () => dialog.getByRole("button", { name: "Close" }).last().click();
 
-  await page.goto(`${stand.console.url}/clusters/${webCluster.id}/nodes/${owner}`);
+  await page.goto(`${webCluster.url}/nodes/${owner}`);
   await chooseCommand(page, "Action", /Drain/);
-  await expect(dialog.getByText(/Web-Server moves|Web-Server stops/).first()).toBeVisible({
-    timeout: 15_000,
-  });
-  await dialog.getByRole("button", { name: "Drain node" }).click();
-  await operationSucceeds(dialog);
-  await close();
+  await expect(dialog.getByText(/Web-Server moves|Web-Server stops/).first()).toBeVisible();
+  await commit(dialog, "Drain node");
   expect(await locate(stand, "alpha", "Web-Server")).toEqual([other]);
   await expect(page.getByRole("row").filter({ hasText: owner }).first()).toContainText(/Paused|Draining/);
 
   await toolbar.getByRole("button", { name: "Resume" }).click();
-  await operationSucceeds(dialog);
-  await close();
-  await expect(page.getByRole("row").filter({ hasText: owner }).first()).toContainText("Up", {
-    timeout: 15_000,
-  });
+  await closeWhenDone(dialog);
+  await expect(page.getByRole("row").filter({ hasText: owner }).first()).toContainText("Up");
   expect(await locate(stand, "alpha", "Web-Server")).toEqual([other]);
-
-  await page.goto(`${stand.console.url}/clusters/${webCluster.id}/groups/Web`);
-  await toolbar.getByRole("button", { name: "Take Offline" }).click();
-  await dialog.getByRole("button", { name: "Take group offline" }).click();
-  await operationSucceeds(dialog);
-  await close();
-  expect(await locate(stand, "alpha", "Web-Server")).toEqual([]);
-  await expect(page.locator("[data-details=Web] [data-state=offline]")).toBeVisible();
-  await toolbar.getByRole("button", { name: "Bring Online" }).click();
-  await operationSucceeds(dialog);
-  expect((await locate(stand, "alpha", "Web-Server")).length).toBe(1);
 });

@@ -12,3 +12,14 @@ export async function operationSucceeds(dialog: Locator, timeout = 60_000): Prom
   const words = (await dialog.allInnerTexts()).join("\n");
   await expect(dialog.locator("[data-operation]"), words).toHaveAttribute("data-operation", "succeeded");
 }
+
+export async function closeWhenDone(dialog: Locator, timeout?: number): Promise<void> {
+  await operationSucceeds(dialog, timeout);
+  await dialog.getByRole("button", { name: "Close" }).last().click();
+}
+
+/** Presses a dialog's button, waits until its operation has succeeded, and closes the dialog. */
+export async function commit(dialog: Locator, button: string, timeout?: number): Promise<void> {
+  await dialog.getByRole("button", { name: button, exact: true }).click();
+  await closeWhenDone(dialog, timeout);
+}

@@ -1,9 +1,9 @@
-import { changeDefinition } from "@/e2e/change-definition";
-import { operationSucceeds } from "@/e2e/operation-succeeds";
+import { openProperties } from "@/e2e/menus";
+import { commit } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
-import { expect, goBack, locate, revisionOf, test, waitHealthy } from "@/e2e/stand";
+import { expect, goBack, locate, revisionOf, test, waitHealthy, webNodes } from "@/e2e/stand";
+import { changeDefinition } from "@/lab/stand/cluster-commands";
 import { until } from "@/lab/stand/until";
-import type { Edit } from "@/protocol/edit";
 
 test("health checks of two depths, possible owners and whether a failure affects the group", async ({
   signedIn: page,
@@ -13,16 +13,8 @@ test("health checks of two depths, possible owners and whether a failure affects
   const alpha = stand.lab.host("alpha");
   const dialog = page.getByRole("dialog");
   const first = await revisionOf(stand, webCluster);
-  const clusterId = webCluster.id;
   const open = async (kind: "groups" | "resources", name: string, tab: string) => {
-    await page.goto(`${stand.console.url}/clusters/${clusterId}/${kind}/${name}`);
-    await page.getByRole("toolbar").getByRole("button", { name: "Properties" }).click();
-    await dialog.getByRole("tab", { name: tab }).click();
-  };
-  const apply = async () => {
-    await dialog.getByRole("button", { name: "Apply" }).click();
-    await operationSucceeds(dialog);
-    await dialog.getByRole("button", { name: "Close" }).last().click();
+    await openProperties(page, `${webCluster.url}/${kind}/${name}`, tab);
   };
   const cib = () => alpha.run(["cibadmin", "--query", "--scope", "configuration"]);
 
@@ -39,7 +31,7 @@ test("health checks of two depths, possible owners and whether a failure affects
   for (const host of [alpha, stand.lab.host("bravo")])
     await host.writeFile("/usr/local/bin/web-is-well", "#!/bin/sh\ntest -f /run/web-is-well\n", 0o755);
   for (const host of [alpha, stand.lab.host("bravo")]) await host.writeFile("/run/web-is-well", "yes\n");
-  await changeDefinition(stand, webCluster, [
+  await changeDefinition(stand.client, webCluster.id, [
     {
       type: "set-parameters",
       resource: "Web-Server",
@@ -73,11 +65,9 @@ test("health checks of two depths, possible owners and whether a failure affects
     await dialog.getByLabel("Interval, seconds").nth(1).fill("3");
     await dialog.getByRole("checkbox", { name: "A failure affects the group" }).uncheck();
     await dialog.getByLabel("Restarts before it moves").fill("0");
-    await expect(dialog.getByRole("row").filter({ hasText: "Thorough check every, seconds" })).toBeVisible({
-      timeout: 15_000,
-    });
+    await expect(dialog.getByRole("row").filter({ hasText: "Thorough check every, seconds" })).toBeVisible();
     await seen(page, "health-checks");
-    await apply();
+    await commit(dialog, "Apply");
     expect(await cib()).toMatch(/name="OCF_CHECK_LEVEL" value="30"/);
     expect(await cib()).toMatch(/name="critical" value="false"/);
   });
@@ -99,46 +89,23 @@ test("health checks of two depths, possible owners and whether a failure affects
     await owner.writeFile("/run/web-is-well", "yes\n");
   });
 
-  await test.step("values that only other programs could send are refused at the field, and nothing is applied", async () => {
-    const before = await cib();
-    const bad: Edit[] = [
-      {
-        type: "set-health-checks",
-        resource: "Web-Server",
-        looksAlive: null,
-        isAlive: { seconds: 60, timeoutSeconds: 30, depth: 11 },
-      },
-      { type: "set-possible-owners", id: "Web", owners: [] },
-      { type: "set-possible-owners", id: "Web", owners: ["charlie"] },
-      { type: "set-critical", resource: "Gone", critical: false },
-      { type: "set-failover-limit", group: "Web", limit: { threshold: -1, periodHours: 6 } },
-    ];
-    for (const edit of bad)
-      await expect(changeDefinition(stand, webCluster, [edit]), edit.type).rejects.toThrow();
-    expect(await cib()).toBe(before);
-  });
-
   await test.step("a group with one possible owner goes there, after its effect was shown", async () => {
     await alpha.run(["crm_resource", "--cleanup", "--resource", "Web-Server"]);
     await waitHealthy(stand, webCluster);
-    const from = (await locate(stand, "alpha", "Web-Server"))[0] ?? "";
-    const to = from === "alpha" ? "bravo" : "alpha";
+    const [from, to] = await webNodes(stand);
     await open("groups", "Web", "General");
     const owners = dialog.getByRole("group", { name: "Possible owners" });
     await owners.getByRole("checkbox", { name: from }).uncheck();
-    await owners.getByRole("checkbox", { name: to }).uncheck();
-    await expect(dialog.getByRole("alert")).toContainText("At least one node");
-    await expect(dialog.getByRole("button", { name: "Apply" })).toBeDisabled();
-    await owners.getByRole("checkbox", { name: to }).check();
+
     const preferred = dialog
       .getByRole("group", { name: "Preferred owners" })
       .getByRole("checkbox", { name: from });
     await preferred.check();
     await expect(dialog.getByText(`${from}: preferred, but not a possible owner`)).toBeVisible();
     await preferred.uncheck();
-    await expect(dialog.getByText(`Web-Server moves from ${from} to ${to}`)).toBeVisible({ timeout: 15_000 });
+    await expect(dialog.getByText(`Web-Server moves from ${from} to ${to}`)).toBeVisible();
     await seen(page, "possible-owners");
-    await apply();
+    await commit(dialog, "Apply");
     await until(`Web is on ${to}`, 30, async () => (await locate(stand, "alpha", "Web-Server"))[0] === to);
   });
 

@@ -1,7 +1,8 @@
-import { chooseCommand } from "@/e2e/menus";
-import { operationSucceeds } from "@/e2e/operation-succeeds";
+import { chooseCommand, openProperties } from "@/e2e/menus";
+import { closeWhenDone, commit } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
-import { expect, locate, test } from "@/e2e/stand";
+import { expect, locate, test, webNodes } from "@/e2e/stand";
+import { changeDefinition } from "@/lab/stand/cluster-commands";
 import { until } from "@/lab/stand/until";
 
 test("a group's properties are edited, show their effect before, collide honestly, and are taken back", async ({
@@ -9,20 +10,16 @@ test("a group's properties are edited, show their effect before, collide honestl
   stand,
   webCluster,
 }) => {
-  test.setTimeout(180_000);
   const alpha = stand.lab.host("alpha");
   const dialog = page.getByRole("dialog");
   const clusterId = webCluster.id;
   const revision = async () => (await stand.client.state()).clusters[clusterId]?.revision ?? 0;
   const first = await revision();
-  const from = (await locate(stand, "alpha", "Web-Server"))[0] ?? "";
-  const to = from === "alpha" ? "bravo" : "alpha";
+  const [from, to] = await webNodes(stand);
   const simulated = (at: string) =>
     alpha.run(["crm_simulate", "--live-check", "--simulate", "--set-datetime", at]);
   const open = async () => {
-    await page.goto(`${stand.console.url}/clusters/${clusterId}/groups/Web`);
-    await page.getByRole("toolbar").getByRole("button", { name: "Properties" }).click();
-    await expect(dialog.getByLabel("Description")).toBeVisible();
+    await openProperties(page, `${webCluster.url}/groups/Web`);
   };
 
   await test.step("the effect of an edit is shown before it is made", async () => {
@@ -31,31 +28,24 @@ test("a group's properties are edited, show their effect before, collide honestl
     await preferred.getByRole("checkbox", { name: to }).check();
     await dialog.getByRole("tab", { name: "Failback" }).click();
     await dialog.getByRole("radio", { name: "at once" }).check();
-    await expect(dialog.getByText(`Web-Server moves from ${from} to ${to}`)).toBeVisible({ timeout: 15_000 });
+    await expect(dialog.getByText(`Web-Server moves from ${from} to ${to}`)).toBeVisible();
     await expect(dialog.getByRole("row").filter({ hasText: "Preferred owners" })).toBeVisible();
     await seen(page, "group-properties");
     expect(await locate(stand, "alpha", "Web-Server")).toEqual([from]);
   });
 
   await test.step("applied, the cluster does what was shown", async () => {
-    await dialog.getByRole("button", { name: "Apply" }).click();
-    await operationSucceeds(dialog);
-    await dialog.getByRole("button", { name: "Close" }).last().click();
+    await commit(dialog, "Apply");
     await until("Web is on its preferred owner", 30, async () => {
       return (await locate(stand, "alpha", "Web-Server"))[0] === to;
     });
   });
 
   await test.step("back between hours: only then would it go back", async () => {
-    await stand.client.operate({
-      type: "configuration.change",
-      clusterId,
-      expectedRevision: await revision(),
-      edits: [
-        { type: "set-preferred-owners", group: "Web", owners: [from] },
-        { type: "set-failback", group: "Web", failback: { when: "between", fromHour: 2, toHour: 4 } },
-      ],
-    });
+    await changeDefinition(stand.client, clusterId, [
+      { type: "set-preferred-owners", group: "Web", owners: [from] },
+      { type: "set-failback", group: "Web", failback: { when: "between", fromHour: 2, toHour: 4 } },
+    ]);
     if (new Date().getUTCHours() !== 2 && new Date().getUTCHours() !== 3)
       expect(await locate(stand, "alpha", "Web-Server")).toEqual([to]);
     expect(await simulated("2026-11-23 03:00:00Z")).toMatch(/Move\s+Web-Server/);
@@ -64,18 +54,13 @@ test("a group's properties are edited, show their effect before, collide honestl
 
   await test.step("between hours that hold now: it goes back by itself", async () => {
     const hour = new Date().getUTCHours();
-    await stand.client.operate({
-      type: "configuration.change",
-      clusterId,
-      expectedRevision: await revision(),
-      edits: [
-        {
-          type: "set-failback",
-          group: "Web",
-          failback: { when: "between", fromHour: hour, toHour: (hour + 2) % 24 },
-        },
-      ],
-    });
+    await changeDefinition(stand.client, clusterId, [
+      {
+        type: "set-failback",
+        group: "Web",
+        failback: { when: "between", fromHour: hour, toHour: (hour + 2) % 24 },
+      },
+    ]);
     await until("Web is back on its preferred owner", 30, async () => {
       return (await locate(stand, "alpha", "Web-Server"))[0] === from;
     });
@@ -94,7 +79,7 @@ test("a group's properties are edited, show their effect before, collide honestl
       reason: "they were first",
     });
     const conflict = dialog.locator("[data-conflict]");
-    await expect(conflict).toContainText("they were first", { timeout: 15_000 });
+    await expect(conflict).toContainText("they were first");
     await expect(conflict.getByRole("row").filter({ hasText: "theirs" })).toBeVisible();
     await expect(dialog.getByRole("row").filter({ hasText: "mine" })).toBeVisible();
     await expect(dialog.getByRole("button", { name: "Apply" })).toBeDisabled();
@@ -114,23 +99,17 @@ test("a group's properties are edited, show their effect before, collide honestl
     await expect(conflict).toBeHidden();
     await dialog.getByLabel("Description").fill("mine after all");
     await dialog.getByLabel("Why (kept with the revision)").fill("the better text");
-    await dialog.getByRole("button", { name: "Apply" }).click();
-    await operationSucceeds(dialog, 30_000);
-    await dialog.getByRole("button", { name: "Close" }).last().click();
+    await commit(dialog, "Apply", 30_000);
     expect(await cib()).toContain('description="mine after all"');
   });
 
   await test.step("a value the resource agent refuses is not applied", async () => {
-    await page.goto(`${stand.console.url}/clusters/${clusterId}/resources/Web-Address`);
-    await page.getByRole("toolbar").getByRole("button", { name: "Properties" }).click();
-    await dialog.getByRole("tab", { name: "Parameters" }).click();
+    await openProperties(page, `${webCluster.url}/resources/Web-Address`, "Parameters");
     await dialog.getByLabel(/^IP address/).fill("not-an-address");
     await expect(dialog.getByText(/not an address of this network/).first()).toBeVisible({ timeout: 30_000 });
     await expect(dialog.getByRole("button", { name: "Apply" })).toBeDisabled();
     await seen(page, "resource-properties");
-    await page.goto(`${stand.console.url}/clusters/${clusterId}/resources/Web-Server`);
-    await page.getByRole("toolbar").getByRole("button", { name: "Properties" }).click();
-    await dialog.getByRole("tab", { name: "Parameters" }).click();
+    await openProperties(page, `${webCluster.url}/resources/Web-Server`, "Parameters");
     await dialog.getByLabel(/^Configuration file/).fill("/etc/nginx/none.conf");
     await dialog.getByRole("button", { name: "Apply" }).click();
     await expect(dialog.getByText(/none.conf does not exist on (alpha|bravo)/).first()).toBeVisible({
@@ -141,19 +120,16 @@ test("a group's properties are edited, show their effect before, collide honestl
   });
 
   await test.step("an earlier revision is brought back with one click", async () => {
-    await page.goto(`${stand.console.url}/clusters/${clusterId}`);
+    await page.goto(webCluster.url);
     await chooseCommand(page, "View", /Revisions/);
     await dialog
       .getByRole("radio")
       .nth((await revision()) - first)
       .check();
-    await expect(dialog.getByRole("row").filter({ hasText: "Preferred owners" }).first()).toBeVisible({
-      timeout: 15_000,
-    });
+    await expect(dialog.getByRole("row").filter({ hasText: "Preferred owners" }).first()).toBeVisible();
     await seen(page, "revisions");
     await dialog.getByRole("button", { name: /Go Back/ }).click();
-    await operationSucceeds(dialog);
-    await dialog.getByRole("button", { name: "Close" }).last().click();
+    await closeWhenDone(dialog);
     const cib = await alpha.run(["cibadmin", "--query", "--scope", "configuration"]);
     expect(cib).not.toContain("prefers.Web");
     expect(cib).not.toContain("Web.failback");

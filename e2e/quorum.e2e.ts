@@ -1,7 +1,8 @@
 import { chooseCommand } from "@/e2e/menus";
-import { operationSucceeds } from "@/e2e/operation-succeeds";
+import { commit } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
-import { expect, test } from "@/e2e/stand";
+import { expect, revisionOf, test } from "@/e2e/stand";
+import { addNode, changeDefinition, evictNode } from "@/lab/stand/cluster-commands";
 import { joinServers } from "@/lab/stand/join-servers";
 import { nginxPid } from "@/lab/stand/nginx";
 import { priorityOf } from "@/lab/stand/unit-priority";
@@ -26,14 +27,9 @@ test("a witness gets a vote, is lost and comes back, lets a lone node go on, and
   const qdeviceUnit = (host: string) => lab.host(host).run(["systemctl", "cat", "corosync-qdevice"]);
   const webServers = () => Promise.all(nodes.map((host) => nginxPid(lab.host(host))));
   const openQuorum = async () => {
-    await page.goto(`${stand.console.url}/clusters/${webCluster.id}`);
+    await page.goto(webCluster.url);
     await chooseCommand(page, "Action", "Configure Quorum…");
     await expect(dialog.getByText("Votes now")).toBeVisible({ timeout: 10_000 });
-  };
-  const apply = async () => {
-    await dialog.getByRole("button", { name: "Apply" }).click();
-    await operationSucceeds(dialog, 120_000);
-    await dialog.getByRole("button", { name: "Close" }).last().click();
   };
   const servers = async () =>
     new Map(Object.values((await client.state()).servers).map(({ id, hostname }) => [hostname, id]));
@@ -64,22 +60,17 @@ test("a witness gets a vote, is lost and comes back, lets a lone node go on, and
   });
 
   await test.step("a disk is refused as witness on servers without a watchdog, and nothing is changed", async () => {
-    const { revision = 0 } = (await client.state()).clusters[webCluster.id] ?? {};
-    const asked = client.operate({
-      type: "configuration.change",
-      clusterId: webCluster.id,
-      expectedRevision: revision,
-      edits: [{ type: "set-disk-witness", diskWitness: { disk: "wwn-0x1" } }],
-      secrets: {},
-      reason: "",
-    });
+    const revision = await revisionOf(stand, webCluster);
+    const asked = changeDefinition(client, webCluster.id, [
+      { type: "set-disk-witness", diskWitness: { disk: "wwn-0x1", watchdogSeconds: 5 } },
+    ]);
     await expect(asked).rejects.toMatchObject({ problem: { code: "disk-witness.no-watchdog" } });
     expect((await client.state()).clusters[webCluster.id]?.revision).toBe(revision);
     expect(await webServers()).toEqual(running);
   });
 
   await test.step("it is set up, and both nodes have its vote over TLS while nginx runs on", async () => {
-    await apply();
+    await commit(dialog, "Apply", 120_000);
     for (const host of nodes)
       await until(`${host} has the witness's vote`, 20, async () =>
         /Total votes:\s+3[\s\S]*Quorum:\s+2[\s\S]*A,V,NMW \S+ \(local\)/.test(await quorumOf(host)),
@@ -113,7 +104,7 @@ test("a witness gets a vote, is lost and comes back, lets a lone node go on, and
   await test.step("lost, the screen says so and that no failure is survived; then it is back", async () => {
     const status = page.getByTestId("status-bar");
     await witness.run(["systemctl", "stop", "corosync-qnetd"]);
-    await expect(status).toContainText("survives no further failure", { timeout: 15_000 });
+    await expect(status).toContainText("survives no further failure");
     await expect(page.getByText(/The witness does not vote for/).first()).toBeVisible();
     await witness.run(["systemctl", "start", "corosync-qnetd"]);
     await expect(status).toContainText("survives 1 more failure", { timeout: 20_000 });
@@ -123,9 +114,9 @@ test("a witness gets a vote, is lost and comes back, lets a lone node go on, and
     const unclustered = main.getByRole("region", { name: "Servers in no cluster" });
     await expect(unclustered).toContainText(third.name);
     await expect(unclustered).not.toContainText(witness.name);
-    await page.goto(`${stand.console.url}/clusters/${webCluster.id}/events`);
+    await page.goto(`${webCluster.url}/events`);
     for (const words of ["Witness lost", "Witness connected"])
-      await expect(page.getByRole("row").filter({ hasText: words }).first()).toBeVisible({ timeout: 15_000 });
+      await expect(page.getByRole("row").filter({ hasText: words }).first()).toBeVisible();
   });
 
   await test.step("the owner crashes and is fenced; the other goes on with the witness's vote", async () => {
@@ -151,25 +142,10 @@ test("a witness gets a vote, is lost and comes back, lets a lone node go on, and
   });
 
   await test.step("a third node comes and goes, and the witness's votes follow", async () => {
-    await client.operate({
-      type: "cluster.add-node",
-      clusterId: webCluster.id,
-      serverId: (await servers()).get(third.name) ?? "",
-      interfaces: {
-        private: { adapter: "eth1", address: third.addresses.private },
-        public: { adapter: "eth0", address: third.addresses.public },
-      },
-      plugs: { "power-switch": third.name },
-    });
+    await addNode(client, webCluster.id, third);
     for (const host of [...nodes, third.name])
       expect(await quorumOf(host)).toMatch(/Total votes:\s+5\s+Quorum:\s+3[\s\S]*A,V,NMW \S+ \(local\)/);
-    await client.operate({
-      type: "node.evict",
-      clusterId: webCluster.id,
-      node: third.name,
-      confirmName: third.name,
-      reason: "no longer needed",
-    });
+    await evictNode(client, webCluster.id, third.name);
     for (const host of nodes)
       expect(await quorumOf(host)).toMatch(/Total votes:\s+3\s+Quorum:\s+2[\s\S]*A,V,NMW \S+ \(local\)/);
     expect(await isActive(third.name, "corosync-qdevice")).toBe(false);
@@ -196,7 +172,7 @@ test("a witness gets a vote, is lost and comes back, lets a lone node go on, and
   await test.step("taken away, two nodes decide as two again, and nothing is left of it", async () => {
     await openQuorum();
     await dialog.getByRole("radio", { name: /The two nodes alone/ }).check();
-    await apply();
+    await commit(dialog, "Apply", 120_000);
     // Two nodes that are made two again have it of their own.
     expect(await configuration()).toContain('name="pcmk_delay_base" value="alpha:2s"');
     for (const host of nodes) {

@@ -1,8 +1,8 @@
 import { chooseCommand } from "@/e2e/menus";
-import { operationSucceeds } from "@/e2e/operation-succeeds";
+import { closeWhenDone, commit } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
-import { expect, goBack, locate, revisionOf, test, waitHealthy } from "@/e2e/stand";
-import { joinServers } from "@/lab/stand/join-servers";
+import { expect, goBack, revisionOf, test, waitHealthy, webNodes } from "@/e2e/stand";
+import { addNode, evictNode } from "@/lab/stand/cluster-commands";
 import { until } from "@/lab/stand/until";
 import { fetchPage, servedBy } from "@/lab/stand/web-page";
 
@@ -17,8 +17,7 @@ test("a second web server runs beside the first, which goes on, and cannot have 
   const next = dialog.getByRole("button", { name: "Next" });
   const address = webCluster.address.replace(/\d+$/, "160");
   const first = await revisionOf(stand, webCluster);
-  const owner = (await locate(stand, "alpha", "Web-Server"))[0] ?? "";
-  const other = owner === "alpha" ? "bravo" : "alpha";
+  const [owner, other] = await webNodes(stand);
   const hosts = [lab.host("alpha"), lab.host("bravo")];
   const write = (path: string, text: (host: string) => string) =>
     Promise.all(hosts.map((host) => host.writeFile(path, text(host.name))));
@@ -35,7 +34,7 @@ test("a second web server runs beside the first, which goes on, and cannot have 
     });
   });
 
-  await page.goto(`${stand.console.url}/clusters/${webCluster.id}`);
+  await page.goto(webCluster.url);
   await chooseCommand(page, "File", /New Application/);
   await dialog.getByLabel("Application name").fill("Shop");
   await next.click();
@@ -82,9 +81,7 @@ test("a second web server runs beside the first, which goes on, and cannot have 
 
   await test.step("both serve, each on its node", async () => {
     await dialog.getByLabel(other, { exact: true }).check();
-    await dialog.getByRole("button", { name: "Create" }).click();
-    await operationSucceeds(dialog, 120_000);
-    await dialog.getByRole("button", { name: "Close" }).last().click();
+    await commit(dialog, "Create", 120_000);
     await servedBy(address, other);
     await servedBy(webCluster.address, owner);
     expect(await process()).toBe(started);
@@ -105,17 +102,9 @@ test("going back to a revision from before a node joined keeps its fencing: it c
   const { id: clusterId } = webCluster;
   const charlie = lab.host("charlie");
   const before = await revisionOf(stand, webCluster);
-  const serverId = (await joinServers(client, [charlie])).get("charlie") ?? "";
+
   await charlie.writeFile("/var/www/html/index.html", "served by charlie\n");
-  const interfaces = {
-    private: { adapter: "eth1", address: charlie.addresses.private },
-    public: { adapter: "eth0", address: charlie.addresses.public },
-  };
-  const plugs = { "power-switch": "charlie" };
-  await client.operate(
-    { type: "cluster.add-node", clusterId, serverId, interfaces, plugs },
-    { seconds: 180 },
-  );
+  await addNode(client, clusterId, charlie, { seconds: 180 });
 
   await page.goto(`${stand.console.url}/clusters/${clusterId}`);
   await chooseCommand(page, "View", /Revisions/);
@@ -135,8 +124,7 @@ test("going back to a revision from before a node joined keeps its fencing: it c
   await expect(dialog.getByText(/The current fencing settings are kept/)).toBeVisible({ timeout: 30_000 });
   await seen(page, "go-back-over-join");
   await back.click();
-  await operationSucceeds(dialog);
-  await dialog.getByRole("button", { name: "Close" }).last().click();
+  await closeWhenDone(dialog);
   expect(await lab.host("alpha").run(["stonith_admin", "--list", "charlie"])).toContain("power-switch");
 
   await client.operate({ type: "group.move", clusterId, group: "Web", node: "charlie" });
@@ -148,8 +136,5 @@ test("going back to a revision from before a node joined keeps its fencing: it c
   expect(await lab.host("alpha").run(["stonith_admin", "--history", "charlie"])).toMatch(/reboot|off/);
 
   await waitHealthy(stand, webCluster);
-  await client.operate(
-    { type: "node.evict", clusterId, node: "charlie", confirmName: "charlie", reason: "tried" },
-    { seconds: 180 },
-  );
+  await evictNode(client, clusterId, "charlie", { seconds: 180 });
 });

@@ -3,18 +3,18 @@ import { servedBy } from "@/lab/stand/web-page";
 
 test.describe("what nobody reports is unknown within 3 seconds, and true again afterwards", () => {
   test("the agent is killed", async ({ signedIn: page, stand, webCluster }) => {
-    await page.goto(`${stand.console.url}/clusters/${webCluster.id}/nodes`);
+    await page.goto(`${webCluster.url}/nodes`);
     const row = page.getByRole("row").filter({ hasText: "bravo" }).first();
     await expect(row).toContainText("Up");
     await stand.lab.host("bravo").run(["systemctl", "kill", "--signal=KILL", "understudy-agent"]);
     await stand.lab.host("bravo").run(["systemctl", "stop", "understudy-agent"]);
     await expect(row).toContainText("Unknown", { timeout: 3500 });
     await stand.lab.host("bravo").run(["systemctl", "start", "understudy-agent"]);
-    await expect(row).toContainText("Up", { timeout: 15_000 });
+    await expect(row).toContainText("Up");
   });
 
   test("the console is killed", async ({ signedIn: page, stand, webCluster }) => {
-    await page.goto(`${stand.console.url}/clusters/${webCluster.id}/groups`);
+    await page.goto(`${webCluster.url}/groups`);
     const row = page.getByRole("row").filter({ hasText: "Web" }).first();
     await expect(row).toContainText("Online");
     await stand.console.stop("SIGKILL");
@@ -28,7 +28,7 @@ test.describe("what nobody reports is unknown within 3 seconds, and true again a
     stand,
     webCluster,
   }) => {
-    await page.goto(`${stand.console.url}/clusters/${webCluster.id}/groups`);
+    await page.goto(`${webCluster.url}/groups`);
     const row = page.getByRole("row").filter({ hasText: "Web" }).first();
     await expect(row).toContainText("Online");
     const owner = await stand.client.waitForState("owner", 5, (state) => {

@@ -136,3 +136,9 @@ export async function locate(stand: Stand, askedOn: string, resource: string): P
   await host.run(["crm_resource", "--wait", "--timeout=30s"]);
   return ask();
 }
+
+/** The node of a pair that runs Web, and the other one. */
+export async function webNodes(stand: Stand): Promise<[owner: string, other: string]> {
+  const [owner = ""] = await locate(stand, "alpha", "Web-Server");
+  return [owner, owner === "alpha" ? "bravo" : "alpha"];
+}

@@ -1,3 +1,4 @@
+import { openProperties } from "@/e2e/menus";
 import { operationSucceeds } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
 import { expect } from "@/e2e/stand";
@@ -18,9 +19,7 @@ test("a group without data is served again while its lost node is still being fe
   const power = new SwitchControl(stand.lab);
 
   await test.step("a person chooses it beside its worst case", async () => {
-    await page.goto(`${stand.console.url}/clusters/${clusterId}/groups/Web`);
-    await page.getByRole("toolbar").getByRole("button", { name: "Properties" }).click();
-    await dialog.getByRole("tab", { name: "Failover" }).click();
+    await openProperties(page, `${stand.console.url}/clusters/${clusterId}/groups/Web`, "Failover");
     await expect(dialog.getByRole("radio", { name: "After fencing" })).toBeChecked();
     await dialog.getByRole("radio", { name: /^At once/ }).check();
     await expect(dialog).toContainText("its address answers twice");

@@ -1,5 +1,5 @@
 import { chromium, type Locator, type Page } from "@playwright/test";
-import { operationSucceeds } from "@/e2e/operation-succeeds";
+import { closeWhenDone } from "@/e2e/operation-succeeds";
 import config from "@/e2e/playwright.config";
 import { enterPasswordIfAsked, signIn } from "@/e2e/stand";
 import type { Stand } from "@/lab/stand/stand";
@@ -57,8 +57,7 @@ export async function openStorageScreen(stand: Stand, clusterId: string): Promis
       await dialog.getByRole("button", { name, exact: true }).click();
       await dialog.locator("[data-operation], [autocomplete=current-password]").waitFor();
       await enterPasswordIfAsked(dialog, stand);
-      await operationSucceeds(dialog, 300_000);
-      await dialog.getByRole("button", { name: "Close" }).last().click();
+      await closeWhenDone(dialog, 300_000);
     },
     async shows(text, screenshot) {
       await page.getByText(text).first().waitFor({ timeout: 90_000 });

@@ -1,5 +1,5 @@
 import { chooseCommand } from "@/e2e/menus";
-import { operationSucceeds } from "@/e2e/operation-succeeds";
+import { commit } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
 import { expect, test } from "@/e2e/stand";
 import { nginxPid } from "@/lab/stand/nginx";
@@ -23,7 +23,7 @@ test("the detection timing changes on a running cluster, in steps, without a los
   const ring = () =>
     onBoth(["corosync-quorumtool", "-s"]).then((all) => all.map((said) => /Ring ID:.*/.exec(said)?.[0]));
   const carries = async (network: string) => {
-    await page.goto(`${stand.console.url}/clusters/${webCluster.id}/networks/${network}`);
+    await page.goto(`${webCluster.url}/networks/${network}`);
     await expect(page.getByRole("table", { name: `Links between the nodes on ${network}` })).toBeVisible();
     return page.getByText("Carries the heartbeat now");
   };
@@ -38,14 +38,9 @@ test("the detection timing changes on a running cluster, in steps, without a los
     );
   const webServers = () => Promise.all(nodes.map((host) => nginxPid(stand.lab.host(host))));
   const open = async () => {
-    await page.goto(`${stand.console.url}/clusters/${webCluster.id}`);
+    await page.goto(webCluster.url);
     await chooseCommand(page, "Action", "Detection Timing…");
     await expect(dialog.locator("[data-runs]")).toBeVisible({ timeout: 10_000 });
-  };
-  const apply = async () => {
-    await dialog.getByRole("button", { name: "Apply" }).click();
-    await operationSucceeds(dialog, 120_000);
-    await dialog.getByRole("button", { name: "Close" }).last().click();
   };
   const conf = await onBoth(["cat", "/etc/corosync/corosync.conf"]);
   const running = await webServers();
@@ -53,7 +48,7 @@ test("the detection timing changes on a running cluster, in steps, without a los
   await test.step("what runs is shown with its promise, and what the hosts allow", async () => {
     await open();
     await expect(dialog.locator("[data-runs=lan-safe]")).toContainText("declared lost after 2.25 s");
-    await expect(dialog.getByText("all networks at the same time").first()).toBeVisible({ timeout: 15_000 });
+    await expect(dialog.getByText("all networks at the same time").first()).toBeVisible();
     for (const node of nodes)
       await expect(dialog.getByText(new RegExp(`${node} (\\d+|under 50) ms`))).toBeVisible();
     await expect(dialog.locator("[data-profile=lan-fast]")).toContainText("declared lost after 0.5 s");
@@ -100,7 +95,7 @@ test("the detection timing changes on a running cluster, in steps, without a los
 
   await test.step("shorter times run on both nodes, and the membership did not change", async () => {
     const before = await ring();
-    await apply();
+    await commit(dialog, "Apply", 120_000);
     expect(await totem("token")).toEqual(["700", "700"]);
     expect(await totem("consensus")).toEqual(["400", "400"]);
     expect(await totem("interface.1.knet_ping_timeout")).toEqual(["600", "600"]);
@@ -115,7 +110,7 @@ test("the detection timing changes on a running cluster, in steps, without a los
     await expect(dialog.locator("[data-profile=custom]")).toContainText("fails again within 9 s");
     const probe = new OutageProbe(webCluster.address);
     const began = Date.now();
-    await apply();
+    await commit(dialog, "Apply", 120_000);
     const { outageMs, stalled } = await probe.end();
     expect(stalled || outageMs < 500, `not served for ${outageMs} ms`).toBe(true);
     expect(await webServers()).toEqual(running);
@@ -124,18 +119,16 @@ test("the detection timing changes on a running cluster, in steps, without a los
     expect(await totem("token")).toEqual(["1000", "1000"]);
     await open();
     await expect(dialog.locator("[data-runs=custom]")).toBeVisible();
-    await expect(dialog.getByText("one network at a time, in their order").first()).toBeVisible({
-      timeout: 15_000,
-    });
+    await expect(dialog.getByText("one network at a time, in their order").first()).toBeVisible();
     await seen(page, "detection-timing-custom");
     await expect(await carries("private")).toBeVisible();
-    await expect(await carries("public")).toHaveCount(0, { timeout: 15_000 });
+    await expect(await carries("public")).toHaveCount(0);
   });
 
   await test.step("back to LAN-safe with the consensus of two nodes, in file and on the nodes", async () => {
     await open();
     await dialog.getByRole("radio", { name: /^LAN-safe/ }).check();
-    await apply();
+    await commit(dialog, "Apply", 120_000);
     const pings = "        knet_ping_interval: 200\n        knet_ping_timeout: 1200\n";
     expect(await onBoth(["cat", "/etc/corosync/corosync.conf"])).toEqual(
       conf.map((text) =>
@@ -151,9 +144,8 @@ test("the detection timing changes on a running cluster, in steps, without a los
     expect(await totem("consensus")).toEqual(["200", "200"]);
     expect(await webServers()).toEqual(running);
     await open();
-    await expect(dialog.locator("[data-runs=lan-safe]")).toBeVisible({ timeout: 15_000 });
-    for (const network of ["private", "public"])
-      await expect(await carries(network)).toBeVisible({ timeout: 15_000 });
+    await expect(dialog.locator("[data-runs=lan-safe]")).toBeVisible();
+    for (const network of ["private", "public"]) await expect(await carries(network)).toBeVisible();
     const cib = await stand.lab.host("alpha").run(["cibadmin", "--query", "--scope", "crm_config"]);
     expect(cib).not.toContain("maintenance-mode");
   });

@@ -40,7 +40,7 @@ test("agents are updated from the screen, one after the other; one that does not
   webCluster,
 }) => {
   test.setTimeout(300_000);
-  const url = `${stand.console.url}/clusters/${webCluster.id}`;
+  const url = webCluster.url;
   const dialog = page.getByRole("dialog");
   const { agentFolder } = stand;
   const built = await told(stand);
@@ -51,9 +51,7 @@ test("agents are updated from the screen, one after the other; one that does not
   await test.step("that the console has another one is seen at each node and in the list of servers", async () => {
     ({ digest: good } = await handOutAgent(agentFolder, (program) => `${program}\n// the next one\n`));
     await page.goto(`${url}/nodes/alpha`);
-    await expect(page.locator("[data-agent=another]")).toContainText("differs from the console's", {
-      timeout: 15_000,
-    });
+    await expect(page.locator("[data-agent=another]")).toContainText("differs from the console's");
     await seen(page, "another-agent");
     await page.goto(`${stand.console.url}/servers`);
     await expect(page.getByRole("row").filter({ hasText: "alpha" })).toContainText(
@@ -83,7 +81,7 @@ test("agents are updated from the screen, one after the other; one that does not
   await test.step("one that ends at once: the one before is back, is heard, and the other node's was not touched", async () => {
     await handOutAgent(agentFolder, (program) => `process.exit(1);\n${program}`);
     await page.goto(`${url}/nodes/alpha`);
-    await expect(page.locator("[data-agent=another]")).toBeVisible({ timeout: 15_000 });
+    await expect(page.locator("[data-agent=another]")).toBeVisible();
     const asked = await serverIds(stand, webCluster);
     const failure = await stand.client
       .operate({ type: "agents.update", serverIds: asked }, { seconds: 120 })

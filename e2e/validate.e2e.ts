@@ -7,13 +7,12 @@ test("a running cluster is validated: what is wrong is named with its remedy, an
   stand,
   webCluster,
 }) => {
-  test.setTimeout(180_000);
   const dialog = page.getByRole("dialog");
   const bravo = stand.lab.host("bravo");
   const line = (text: string | RegExp) => dialog.getByRole("listitem").filter({ hasText: text });
   // A device that was not tested is a finding too.
   await stand.client.operate({ type: "fencing.test", clusterId: webCluster.id, device: "power-switch" });
-  await page.goto(`${stand.console.url}/clusters/${webCluster.id}`);
+  await page.goto(webCluster.url);
   await expect(page.locator("[data-group=Web]").first()).toBeVisible();
   await page.keyboard.press("Control+K");
   await page.getByRole("combobox").fill("Validate Configuration");

@@ -1,6 +1,7 @@
 import { chooseCommand } from "@/e2e/menus";
 import { seen } from "@/e2e/seen";
-import { expect, locate, test } from "@/e2e/stand";
+import { expect, goBack, locate, revisionOf, test, webNodes } from "@/e2e/stand";
+import { changeDefinition } from "@/lab/stand/cluster-commands";
 import { until } from "@/lab/stand/until";
 
 test("Why tells what holds a group, node by node, and its button releases it", async ({
@@ -8,14 +9,12 @@ test("Why tells what holds a group, node by node, and its button releases it", a
   stand,
   webCluster,
 }) => {
-  test.setTimeout(180_000);
   const alpha = stand.lab.host("alpha");
   const dialog = page.getByRole("dialog");
   const clusterId = webCluster.id;
-  const owner = (await locate(stand, "alpha", "Web-Server"))[0] ?? "";
-  const other = owner === "alpha" ? "bravo" : "alpha";
+  const [owner, other] = await webNodes(stand);
   const ask = async (kind: "groups" | "resources", name: string) => {
-    await page.goto(`${stand.console.url}/clusters/${clusterId}/${kind}/${name}`);
+    await page.goto(`${webCluster.url}/${kind}/${name}`);
     await chooseCommand(page, "View", /Why|为什么/);
     await expect(dialog.locator(`[data-why=${name}]`)).toBeVisible({ timeout: 20_000 });
   };
@@ -35,7 +34,7 @@ test("Why tells what holds a group, node by node, and its button releases it", a
   await test.step("What If: failures are tried on the live data, and nothing is touched", async () => {
     const epoch = async () => /<cib [^>]*? epoch="(\d+)"/.exec(await alpha.run(["cibadmin", "--query"]))?.[1];
     const before = await epoch();
-    await page.goto(`${stand.console.url}/clusters/${clusterId}`);
+    await page.goto(webCluster.url);
     await chooseCommand(page, "View", /What If/);
     const outcome = dialog.locator("[data-what-if]");
     const web = outcome.getByRole("row").filter({ has: page.getByRole("rowheader", { name: "Web" }) });
@@ -65,7 +64,7 @@ test("Why tells what holds a group, node by node, and its button releases it", a
     expect(await locate(stand, "alpha", "Web-Server")).toEqual([owner]);
     await dialog.getByRole("button", { name: "Close" }).last().click();
     await stand.client.operate({ type: "fencing.test", clusterId, device: "power-switch" });
-    await page.goto(`${stand.console.url}/clusters/${clusterId}/groups/Web`);
+    await page.goto(`${webCluster.url}/groups/Web`);
     await expect(page.locator("[data-readiness=yes]")).toContainText(other, { timeout: 20_000 });
     await ask("groups", "Web");
   });
@@ -82,13 +81,9 @@ test("Why tells what holds a group, node by node, and its button releases it", a
   });
 
   await test.step("a rule made here is named, with a preview of its removal", async () => {
-    const { revision } = (await stand.client.state()).clusters[clusterId] ?? { revision: 0 };
-    await stand.client.operate({
-      type: "configuration.change",
-      clusterId,
-      expectedRevision: revision,
-      edits: [{ type: "set-possible-owners", id: "Web", owners: [owner] }],
-    });
+    await changeDefinition(stand.client, clusterId, [
+      { type: "set-possible-owners", id: "Web", owners: [owner] },
+    ]);
     await expect(row(other)).toHaveAttribute("data-verdict", "cannot", { timeout: 30_000 });
     const button = row(other).getByRole("button", { name: /Remove Rule/ });
     await button.click();
@@ -102,19 +97,14 @@ test("Why tells what holds a group, node by node, and its button releases it", a
   });
 
   await test.step("a failure at the threshold keeps it away until it is cleaned up there", async () => {
-    const { revision } = (await stand.client.state()).clusters[clusterId] ?? { revision: 0 };
-    await stand.client.operate({
-      type: "configuration.change",
-      clusterId,
-      expectedRevision: revision,
-      edits: [
-        {
-          type: "set-restarts",
-          resource: "Web-Server",
-          restarts: { on: "same-node-first", threshold: 0, periodSeconds: 0 },
-        },
-      ],
-    });
+    const revision = await revisionOf(stand, webCluster);
+    await changeDefinition(stand.client, clusterId, [
+      {
+        type: "set-restarts",
+        resource: "Web-Server",
+        restarts: { on: "same-node-first", threshold: 0, periodSeconds: 0 },
+      },
+    ]);
     await alpha.run(["crm_resource", "--fail", "--resource", "Web-Server", "--node", owner]);
     await until("Web-Server runs on the other node", 60, async () => {
       return (await locate(stand, "alpha", "Web-Server"))[0] === other;
@@ -132,13 +122,7 @@ test("Why tells what holds a group, node by node, and its button releases it", a
     expect(await alpha.run(["crm_mon", "--one-shot", "--failcounts"])).not.toMatch(
       /Web-Server: migration.*fail-count=[1-9]/,
     );
-    const now = (await stand.client.state()).clusters[clusterId]?.revision ?? 0;
-    await stand.client.operate({
-      type: "configuration.revert",
-      clusterId,
-      expectedRevision: now,
-      revision,
-    });
+    await goBack(stand, webCluster, revision);
   });
 
   await test.step("drained: nothing may come until it is resumed", async () => {

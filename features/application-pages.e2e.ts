@@ -1,4 +1,5 @@
 import { seenInEveryLook } from "@/e2e/every-look";
+import { testFailures } from "@/e2e/failure-scenes";
 import { seen } from "@/e2e/seen";
 import { expect, locate, test } from "@/e2e/stand";
 import { createStorage } from "@/e2e/storage-screen";
@@ -192,6 +193,23 @@ test("a drill kills the database's process, and the database comes back", async 
   const { drill } = await stand.client.call("getDrill", { params: { id: clusterId, drill: id } });
   expect(drill.measure?.probes).toMatchObject([{ back: true }]);
   expect(drill.measure?.probes[0]?.outageMs).toBeGreaterThan(0);
+});
+
+test.describe("failures", () => {
+  /** The farm, which keeps serving, and the parts of the database. */
+  const unnamed = /Site|Replicas|Shop-Database/;
+  testFailures(async (stand) => {
+    const { Shop, Web, Site } = threeAddresses(stand);
+    return {
+      clusterId,
+      services: {
+        Shop: { address: Shop, port: 5432 },
+        Web: { address: Web, port: 80 },
+        Site: { address: Site, port: 80, isFarm: true },
+      },
+      outdate: (standby) => standby.run(["systemctl", "stop", "pacemaker"], { timeoutMs: 120_000 }),
+    };
+  }, unnamed);
 });
 
 const pagesOf = (state: string, places: string[]) =>

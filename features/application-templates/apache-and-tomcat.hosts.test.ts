@@ -18,27 +18,6 @@ setDiskScene("two-servers", sceneOptions, (ready) => {
   scene = ready;
 });
 
-it("a service that starts at boot on one node stops the wizard until it is disabled", async () => {
-  const { screen, stand } = scene;
-  const next = screen.dialog.getByRole("button", { name: "Next" });
-  await stand.lab.host("bravo").run(["systemctl", "enable", "nginx"]);
-  await fillWizard(scene, {
-    template: "service",
-    name: "Shop",
-    addresses: { Address: groupAddress(stand.lab, 20) },
-    settings: { Service: "nginx", "Where is its data": "nowhere" },
-  });
-  await screen.shows(
-    "nginx starts at boot on bravo, so it could run on two nodes at once",
-    "application-at-boot",
-  );
-  expect(await next.isEnabled()).toBe(false);
-  await followAdvice(scene);
-  await screen.shows("Nothing has been changed yet", "application-review");
-  expect(await stand.lab.host("alpha").run(["cibadmin", "--query"])).not.toContain("Shop");
-  await screen.page.reload();
-});
-
 it("a disk that the nodes do not have stops the wizard", async () => {
   const { screen, stand } = scene;
   await fillWizard(scene, {

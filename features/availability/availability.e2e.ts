@@ -9,7 +9,7 @@ test.use({ checksServices: true });
 test("a service is measured as its clients see it", async ({ signedIn: page, stand, webCluster }) => {
   test.setTimeout(480_000);
   const params = { id: webCluster.id };
-  const home = `${stand.console.url}/clusters/${webCluster.id}`;
+  const home = webCluster.url;
   const card = page.getByRole("region", { name: "Web", exact: true });
   const dialog = page.getByRole("dialog");
   const whenIt = (status: "up" | "down") =>

@@ -21,7 +21,7 @@ test("the nodes' clocks follow a common source with each other as fallback, and 
     (await lab.host(host).exec(["chronyc", "-n", "-c", report])).stdout;
   const servers = dialog.getByRole("textbox", { name: "NTP servers" });
   const openTime = async () => {
-    await page.goto(`${stand.console.url}/clusters/${webCluster.id}`);
+    await page.goto(webCluster.url);
     await chooseCommand(page, "Action", "Cluster Time…");
     await expect(dialog.getByText("Clocks", { exact: true })).toBeVisible({ timeout: 10_000 });
   };
@@ -79,10 +79,8 @@ test("the nodes' clocks follow a common source with each other as fallback, and 
 
   await test.step("the cluster's page and the node's say so", async () => {
     await expect(page.getByText(`chrony synchronizes the nodes' clocks with ${address}.`)).toBeVisible();
-    await page.goto(`${stand.console.url}/clusters/${webCluster.id}/nodes/bravo`);
-    await expect(page.locator("[data-time-service=chrony]")).toContainText(`chrony follows ${address}`, {
-      timeout: 15_000,
-    });
+    await page.goto(`${webCluster.url}/nodes/bravo`);
+    await expect(page.locator("[data-time-service=chrony]")).toContainText(`chrony follows ${address}`);
     // The lab's hosts may not set the machine's clock, and it is said.
     await expect(page.locator("[data-time-service=chrony]")).toContainText("only measures it");
     await seen(page, "node-time");
@@ -100,7 +98,7 @@ test("the nodes' clocks follow a common source with each other as fallback, and 
 
   await test.step("a file changed by hand is reported and restored", async () => {
     await lab.host("bravo").run(["sh", "-c", `echo >> ${SETTINGS}`]);
-    await page.goto(`${stand.console.url}/clusters/${webCluster.id}`);
+    await page.goto(webCluster.url);
     await expect(page.getByText(/The time service of bravo does not use the settings/)).toBeVisible({
       timeout: 25_000,
     });
@@ -127,7 +125,7 @@ test("the nodes' clocks follow a common source with each other as fallback, and 
       expect((await host.exec(["ls", SETTINGS])).code).not.toBe(0);
     }
     await dialog.getByRole("button", { name: "Close" }).last().click();
-    await expect(page.getByText("Each server uses its own time settings.")).toBeVisible({ timeout: 15_000 });
+    await expect(page.getByText("Each server uses its own time settings.")).toBeVisible();
   });
 
   // Not purged: what keeps it from wanting to steer the machine's clock stays (lab/host.ts).

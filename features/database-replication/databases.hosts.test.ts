@@ -9,6 +9,7 @@ import {
 } from "@/features/database-replication/testing/database-client";
 import { DatabaseScene, databaseLab, engines } from "@/features/database-replication/testing/database-scene";
 import type { LabHost } from "@/lab/lab";
+import { changeDefinition, evictNode } from "@/lab/stand/cluster-commands";
 import { joinServer, joinServers } from "@/lab/stand/join-servers";
 import { startAsNewMachine } from "@/lab/stand/new-machine";
 import { openStand, type Stand } from "@/lab/stand/stand";
@@ -511,15 +512,7 @@ it("with only the outdated node left, the warning names the other, and no copy i
   await scene.shown("no-primary");
   await open();
   await screen.shows(/waits for alpha, which has the newest data/, "database-waits-for-newest");
-  await expect(
-    stand.client.operate({
-      type: "node.evict",
-      clusterId,
-      node: "alpha",
-      confirmName: "alpha",
-      reason: "Burnt",
-    }),
-  ).rejects.toThrow(/only current copy/);
+  await expect(evictNode(stand.client, clusterId, "alpha")).rejects.toThrow(/only current copy/);
   for (const [index] of engines.entries()) {
     await until("the next warning", 60, async () => {
       // The second database is folded below the first.
@@ -597,15 +590,9 @@ it("the replication follows its network to other addresses", async () => {
     subnet,
     interfaces,
   } as const;
-  await stand.client.operate(
-    {
-      type: "configuration.change",
-      clusterId,
-      expectedRevision: (await cluster())?.revision ?? 0,
-      edits: [{ type: "set-network", network: "private", ...values }],
-    },
-    { seconds: 240 },
-  );
+  await changeDefinition(stand.client, clusterId, [{ type: "set-network", network: "private", ...values }], {
+    seconds: 240,
+  });
   for (const node of scene.nodes) await node.unplug("private");
   await scene.each((client) => client.write(10));
   await scene.shown("protected");
@@ -631,12 +618,11 @@ it("deleting a renamed database names the newest copy, and a node that was silen
   const { clusterId } = scene;
   await giveToAlpha();
   await scene.each((client) => client.write(10));
-  await stand.client.operate({
-    type: "configuration.change",
+  await changeDefinition(
+    stand.client,
     clusterId,
-    expectedRevision: (await cluster())?.revision ?? 0,
-    edits: scene.clients.map(({ name }) => ({ type: "rename", id: name, name: `${name}2` })),
-  });
+    scene.clients.map(({ name }) => ({ type: "rename", id: name, name: `${name}2` })),
+  );
   await scene.shown("protected");
   await bravo.run(["systemctl", "stop", "understudy-agent"]);
   await until("a silent agent", 60, async () => (await cluster())?.nodes.bravo?.agent === "silent");

@@ -18,7 +18,7 @@ test("an exported definition brings a deleted group back", async ({ signedIn: pa
   };
   const openIn = async (value: "en" | "zh") => {
     await page.context().addCookies([{ name: "understudy-language", value, url: stand.console.url }]);
-    await page.goto(`${stand.console.url}/clusters/${clusterId}`);
+    await page.goto(webCluster.url);
   };
 
   const job = { name: "Job", type: "ocf:pacemaker:Dummy", parameters: { passwd: "of-the-export" } };

@@ -1,5 +1,7 @@
 // Runs alone: beside a busy lab, fence_sbd takes about as long as the fencing delay.
+
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { changeDefinition } from "@/lab/stand/cluster-commands";
 import { nginxPid } from "@/lab/stand/nginx";
 import { makeWebCluster, openStand, type Stand, type WebCluster } from "@/lab/stand/stand";
 import { until } from "@/lab/stand/until";
@@ -38,15 +40,9 @@ describe("a disk as witness, on hosts with watchdogs of their own", { timeout: 5
     );
   const webServers = () => Promise.all(nodes.map((host) => nginxPid(stand.lab.host(host))));
   const change = async (edits: Edit[]) => {
-    const { revision } = (await stand.client.state()).clusters[cluster.id] ?? { revision: 0 };
     const steps: string[] = [];
     const onStep = (sentence: string) => steps.push(sentence);
-    const request = {
-      type: "configuration.change",
-      clusterId: cluster.id,
-      expectedRevision: revision,
-    } as const;
-    await stand.client.operate({ ...request, edits, secrets: {}, reason: "" }, { seconds: 480, onStep });
+    await changeDefinition(stand.client, cluster.id, edits, { seconds: 480, onStep });
     return steps;
   };
   const setUp = () => change([{ type: "set-disk-witness", diskWitness: wanted }]);

@@ -1,8 +1,10 @@
 // Runs alone: three hosts with their own kernel time out beside another such lab.
+
 import { randomUUID } from "node:crypto";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { Pictures } from "@/e2e/pictures";
 import { verdictOf, worstOutage } from "@/features/drills/protocol";
+import { changeDefinition } from "@/lab/stand/cluster-commands";
 import { makeWebCluster, openStand, type Stand, type WebCluster } from "@/lab/stand/stand";
 import { until } from "@/lab/stand/until";
 import { fetchPage } from "@/lab/stand/web-page";
@@ -104,16 +106,9 @@ describe("a cluster of hosts with a kernel of their own, whose clocks follow a c
     await source.writeFile("/etc/chrony/conf.d/source.conf", "local stratum 5\nallow\n");
     await source.run(["systemctl", "restart", "chrony"]);
     const address = source.addresses.public;
-    const expectedRevision = (await client.state()).clusters[cluster.id]?.revision ?? 0;
-    await client.operate(
-      {
-        type: "configuration.change",
-        clusterId: cluster.id,
-        expectedRevision,
-        edits: [{ type: "set-time", time: { sources: [address] } }],
-      },
-      { seconds: 240 },
-    );
+    await changeDefinition(client, cluster.id, [{ type: "set-time", time: { sources: [address] } }], {
+      seconds: 240,
+    });
     await until("bravo follows the source", 120, async () =>
       (await bravo.run(["chronyc", "-n", "-c", "tracking"])).split(",").includes(address),
     );

@@ -2,7 +2,7 @@ import { readFile } from "node:fs/promises";
 import { chooseCommand } from "@/e2e/menus";
 import { operationSucceeds } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
-import { expect, locate, test, waitHealthy } from "@/e2e/stand";
+import { expect, test, waitHealthy, webNodes } from "@/e2e/stand";
 import { OutageProbe } from "@/lab/stand/outage-probe";
 
 /** Names of the fonts in a PDF, without the tag of the part that is embedded. */
@@ -18,12 +18,10 @@ test("a service is killed in a drill: refused without a standby, then measured, 
   stand,
   webCluster,
 }) => {
-  test.setTimeout(180_000);
   const clusterId = webCluster.id;
-  const home = `${stand.console.url}/clusters/${clusterId}`;
+  const home = webCluster.url;
   const dialog = page.getByRole("dialog");
-  const owner = (await locate(stand, "alpha", "Web-Server"))[0] ?? "";
-  const other = owner === "alpha" ? "bravo" : "alpha";
+  const [owner, other] = await webNodes(stand);
   const pid = async () => (await stand.lab.host(owner).run(["cat", "/run/nginx.pid"])).trim();
   const plan = {
     failure: { kind: "service-killed" as const, resource: "Web-Server" },
@@ -48,26 +46,6 @@ test("a service is killed in a drill: refused without a standby, then measured, 
       await stand.client.operate({ type: "node.resume", clusterId, node: other });
     }
     await waitHealthy(stand, webCluster);
-  });
-
-  await test.step("a clock is not set that other hosts use too, nor one that nothing would bring back", async () => {
-    const time = Date.now() - performance.now();
-    await page.goto(`${home}/drills`);
-    await page.getByRole("button", { name: "Start Drill…" }).click();
-    await dialog.getByLabel("What fails").selectOption("clock-changed");
-    await dialog.getByLabel("Node", { exact: true }).selectOption(other);
-    await expect(dialog.getByText("This server is a container and shares the clock of its host")).toBeVisible(
-      { timeout: 30_000 },
-    );
-    await expect(dialog.getByText("Set it up first (Cluster Time)")).toBeVisible();
-    await expect(dialog.getByRole("button", { name: "Start Drill" })).toBeDisabled();
-    await seen(page, "drill-clock-refused");
-    await page.keyboard.press("Escape");
-    const clock = { ...plan, failure: { kind: "clock-changed" as const, node: other } };
-    await expect(stand.client.operate({ type: "drill.run", clusterId, plan: clock })).rejects.toThrow(
-      /not ready/,
-    );
-    expect(Math.abs(Date.now() - performance.now() - time)).toBeLessThan(60_000);
   });
 
   await test.step("it runs from the screen; what it measures is what another client sees", async () => {

@@ -9,7 +9,6 @@ test("the cable of the owner comes back by itself at its time, though its agent 
   stand,
   webCluster,
 }) => {
-  test.setTimeout(180_000);
   const clusterId = webCluster.id;
   const owner = (await locate(stand, "alpha", "Web-Server"))[0] ?? "";
   const host = stand.lab.host(owner);
@@ -54,7 +53,7 @@ test("the cable of the owner comes back by itself at its time, though its agent 
   const { drill } = await stand.client.call("getDrill", { params: { id: clusterId, drill: id } });
   expect(verdictOf(drill)).toBe("exceeded");
   expect(drill.measure?.probes[0]?.outageMs).toBeGreaterThan(100);
-  await page.goto(`${stand.console.url}/clusters/${clusterId}/drills/${id}`);
+  await page.goto(`${webCluster.url}/drills/${id}`);
   await expect(page.getByText(/^Outage too long: .*, limit 0\.1 s\.$/)).toBeVisible();
   await seen(page, "drill-not-kept");
   await page.goto(stand.console.url);

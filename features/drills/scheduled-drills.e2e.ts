@@ -16,7 +16,7 @@ test("a drill that is scheduled runs by itself, and the console disconnects from
     promisedMs: 500,
   };
   const dialog = page.getByRole("dialog");
-  await page.goto(`${stand.console.url}/clusters/${clusterId}/drills`);
+  await page.goto(`${webCluster.url}/drills`);
 
   await test.step("it is scheduled on the screen, and removed", async () => {
     await page.getByRole("button", { name: "Schedule Drill…" }).click();

@@ -4,6 +4,7 @@ import { operationSucceeds } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
 import { expect, test, waitHealthy } from "@/e2e/stand";
 import { extraPackages, installPackages } from "@/lab/bench-packages";
+import { evictNode } from "@/lab/stand/cluster-commands";
 import { joinServers } from "@/lab/stand/join-servers";
 import { makeWebCluster } from "@/lab/stand/stand";
 import { fetchPage, servedBy } from "@/lab/stand/web-page";
@@ -178,13 +179,7 @@ test("a cluster's ports are opened in firewalld and ufw on request, and closed w
       );
     await expect.poll(isPlanned, SLOW).toBe(false);
     expect(await rules()).toContain(charlie.addresses.private);
-    await client.operate({
-      type: "node.evict",
-      clusterId,
-      node: "charlie",
-      confirmName: "charlie",
-      reason: "test",
-    });
+    await evictNode(client, clusterId, "charlie");
     await expect.poll(rules, SLOW).not.toContain(charlie.addresses.private);
   });
 

@@ -1,8 +1,12 @@
+import { seenInEveryLook } from "@/e2e/every-look";
 import { chooseCommand } from "@/e2e/menus";
+import { closeWhenDone } from "@/e2e/operation-succeeds";
+import { Person } from "@/e2e/person";
 import { seen } from "@/e2e/seen";
 import { expect, test, waitHealthy } from "@/e2e/stand";
 import { endNginx } from "@/lab/stand/nginx";
 import { until } from "@/lab/stand/until";
+import { fetchPage } from "@/lab/stand/web-page";
 
 const CONFIGURATION = "/etc/nginx/nginx.conf";
 
@@ -15,7 +19,9 @@ test("a service that a wrong configuration keeps down tells why on the screen, o
   const hosts = ["alpha", "bravo"].map((name) => stand.lab.host(name));
   const [alpha] = hosts;
   if (!alpha) throw new Error("no host");
-  const base = `${stand.console.url}/clusters/${webCluster.id}`;
+  const base = webCluster.url;
+  const person = new Person(page);
+  const item = person.item("group-down:Web");
   const message = 'unknown directive "gzipp" in /etc/nginx/nginx.conf';
 
   await test.step("nginx can start nowhere", async () => {
@@ -27,7 +33,35 @@ test("a service that a wrong configuration keeps down tells why on the screen, o
     });
   });
 
+  await test.step("the dashboard is red, also in Chinese and on a phone", async () => {
+    await page.goto(stand.console.url);
+    await expect(item).toContainText("Web is down: Web-Server failed on alpha, bravo", { timeout: 90_000 });
+    await expect(item).toHaveAttribute("data-level", "down");
+    await expect(page.locator("[data-cluster=webpair] [data-state=down]").first()).toBeVisible();
+    await expect(page.getByText("Degraded")).toHaveCount(0);
+    const { state, survives, groups } = (await stand.client.state()).clusters[webCluster.id] ?? {};
+    expect([state, survives, groups?.Web?.state]).toEqual(["down", 0, "failed"]);
+    await page.setViewportSize({ width: 390, height: 844 });
+    await expect(item.getByRole("button", { name: "Clean Up and Start Web" })).toBeInViewport();
+    await seenInEveryLook(page, { "service-down": stand.console.url });
+  });
+
+  await test.step("an acknowledged item is folded at the end, and comes back on demand", async () => {
+    await item.getByRole("button", { name: "Acknowledge…" }).click();
+    const dialog = page.getByRole("dialog");
+    await dialog.getByLabel(/Reason for not acting now/).fill("The web team repairs the file");
+    await seen(page, "acknowledge");
+    await dialog.getByRole("button", { name: "Acknowledge", exact: true }).click();
+    await expect(item).toBeHidden();
+    await page.getByText("Acknowledged (1)").click();
+    await expect(item).toContainText("admin: The web team repairs the file");
+    await item.getByRole("button", { name: "Show Again" }).click();
+    await expect(page.locator("[data-acknowledged]")).toHaveCount(0);
+  });
+
   await test.step("Show Log begins with nginx's own message, and says whether the configuration is right now", async () => {
+    await person.cure("group-down:Web", "show-log");
+    await expect(page.getByText(message).first()).toBeVisible({ timeout: 30_000 });
     await page.goto(`${base}/resources/Web-Server`);
     await chooseCommand(page, "Action", /Show Log/);
     await expect(page).toHaveURL(/\/logs\?resource=Web-Server$/);
@@ -131,7 +165,14 @@ test("a service that a wrong configuration keeps down tells why on the screen, o
     await page.goto(`${base}/logs?resource=Web-Server`);
     for (const node of ["alpha", "bravo"])
       await expect(page.locator(`[data-configuration="${node} valid"]`)).toBeVisible({ timeout: 30_000 });
-    await alpha.run(["crm_resource", "--cleanup"]);
+  });
+
+  await test.step("one click starts the service again", async () => {
+    await person.open(stand.console.url);
+    await person.cure("group-down:Web", "bring-online");
+    await closeWhenDone(page.getByRole("dialog"), 120_000);
+    expect(await until("clients get the page", 30, () => fetchPage(webCluster.address))).toMatch(/served by/);
+    await expect(item).toHaveCount(0);
     await waitHealthy(stand, webCluster);
   });
 });

@@ -7,6 +7,7 @@ import { expect, test } from "@/e2e/stand";
 import { whileConsoleHangs } from "@/e2e/while-console-hangs";
 import { makeKeytab } from "@/features/network-name/testing/dns-servers";
 import { type NameScene, openNameScene } from "@/features/network-name/testing/name-scene";
+import { changeDefinition, evictNode } from "@/lab/stand/cluster-commands";
 import { joinServers } from "@/lab/stand/join-servers";
 import { addressResource, groupAddress } from "@/lab/stand/web-cluster";
 import { servedBy } from "@/lab/stand/web-page";
@@ -217,12 +218,9 @@ test("a name is changed, goes back and is removed while its service runs", async
   const addAddress = () =>
     stand.client.operate({ type: "resource.create", clusterId, group: "Web", resource });
   await expect(addAddress()).rejects.toThrow("cannot fail over to bravo");
-  await stand.client.operate({
-    type: "configuration.change",
-    clusterId,
-    expectedRevision: revision,
-    edits: [{ type: "set-possible-owners", id: "Web", owners: ["alpha"] }],
-  });
+  await changeDefinition(stand.client, clusterId, [
+    { type: "set-possible-owners", id: "Web", owners: ["alpha"] },
+  ]);
   await addAddress();
   await scene.setName("Web", "shop.wild.lab.test", undefined, { nodeAddresses: null });
   expect(await scene.resolve("shop.wild.lab.test")).toEqual([floating]);
@@ -272,13 +270,7 @@ test("the key reaches an added node, and leaves with the node or the cluster (L5
   );
   await client.operate({ type: "group.move", clusterId, group: "Files", node: "delta" });
   await scene.leadsTo(FILES, delta.addresses.public);
-  await client.operate({
-    type: "node.evict",
-    clusterId,
-    node: "delta",
-    confirmName: "delta",
-    reason: "retired",
-  });
+  await evictNode(client, clusterId, "delta");
   expect(await scene.keysOn("delta")).toEqual([]);
   await scene.leadsTo(FILES, scene.alpha);
   await client.operate({ type: "cluster.destroy", clusterId, confirmName: "pair", reason: "retired" });

@@ -51,7 +51,7 @@ test("a maintenance window silences a failover, and ends by itself", async ({
   };
 
   await test.step("a node crashes in a window", async () => {
-    await page.goto(`${stand.console.url}/clusters/${webCluster.id}`);
+    await page.goto(webCluster.url);
     await chooseCommand(page, "Action", "Maintenance Windows…");
     await dialog.getByLabel("Reason").fill("new <b>power</b> supply");
     await dialog.getByRole("button", { name: "Start Window" }).click();

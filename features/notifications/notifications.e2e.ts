@@ -1,5 +1,5 @@
 import { seen } from "@/e2e/seen";
-import { expect, locate, type Stand, test, type WebCluster, waitHealthy } from "@/e2e/stand";
+import { expect, type Stand, test, type WebCluster, waitHealthy, webNodes } from "@/e2e/stand";
 import { MailReceiver } from "@/features/notifications/testing/mail-receiver";
 import { HttpReceiver } from "@/lab/stand/http-receiver";
 import { until } from "@/lab/stand/until";
@@ -77,8 +77,7 @@ const told = (count: number) =>
   );
 
 async function crashOwner(stand: Stand, cluster: WebCluster) {
-  const lost = (await locate(stand, "alpha", "Web-Server"))[0] ?? "";
-  const other = lost === "alpha" ? "bravo" : "alpha";
+  const [lost, other] = await webNodes(stand);
   await stand.lab.host(lost).crash();
   await servedBy(cluster.address, other);
   return { lost, other };

@@ -18,7 +18,7 @@ test("a server that does not come back healthy stops the update, and the screen 
   const owner = stand.lab.host((await locate(stand, "alpha", "Web-Server"))[0] ?? "");
   const standby = stand.lab.host(owner.name === "alpha" ? "bravo" : "alpha");
   for (const host of [owner, standby]) await offerUpdates(host, ["libqb100"], BREAKS_COROSYNC);
-  await page.goto(`${stand.console.url}/clusters/${webCluster.id}`);
+  await page.goto(webCluster.url);
   await chooseCommand(page, "Action", "Update Servers…");
   await dialog.getByRole("button", { name: "Update Servers" }).click({ timeout: 40_000 });
 

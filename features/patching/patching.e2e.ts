@@ -10,7 +10,7 @@ test("outdated servers are updated from the screen, one after the other, and one
   webCluster,
 }) => {
   test.setTimeout(290_000);
-  const home = `${stand.console.url}/clusters/${webCluster.id}`;
+  const home = webCluster.url;
   const dialog = page.getByRole("dialog");
   const nodes = ["alpha", "bravo"];
   const owner = (await locate(stand, "alpha", "Web-Server"))[0] ?? "";

@@ -1,9 +1,9 @@
 import type { Locator, Page } from "@playwright/test";
-import { changeDefinition } from "@/e2e/change-definition";
 import { chooseCommand } from "@/e2e/menus";
-import { operationSucceeds } from "@/e2e/operation-succeeds";
+import { commit, operationSucceeds } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
 import { expect, goBack, locate, revisionOf, type Stand, test } from "@/e2e/stand";
+import { changeDefinition } from "@/lab/stand/cluster-commands";
 import { until } from "@/lab/stand/until";
 import { groupAddress } from "@/lab/stand/web-cluster";
 import type { ResourceDefinition } from "@/protocol/definition";
@@ -49,7 +49,7 @@ test.beforeEach(async ({ stand, webCluster, signedIn: page }) => {
     clusterId,
     group: { name: "Shop", preferredOwners: ["bravo"], resources },
   });
-  await page.goto(`${stand.console.url}/clusters/${clusterId}/planning`);
+  await page.goto(`${webCluster.url}/planning`);
 });
 test.afterEach(({ stand, webCluster }) => goBack(stand, webCluster, revision));
 
@@ -59,12 +59,6 @@ const visit = (page: Page, path: string) =>
   page.goto(page.url().replace(/(clusters\/[^/]+).*/, `$1/${path}`));
 const runsOn = (stand: Stand, resource: string, nodes: string[]) =>
   expect.poll(() => locate(stand, "bravo", resource), { timeout: 120_000 }).toEqual(nodes);
-
-async function commit(dialog: Locator, name: string): Promise<void> {
-  await press(dialog, name);
-  await operationSucceeds(dialog);
-  await press(dialog, "Close");
-}
 
 /** `chinese`: a text to wait for. `button`: opens a dialog to look at too. */
 async function seenInBoth(page: Page, name: string, chinese: string, button?: string): Promise<void> {
@@ -131,7 +125,7 @@ test("a contradiction is named in the form that makes it, and above the picture"
     group: { name: "Books", resources },
   });
   const constraint = (xml: string): Edit => ({ type: "set-element", section: "constraints", id: null, xml });
-  await changeDefinition(stand, webCluster, [
+  await changeDefinition(stand.client, webCluster.id, [
     constraint('<rsc_colocation id="keep-apart" rsc="Shop" with-rsc="Web" score="-INFINITY"/>'),
     { type: "add-dependency", resource: "Ledger", on: "Web" },
   ]);

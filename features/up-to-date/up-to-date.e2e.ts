@@ -1,7 +1,9 @@
 // Runs alone: beside a busy lab, the power switch is too slow for a delay in milliseconds.
-import { operationSucceeds } from "@/e2e/operation-succeeds";
+
+import { commit } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
 import { expect, test } from "@/e2e/stand";
+import { changeDefinition } from "@/lab/stand/cluster-commands";
 import { nginxPid } from "@/lab/stand/nginx";
 import { makeWebCluster } from "@/lab/stand/stand";
 import { until } from "@/lab/stand/until";
@@ -42,15 +44,10 @@ test("a cluster of an earlier release is brought up to date, and keeps serving",
     expect(rules.map((id) => id.split(".")[0]).sort()).toEqual(["failover-limit", "network-watch"]);
     const group = await alpha.run(["cibadmin", "--query", "--xpath", "//group[@id='Web']"]);
     const xml = group.replace(/<primitive id="Web-Server".*<\/primitive>/s, SERVER_OF_0_1_0);
-    await client.operate({
-      type: "configuration.change",
-      clusterId,
-      expectedRevision: (await cluster())?.revision ?? 0,
-      edits: [
-        ...rules.map((id) => ({ type: "remove-element", section: "constraints", id }) as const),
-        { type: "set-element", section: "resources", id: "Web", xml },
-      ],
-    });
+    await changeDefinition(client, clusterId, [
+      ...rules.map((id) => ({ type: "remove-element", section: "constraints", id }) as const),
+      { type: "set-element", section: "resources", id: "Web", xml },
+    ]);
     await page.goto(`${stand.console.url}/clusters/${clusterId}`);
     await expect(row).toHaveCount(1, { timeout: 20_000 });
     expect((await cluster())?.verdicts.Web).toMatchObject({ answer: "no" });
@@ -68,9 +65,7 @@ test("a cluster of an earlier release is brought up to date, and keeps serving",
     await expect(dialog).toContainText("Days so far: 0.");
     await expect(dialog).toContainText("totem.consensus", { timeout: 20_000 });
     await seen(page, "bring-up-to-date");
-    await dialog.getByRole("button", { name: "Apply" }).click();
-    await operationSucceeds(dialog, 120_000);
-    await dialog.getByRole("button", { name: "Close" }).last().click();
+    await commit(dialog, "Apply", 120_000);
     await expect(row).toHaveCount(0);
 
     expect(await alpha.run(["corosync-cmapctl", "-g", "runtime.config.totem.consensus"])).toMatch(/= 200$/m);

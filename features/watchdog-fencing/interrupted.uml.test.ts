@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { printEngineLogs, waitArmed } from "@/features/watchdog-fencing/testing/node-facts";
+import { changeDefinition } from "@/lab/stand/cluster-commands";
 import { addConsoleMachine, bootIdOf } from "@/lab/stand/console-machine";
 import { diskNodes, diskTiming } from "@/lab/stand/disk-cluster";
 import { joinServers } from "@/lab/stand/join-servers";
@@ -79,17 +80,9 @@ describe("watchdog fencing of a new pair", { timeout: 600_000 }, () => {
     const { client, lab } = stand;
     await client.operate({ type: "group.create", clusterId, group: webGroup(groupAddress(lab)) });
     await until("the page is served", 60, () => fetchPage(groupAddress(lab)));
-    const expectedRevision = (await client.state()).clusters[clusterId]?.revision ?? 0;
+
     const witness = { serverId: witnessId, address: host("charlie").addresses.public, timeoutMs: 1900 };
-    await client.operate(
-      {
-        type: "configuration.change",
-        clusterId,
-        expectedRevision,
-        edits: [{ type: "set-witness", witness }],
-      },
-      LONG,
-    );
+    await changeDefinition(client, clusterId, [{ type: "set-witness", witness }], LONG);
     await waitArmed(stand, clusterId);
     const address = groupAddress(stand.lab);
     const [node, other] =

@@ -1,4 +1,5 @@
 // Runs alone: three such hosts starve beside another lab.
+
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import {
   isSbdActive,
@@ -6,6 +7,7 @@ import {
   waitArmed,
   watchdogFilesOf,
 } from "@/features/watchdog-fencing/testing/node-facts";
+import { addNode, evictNode } from "@/lab/stand/cluster-commands";
 import { addConsoleMachine, bootIdOf } from "@/lab/stand/console-machine";
 import { diskNodes, diskTiming, waitSettled } from "@/lab/stand/disk-cluster";
 import { joinServer, joinServers } from "@/lab/stand/join-servers";
@@ -76,24 +78,13 @@ describe("watchdog fencing behind a power switch", { timeout: 600_000 }, () => {
   it("follows a node that is added and evicted, and resets no other", async () => {
     const before = await boots();
     const added = await stand.lab.addHost();
-    const { name: node, addresses } = added;
-    const serverId = (await joinServers(stand.client, [added])).get(node) ?? "";
-    const interfaces = {
-      public: { adapter: "eth0", address: addresses.public },
-      private: { adapter: "eth1", address: addresses.private },
-    };
-    await stand.client.operate(
-      { type: "cluster.add-node", clusterId, serverId, interfaces, plugs: { "power-switch": node } },
-      LONG,
-    );
+    const node = added.name;
+    await addNode(stand.client, clusterId, added, LONG);
     await isArmed();
     expect(await watchdogFilesOf(added)).toContain("/etc/default/sbd");
     expect(await host("alpha").run(["systemctl", "cat", "corosync"])).toContain("START_DELAY=36");
 
-    await stand.client.operate(
-      { type: "node.evict", clusterId, node, confirmName: node, reason: "test" },
-      LONG,
-    );
+    await evictNode(stand.client, clusterId, node, LONG);
     await isArmed();
     expect([await isSbdActive(added), await watchdogFilesOf(added)]).toEqual([false, ""]);
     expect(await host("alpha").run(["systemctl", "cat", "corosync"])).toContain("START_DELAY=35");

@@ -1,4 +1,4 @@
-// Runs alone: hosts with their own kernel time out beside another such lab.
+import { applyCure } from "@/e2e/apply-cure";
 import { seenInEveryLook } from "@/e2e/every-look";
 import { chooseCommand } from "@/e2e/menus";
 import { operationSucceeds } from "@/e2e/operation-succeeds";
@@ -183,5 +183,17 @@ test("two servers without a fence device fail over with the console's machine as
     expect(await webServers()).toEqual(running);
     expect(await Promise.all(nodes.map(isSbdActive))).toEqual([false, false]);
     expect(await Promise.all(nodes.map(watchdogFilesOf))).toEqual(["", ""]);
+  });
+
+  await test.step("Configure Quorum loads the software watchdog on a node that has none", async () => {
+    const bravo = lab.host("bravo");
+    await bravo.run(["modprobe", "--remove", "softdog"]);
+    await bravo.run(["systemctl", "restart", "understudy-agent"]);
+    await page.goto(url);
+    await chooseCommand(page, "Action", "Configure Quorum…");
+    await expect(dialog).toContainText("bravo have no watchdog", SLOW);
+    await applyCure(dialog.getByRole("button", { name: "Load the software watchdog on bravo" }));
+    expect(await bravo.run(["cat", "/proc/modules"])).toContain("softdog");
+    await expect(dialog).not.toContainText("have no watchdog", SLOW);
   });
 });

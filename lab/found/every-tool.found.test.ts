@@ -1,6 +1,7 @@
-import { afterEach, beforeEach, it } from "vitest";
+import { afterEach, beforeEach, expect, it } from "vitest";
 import { adoptAndChange } from "@/lab/found/change-found-cluster";
 import { clusterKinds } from "@/lab/found/cluster-kinds";
+import { CONF } from "@/lab/found/make-cluster";
 import { openStand, type Stand } from "@/lab/stand/stand";
 
 let stand: Stand;
@@ -11,5 +12,11 @@ afterEach(() => stand?.close());
 
 it.each(Object.entries(clusterKinds))(
   "%s: adopted unchanged, and the engine agrees after each change",
-  (_, kind) => adoptAndChange(stand, kind),
+  async (name, kind) => {
+    await adoptAndChange(stand, kind);
+    if (name !== "pcs with knet") return;
+    const conf = await stand.lab.host("alpha").run(["cat", CONF]);
+    expect(conf).toContain("cluster_uuid");
+    expect(conf).not.toMatch(/device|two_node|expected_votes/);
+  },
 );

@@ -93,6 +93,8 @@ export interface WebCluster {
   name: string;
   /** The group's address, fetched from this machine as a client would. */
   address: string;
+  /** Its page in the console. */
+  url: string;
   /** From the request to both nodes Up, ms. */
   createMs: number;
 }
@@ -113,7 +115,7 @@ interface ClusterOptions {
 export async function makeCluster(
   { lab, client }: Pick<Stand, "lab" | "client">,
   plan: ClusterOptions,
-): Promise<Pick<WebCluster, "id" | "createMs">> {
+): Promise<Pick<WebCluster, "id" | "url" | "createMs">> {
   const hosts = plan.hosts.map((name) => lab.host(name));
   const serverIds = await joinServers(client, hosts);
   await writeStartPages(hosts);
@@ -137,7 +139,7 @@ export async function makeCluster(
   const id = await client.waitForState(`cluster ${plan.name}`, 10, (state) => {
     return Object.values(state.clusters).find((cluster) => cluster.name === plan.name)?.id;
   });
-  return { id, createMs };
+  return { id, url: `${client.url}/clusters/${id}`, createMs };
 }
 
 /** The same with the group Web. `addressOffset`: of its address among those of the lab; default 0. */
@@ -145,7 +147,7 @@ export async function makeWebCluster(
   { lab, client }: Pick<Stand, "lab" | "client">,
   plan: ClusterOptions & { addressOffset?: number; fastAgents?: boolean },
 ): Promise<WebCluster> {
-  const { id, createMs } = await makeCluster({ lab, client }, plan);
+  const { id, url, createMs } = await makeCluster({ lab, client }, plan);
   const { onStep } = plan;
   const address = groupAddress(lab, plan.addressOffset);
   await client.operate(
@@ -155,5 +157,5 @@ export async function makeWebCluster(
   await client.waitForState("group Web online", 60, (state) => {
     return state.clusters[id]?.groups.Web?.state === "online";
   });
-  return { id, name: plan.name, address, createMs };
+  return { id, name: plan.name, address, url, createMs };
 }

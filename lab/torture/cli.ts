@@ -128,7 +128,7 @@ program.action(async ({ rounds, from, only, minutes, withoutFencing, folder, ...
 });
 
 function soak(): void {
-  const tests = ["memory-pressure.uml", "partitions.lab", "databases.hosts"];
+  const tests = ["memory-pressure.uml", "upkeep.uml", "partitions.lab", "databases.hosts"];
   const env = { ...process.env, TEST_DEPTH: "soak" };
   process.exitCode = spawnSync("npm", ["test", "--", ...tests], { env, stdio: "inherit" }).status ?? 1;
 }

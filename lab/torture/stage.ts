@@ -2,6 +2,7 @@ import { readFile, stat } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 import type { Lab, LabHost } from "@/lab/lab";
 import { command } from "@/lab/run-command";
+import { changeDefinition } from "@/lab/stand/cluster-commands";
 import { delayInMilliseconds } from "@/lab/stand/delay-in-milliseconds";
 import { joinServers } from "@/lab/stand/join-servers";
 import { likeWizard } from "@/lab/stand/like-wizard";
@@ -9,7 +10,6 @@ import { openStand, type Stand } from "@/lab/stand/stand";
 import { addressResource, groupAddress, labClusterPlan, labClusterSecrets } from "@/lab/stand/web-cluster";
 import { LEDGER_PORT } from "@/lab/torture/ledger/ledger-client";
 import type { GroupDefinition } from "@/protocol/definition";
-import type { Edit } from "@/protocol/edit";
 import { profileTiming } from "@/protocol/timing-profile";
 
 export const LEDGER_FOLDER = "/srv/ledger";
@@ -78,7 +78,7 @@ async function setStage(stand: Stand, { fencing, fast, onProgress: say }: StageO
   if (fast && fencing) await delayInMilliseconds(client, clusterId);
   const address = groupAddress(lab);
   await client.operate({ type: "group.create", clusterId, group: ledgerGroup(address, fast) });
-  await change(stand, clusterId, [
+  await changeDefinition(client, clusterId, [
     { type: "set-detection", resource: "Ledger", detection: "fast", pidFile: "/run/lab-ledger.pid" },
     {
       type: "set-health-checks",
@@ -169,11 +169,6 @@ const ledgerResources = (address: string, tokens: string, fast = false): GroupDe
 /** The same without tokens. The ledger's own check gives up sooner than a cluster disk may pause, so it runs rarely. */
 export const patientLedgerResources = (address: string): GroupDefinition["resources"] =>
   ledgerResources(address, "/dev/null").map((each) => ({ ...each, monitorSeconds: 86_400 }));
-
-async function change({ client }: Stand, clusterId: string, edits: Edit[]): Promise<void> {
-  const expectedRevision = (await client.state()).clusters[clusterId]?.revision ?? 0;
-  await client.operate({ type: "configuration.change", clusterId, expectedRevision, edits });
-}
 
 /** Where the sampler finds out which processes are a host's. */
 export async function processFiles(lab: Lab): Promise<Record<string, string>> {

@@ -19,16 +19,15 @@ const listedSchema = z.object({
 });
 
 test("the page has every disk that lsblk has on the nodes", async ({ signedIn: page, stand, webCluster }) => {
-  test.setTimeout(180_000);
-  const address = `${stand.console.url}/clusters/${webCluster.id}/storage`;
+  const address = `${webCluster.url}/storage`;
   const filter = page.locator("main").getByRole("textbox", { name: "Filter" });
   const row = (key: string) => page.locator(`main [data-row~="${key}"]`);
 
   await test.step("it is reached from the tree and from the View menu", async () => {
-    await page.goto(`${stand.console.url}/clusters/${webCluster.id}`);
+    await page.goto(webCluster.url);
     await page.getByRole("treeitem", { name: "Storage", exact: true }).click();
     await expect(page).toHaveURL(address);
-    await page.goto(`${stand.console.url}/clusters/${webCluster.id}/nodes/alpha`);
+    await page.goto(`${webCluster.url}/nodes/alpha`);
     await chooseCommand(page, "View", "Storage");
     await expect(page).toHaveURL(address);
     await expect(page.getByRole("heading", { name: "Storage of webpair" })).toBeVisible();

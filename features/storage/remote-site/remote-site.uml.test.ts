@@ -4,6 +4,7 @@ import { expect, it } from "vitest";
 import { setDiskScene } from "@/e2e/disk-scene";
 import type { StorageScreen } from "@/e2e/storage-screen";
 import type { LabHost } from "@/lab/lab";
+import { evictNode } from "@/lab/stand/cluster-commands";
 import { findOwner, makeReplicatedDisk } from "@/lab/stand/disk-cluster";
 import {
   configureJobs,
@@ -298,10 +299,7 @@ it("an evicted node loses its key at the other site (L5)", async () => {
   const key = (await standby.run(["sh", "-c", "cat /etc/understudy/ssh/*.pub"])).trim();
   expect(await keysOn(far)).toContain(key);
   const node = standby.name;
-  await stand.client.operate(
-    { type: "node.evict", clusterId, node, confirmName: node, reason: "Test" },
-    { seconds: 300 },
-  );
+  await evictNode(stand.client, clusterId, node, { seconds: 300 });
   expect(await keysOn(far)).not.toContain(key);
   expect(await keysOn(far)).toContain("rrsync");
   expect(await standby.run(["ls", "/etc/understudy/ssh"])).toBe("");

@@ -164,8 +164,13 @@ it("the dialog names the cost of a file, and a disk in files loses no acknowledg
   await screen.shows(/LINBIT, the maker of DRBD, advises against files/, "disk-in-file");
   expect(await screen.dialog.getByRole("button", { name: "Create Disk" }).isDisabled()).toBe(true);
   await screen.dialog.getByLabel("Size (MiB)").fill("100");
+  await screen.dialog.getByLabel("Mount point").fill("/etc/data");
+  expect(await screen.dialog.getByRole("button", { name: "Create Disk" }).isDisabled()).toBe(true);
+  await screen.dialog.getByLabel("Mount point").fill("/srv/data");
+  await screen.dialog.getByLabel("Preferred owner").selectOption("bravo");
   await screen.commit("Create Disk");
   await waitProtected(stand, clusterId);
+  expect((await findOwner(stand, "/srv/data")).owner.name).toBe("bravo");
   const { acknowledged, lost } = await crashUnderWriter(stand, "/srv/data", 100);
   expect([acknowledged >= 100, lost]).toEqual([true, 0]);
   await waitProtected(stand, clusterId);

@@ -1,8 +1,10 @@
 // Runs alone: three hosts with their own kernel time out beside another such lab.
+
 import { expect, it } from "vitest";
 import { setDiskScene } from "@/e2e/disk-scene";
 import type { StorageScreen } from "@/e2e/storage-screen";
 import type { LabHost } from "@/lab/lab";
+import { addNode, changeDefinition } from "@/lab/stand/cluster-commands";
 import { findOwner, makeReplicatedDisk, makeVolumes, waitProtected } from "@/lab/stand/disk-cluster";
 import { joinServer } from "@/lab/stand/join-servers";
 import { startAsNewMachine } from "@/lab/stand/new-machine";
@@ -190,20 +192,8 @@ it(
   async () => {
     const { owner, standby } = await findOwner(stand, mountPoint);
     const third = await stand.lab.addHost();
-    const interfaces = {
-      private: { adapter: "eth1", address: third.addresses.private },
-      public: { adapter: "eth0", address: third.addresses.public },
-    };
-    await stand.client.operate(
-      {
-        type: "cluster.add-node",
-        clusterId,
-        serverId: await join(third),
-        interfaces,
-        plugs: { "power-switch": third.name },
-      },
-      { seconds: 300 },
-    );
+    await join(third);
+    await addNode(stand.client, clusterId, third, { seconds: 300 });
     await waitStandings({ [owner.name]: "newest", [standby.name]: "current", [third.name]: "absent" });
     await expect(
       stand.client.operate({ type: "group.move", clusterId, group: "Data", node: third.name }),
@@ -275,13 +265,10 @@ it(
       { seconds: 400 },
     );
     await waitMoreProtected();
-    const { revision } = await stand.client.waitForState(
-      "the nodes report the new adapter",
-      60,
-      ({ clusters, servers }) =>
-        nodes.every(({ serverId }) =>
-          servers[serverId]?.report?.interfaces.some(({ name }) => name === "eth2"),
-        ) && clusters[clusterId],
+    await stand.client.waitForState("the nodes report the new adapter", 60, ({ servers }) =>
+      nodes.every(({ serverId }) =>
+        servers[serverId]?.report?.interfaces.some(({ name }) => name === "eth2"),
+      ),
     );
     const edit = {
       type: "set-network",
@@ -297,15 +284,7 @@ it(
       adapter: "eth2",
       address: addresses.spare,
     }));
-    await stand.client.operate(
-      {
-        type: "configuration.change",
-        clusterId,
-        expectedRevision: revision,
-        edits: [{ ...edit, interfaces }],
-      },
-      { seconds: 300 },
-    );
+    await changeDefinition(stand.client, clusterId, [{ ...edit, interfaces }], { seconds: 300 });
     for (const host of hosts) {
       expect(await host.run(["drbdsetup", "show", "More"])).toContain(`${host.addresses.spare}:`);
       await until("both copies are complete", 120, async () =>

@@ -9,6 +9,7 @@ import { crashUnderWriter } from "@/lab/stand/crash-under-writer";
 import { findOwner, makeReplicatedDisk, makeVolumes, waitSettled } from "@/lab/stand/disk-cluster";
 import type { Stand } from "@/lab/stand/stand";
 import { until } from "@/lab/stand/until";
+import { atDepth } from "@/lab/test-depth";
 
 const mountPoint = "/srv/data";
 const MIB = 1024 ** 2;
@@ -265,11 +266,12 @@ it("a disk that is missing when its node comes back is replaced too", async () =
   await isComplete(owner);
 }, 600_000);
 
-it("none of 10,000 acknowledged writes is lost when the owner crashes, and the old owner catches up", async () => {
+it("no acknowledged write is lost when the owner crashes, and the old owner catches up", async () => {
   const { standby } = await findOwner(stand, mountPoint);
-  const ledger = await crashUnderWriter(stand, mountPoint, 10_000);
+  const writes = atDepth({ all: 200, soak: 10_000 });
+  const ledger = await crashUnderWriter(stand, mountPoint, writes);
   console.log(ledger);
-  expect(ledger.acknowledged).toBeGreaterThanOrEqual(10_000);
+  expect(ledger.acknowledged).toBeGreaterThanOrEqual(writes);
   expect(ledger.lost).toBe(0);
   expect(await standby.run(["cat", `${mountPoint}/file`])).toBe("written while the disk had failed");
   await isComplete(standby);

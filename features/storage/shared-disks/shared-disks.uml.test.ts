@@ -4,6 +4,7 @@ import { readFile } from "node:fs/promises";
 import { expect, it } from "vitest";
 import { setDiskScene } from "@/e2e/disk-scene";
 import type { StorageScreen } from "@/e2e/storage-screen";
+import { addNode, evictNode } from "@/lab/stand/cluster-commands";
 import { crashUnderWriter } from "@/lab/stand/crash-under-writer";
 import { diskNodes, findOwner, waitSettled } from "@/lab/stand/disk-cluster";
 import type { Stand } from "@/lab/stand/stand";
@@ -187,8 +188,7 @@ it.each(["on", "off"])(
   "a server that is evicted while %s loses its logins, and a new node gets them with its system ID (L5)",
   async (power) => {
     const { standby: host } = await findOwner(stand, mountPoint);
-    const { name: node, addresses } = host;
-    const serverId = (await stand.client.state()).clusters[clusterId]?.nodes[node]?.serverId ?? "";
+    const node = host.name;
     if (power === "off") {
       await stand.client.operate({
         type: "node.fence",
@@ -204,7 +204,7 @@ it.each(["on", "off"])(
         ({ clusters }) => clusters[clusterId]?.nodes[node]?.state === "down",
       );
     }
-    await stand.client.operate({ type: "node.evict", clusterId, node, confirmName: node, reason: "A test" });
+    await evictNode(stand.client, clusterId, node);
     if (power === "off") {
       await host.start();
       await host.booted();
@@ -217,14 +217,7 @@ it.each(["on", "off"])(
     for (const mode of ["session", "node"])
       expect((await host.exec(["iscsiadm", "--mode", mode])).stdout).toBe("");
     await host.run(["sed", "--in-place", "/system_id_source/d", "/etc/lvm/lvm.conf"]);
-    const interfaces = {
-      private: { adapter: "eth1", address: addresses.private },
-      public: { adapter: "eth0", address: addresses.public },
-    };
-    await stand.client.operate(
-      { type: "cluster.add-node", clusterId, serverId, interfaces, plugs: { "power-switch": node } },
-      { seconds: 300 },
-    );
+    await addNode(stand.client, clusterId, host, { seconds: 300 });
     await waitSettled(stand, clusterId);
     await stand.client.operate({ type: "group.move", clusterId, group: "Shared", node });
     expect(await host.run(["ls", mountPoint])).toContain("lost+found");

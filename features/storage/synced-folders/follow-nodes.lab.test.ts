@@ -2,7 +2,8 @@ import { describe, expect, it } from "vitest";
 import { type DiskScene, setDiskScene } from "@/e2e/disk-scene";
 import { installOffered, readPackageLists } from "@/lab/install-offered";
 import type { LabHost } from "@/lab/lab";
-import { joinServer, joinServers } from "@/lab/stand/join-servers";
+import { addNode } from "@/lab/stand/cluster-commands";
+import { joinServer } from "@/lab/stand/join-servers";
 import { makeWebCluster } from "@/lab/stand/stand";
 import { until } from "@/lab/stand/until";
 import { groupAddress } from "@/lab/stand/web-cluster";
@@ -235,15 +236,7 @@ describe("a synchronised folder", { timeout: 480_000 }, () => {
   it("fills an added node, whose old files never reach the others (L5)", async () => {
     const charlie = scene.stand.lab.host("charlie");
     await sh(charlie, "echo stale >page; echo ancient >ancient");
-    await operate({
-      type: "cluster.add-node",
-      serverId: (await joinServers(scene.stand.client, [charlie])).get("charlie"),
-      interfaces: {
-        private: { adapter: "eth1", address: charlie.addresses.private },
-        public: { adapter: "eth0", address: charlie.addresses.public },
-      },
-      plugs: { "power-switch": "charlie" },
-    });
+    await addNode(scene.stand.client, scene.clusterId, charlie, { seconds: 300 });
     await expect.poll(standings, slow).toMatchObject({ charlie: "current" });
     for (const host of [active, charlie]) expect(await sh(host, "ls; cat page")).toBe("gone\npage\nold");
     expect(await sh(charlie, CONFLICTS)).toBe("ancient\nstale");

@@ -91,9 +91,9 @@ test("10,000 files are copied with owners and rights, without restarting the ser
   );
   const pid = await sh(active, "cat /run/nginx.pid");
   await stand.client.operate({ type: "fencing.test", clusterId: webCluster.id, device: "power-switch" });
-  await page.goto(`${stand.console.url}/clusters/${webCluster.id}/groups/Web`);
+  await page.goto(`${webCluster.url}/groups/Web`);
   await expect(page.getByText("The console knows no data of Web")).toBeVisible(slow);
-  await page.goto(`${stand.console.url}/clusters/${webCluster.id}/storage`);
+  await page.goto(`${webCluster.url}/storage`);
   await createStorage(page, "Synchronise Folder…");
   await page.getByRole("textbox", { name: /^Folder/ }).fill(`${FOLDER}/`);
   await page.getByLabel("Exclude").fill("*.log");
@@ -192,7 +192,7 @@ test("both ways: a conflict keeps both versions, and Compare Now lists what diff
   webCluster,
 }) => {
   const [active, standby] = await nodesOf(stand);
-  await page.goto(`${stand.console.url}/clusters/${webCluster.id}/storage`);
+  await page.goto(`${webCluster.url}/storage`);
   await page.getByRole("button", { name: "Change Settings…" }).click();
   await page.getByLabel("Direction").selectOption("both-ways");
   await page.getByLabel("Keep for (days)").fill("30");
@@ -231,7 +231,7 @@ test("old versions are listed, restored and removed", async ({ signedIn: page, s
   await synchronise(stand, webCluster, { direction: "both-ways" });
   await sh(active, "rm d7/f1 d7/f2");
   await eventually(standby, "test -e d7/f1 || echo gone").toBe("gone");
-  await page.goto(`${stand.console.url}/clusters/${webCluster.id}/storage`);
+  await page.goto(`${webCluster.url}/storage`);
   await expect(page.getByText(new RegExp(`files on ${standby.name}: .* kept for 30 days`))).toBeVisible(slow);
   await select("kept", "d7/f1");
   await seen(page, "folder-versions");
@@ -258,7 +258,7 @@ test("a large deletion waits for an answer, and the standby gets its files back"
   const [active, standby] = await nodesOf(stand);
   const before = await sh(active, CHECKSUM);
   await standby.run(["mv", FOLDER, "/srv/lost"]);
-  await page.goto(`${stand.console.url}/clusters/${webCluster.id}`);
+  await page.goto(webCluster.url);
   await expect(page.getByText(`A change on ${standby.name} would delete`).first()).toBeVisible(slow);
   await seen(page, "folder-asks");
   await page.getByRole("button", { name: "Review Change…" }).first().click();
@@ -277,7 +277,7 @@ test("a new file system on the standby is filled only when it is accepted", asyn
 }) => {
   const [active, standby] = await nodesOf(stand);
   await sh(standby, "mount -t tmpfs tmpfs d8");
-  await page.goto(`${stand.console.url}/clusters/${webCluster.id}/storage`);
+  await page.goto(`${webCluster.url}/storage`);
   await expect(page.getByText("A disk may not be mounted").first()).toBeVisible(slow);
   await seen(page, "folder-unmounted");
   await page.getByRole("button", { name: "Review Change…" }).first().click();
@@ -295,7 +295,7 @@ test("a watched file that differs raises a warning that leads to the difference"
   stand,
   webCluster,
 }) => {
-  const home = `${stand.console.url}/clusters/${webCluster.id}`;
+  const home = webCluster.url;
   await page.goto(`${home}/storage`);
   await createStorage(page, "Watch Files…");
   await page.getByLabel("Files and folders").fill("/etc/nginx/\n");
@@ -356,7 +356,7 @@ test("a database that appears later is named and left out", async ({ signedIn: p
   const [active, standby] = await nodesOf(stand);
   // The search runs at the start, and then only every five minutes.
   await sh(active, "echo 1 >ibdata1; systemctl restart 'understudy-folder-*'");
-  await page.goto(`${stand.console.url}/clusters/${webCluster.id}/storage`);
+  await page.goto(`${webCluster.url}/storage`);
   await expect(page.getByText("ibdata1 is a database file and is left out")).toBeVisible(slow);
   await sh(active, "echo written >ibdata1; echo later >d5/f1");
   await eventually(standby, "cat d5/f1").toBe("later");
@@ -364,7 +364,7 @@ test("a database that appears later is named and left out", async ({ signedIn: p
 });
 
 test("stopping leaves the files, and no keys or processes", async ({ signedIn: page, stand, webCluster }) => {
-  await page.goto(`${stand.console.url}/clusters/${webCluster.id}/storage`);
+  await page.goto(`${webCluster.url}/storage`);
   await page.getByRole("button", { name: "Stop Synchronising…" }).click();
   await commit(page, "Stop Synchronising");
   for (const host of await nodesOf(stand))
@@ -388,7 +388,7 @@ test("a large deletion that is meant is applied, and the standby keeps the files
     ),
   );
   await sh(active, "mv archive/d10 .");
-  await page.goto(`${stand.console.url}/clusters/${webCluster.id}`);
+  await page.goto(webCluster.url);
   await page.getByRole("button", { name: "Review Change…" }).first().click(slow);
   const dialog = page.getByRole("dialog");
   await dialog.getByLabel(`Yes, apply it to ${standby.name} too`).check();

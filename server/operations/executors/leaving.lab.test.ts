@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { folderOf } from "@/lab/lab-record";
 import { command } from "@/lab/run-command";
+import { changeDefinition } from "@/lab/stand/cluster-commands";
 import { joinServer, joinServers } from "@/lab/stand/join-servers";
 import { startAsNewMachine } from "@/lab/stand/new-machine";
 import { nginxPid } from "@/lab/stand/nginx";
@@ -36,10 +37,8 @@ const freeBravo = () =>
   );
 
 async function addWitness(id: string) {
-  const expectedRevision = (await stand.client.state()).clusters[id]?.revision ?? 0;
   const witness = { serverId: witnessId, address: host("charlie").addresses.public };
-  const edits = [{ type: "set-witness" as const, witness }];
-  await stand.client.operate({ type: "configuration.change", clusterId: id, expectedRevision, edits }, LONG);
+  await changeDefinition(stand.client, id, [{ type: "set-witness", witness }], LONG);
 }
 
 beforeAll(async () => {

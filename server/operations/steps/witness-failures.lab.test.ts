@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
+import { changeDefinition, evictNode } from "@/lab/stand/cluster-commands";
 import { joinServers } from "@/lab/stand/join-servers";
 import { nginxPid } from "@/lab/stand/nginx";
 import { makeWebCluster, openStand, type Stand } from "@/lab/stand/stand";
@@ -23,14 +24,9 @@ afterAll(() => stand?.close());
 
 const host = (name: string) => stand.lab.host(name);
 const quorumOf = async (name: string) => (await host(name).exec(["corosync-quorumtool", "-s"])).stdout;
-const cluster = async () => (await stand.client.state()).clusters[clusterId];
 const restoreConfiguration = () =>
   stand.client.operate({ type: "cluster.put-back", clusterId }, { seconds: 200 });
-const evictBravo = () =>
-  stand.client.operate(
-    { type: "node.evict", clusterId, node: "bravo", confirmName: "bravo", reason: "A test" },
-    { seconds: 200 },
-  );
+const evictBravo = () => evictNode(stand.client, clusterId, "bravo", { seconds: 200 });
 const shown = (state: string, agent: boolean) =>
   stand.client.waitForState(`bravo is ${state}`, 90, ({ clusters }) => {
     const found = clusters[clusterId]?.nodes.bravo;
@@ -38,12 +34,9 @@ const shown = (state: string, agent: boolean) =>
   });
 
 async function setWitness(wanted: typeof witness | null) {
-  const expectedRevision = (await cluster())?.revision ?? 0;
-  const edits = [{ type: "set-witness" as const, witness: wanted }];
-  await stand.client.operate(
-    { type: "configuration.change", clusterId, expectedRevision, edits },
-    { seconds: 200 },
-  );
+  await changeDefinition(stand.client, clusterId, [{ type: "set-witness", witness: wanted }], {
+    seconds: 200,
+  });
 }
 
 /** Settings for a unit on a node, until the returned function is called or the node restarts. */

@@ -35,7 +35,8 @@ export const storageCases = {
     },
   },
   dialogsElsewhere: {
-    "new-cluster-disk": "features/storage/replicated-disks/failover.lab.test.ts › two empty disks become one",
+    "new-cluster-disk":
+      "features/storage/replicated-disks/disk-space.uml.test.ts › the dialog names the cost of a file",
   },
   secondMonth: {
     "cluster.rescan-disks": excuses.looks,

@@ -148,7 +148,7 @@ export const replicatedDiskCases = {
   }),
   dialogsElsewhere: {
     "new-replicated-disk":
-      "features/storage/replicated-disks/failover.lab.test.ts › two empty disks become one that follows its group",
+      "features/storage/replicated-disks/disk-space.uml.test.ts › the dialog names the cost of a file",
     "delete-replicated-disk":
       "features/storage/replicated-disks/new-disk.uml.test.ts › a deleted disk keeps its data on both nodes",
     "replication-settings":
