@@ -19,7 +19,9 @@ test("groups and resources are renamed, regrouped, made to depend and deleted, e
   const alpha = stand.lab.host("alpha");
   const dialog = page.getByRole("dialog");
   const revision = async () => (await stand.client.state()).clusters[clusterId]?.revision ?? 0;
-  const cib = () => alpha.run(["cibadmin", "--query", "--scope", "configuration"]);
+  /** Without the nodes, whose attributes count failovers. */
+  const cib = async () =>
+    (await alpha.run(["cibadmin", "--query", "--scope", "configuration"])).replace(/<nodes>.*<\/nodes>/s, "");
   const members = async (group: string) => {
     const xml = await alpha.run(["cibadmin", "--query", "--xpath", `//group[@id='${group}']`]);
     return [...xml.matchAll(/<primitive[^>]* id="([^"]+)"/g)].map(([, id]) => id);

@@ -46,6 +46,8 @@ test("a failure is initiated, counted, shown and forgotten again", async ({
   });
 
   await test.step("the cause of a failure is shown, and all failures of a cluster are cleared at once", async () => {
+    // The clean-up probes it again, and a probe counts no failure.
+    await alpha.run(["crm_resource", "--wait"]);
     await endNginx(stand.lab.host(node), "TERM");
     await until("its monitor has found it dead", 60, async () => (await counted()) > 0);
     const counts = details.locator("[data-fail-counts]");

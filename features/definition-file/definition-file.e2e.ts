@@ -79,4 +79,6 @@ test("an exported definition brings a deleted group back", async ({ signedIn: pa
   expect(await locate(stand, "alpha", "Web-Server")).toEqual([]);
   await client.operate({ type: "group.bring-online", clusterId, group: "Web" });
   expect(await locate(stand, "alpha", "Web-Server")).toHaveLength(1);
+  // Later tests expect Web without it.
+  await client.operate({ type: "resource.delete", clusterId, resource: job.name });
 });
