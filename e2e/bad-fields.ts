@@ -6,6 +6,7 @@ export type BadValue = readonly [value: string, said: RegExp];
 /** Rings a bell: no name, number, address, time or text may hold it. */
 export const BELL = "a\u0007b";
 export const control: BadValue = [BELL, /control characters/];
+export const tooLong: BadValue = ["x".repeat(4097), /too long/];
 export const required: BadValue = ["", /required/];
 export const badNames = ["../x", "网站", "a".repeat(64)].map((name): BadValue => [name, /letter first/]);
 

@@ -1,4 +1,4 @@
-import { badNames, control, refusedAt, refuses, required } from "@/e2e/bad-fields";
+import { badNames, control, refusedAt, refuses, required, tooLong } from "@/e2e/bad-fields";
 import { chooseCommand, openProperties } from "@/e2e/menus";
 import { seen } from "@/e2e/seen";
 import { expect, revisionOf, test } from "@/e2e/stand";
@@ -30,8 +30,11 @@ test("what only the nodes can tell is refused at its field", async ({
     await refuses(name, "Create", ...badNames, ["Web-Server", /taken/]);
   });
 
-  await test.step("parameters of a resource", async () => {
-    await openProperties(page, `${url}/resources/Web-Address`, "Parameters");
+  await test.step("properties of a resource", async () => {
+    await openProperties(page, `${url}/resources/Web-Address`);
+    await refuses(dialog.getByLabel("Name"), "Apply", required, ...badNames, ["Web", /taken/]);
+    await refuses(dialog.getByLabel("Description"), "Apply", control, tooLong);
+    await dialog.getByRole("tab", { name: "Parameters" }).click();
     await refuses(ip, "Apply", required, control);
     await dialog.getByText(/more parameters/).click();
     await refuses(dialog.getByLabel(/^arp_count\b/), "Apply", ["many", /whole number/]);
@@ -42,8 +45,11 @@ test("what only the nodes can tell is refused at its field", async ({
     await seen(page, "resource-parameters");
   });
 
-  await test.step("options of the cluster", async () => {
-    await openProperties(page, url, "Options");
+  await test.step("properties of the cluster", async () => {
+    await openProperties(page, url);
+    await refuses(dialog.getByLabel("Name"), "Apply", required, ...badNames);
+    await refuses(dialog.getByLabel("Description"), "Apply", control, tooLong);
+    await dialog.getByRole("tab", { name: "Options" }).click();
     await refuses(dialog.getByLabel("cluster-recheck-interval"), "Apply", ["whenever", /Enter a time/]);
     await refuses(dialog.getByLabel("migration-limit"), "Apply", ["1.5", /whole number/]);
     await refuses(dialog.getByLabel("load-threshold"), "Apply", ["80", /percentage/]);

@@ -1,9 +1,7 @@
-import { type BadValue, badNames, control, refusedAt, refuses, required } from "@/e2e/bad-fields";
+import { type BadValue, badNames, control, refusedAt, refuses, required, tooLong } from "@/e2e/bad-fields";
 import { expect, test } from "@/e2e/console-alone";
 import { chooseCommand, openProperties } from "@/e2e/menus";
 import { seen } from "@/e2e/seen";
-
-const tooLong: BadValue = ["x".repeat(4097), /too long/];
 
 // What other programs send instead is tried against the API, in server/http/bad-requests.test.ts.
 test("a bad value in a dialog is refused at its field", async ({ signedIn: page, stand, recorded }) => {
@@ -61,18 +59,13 @@ test("a bad value in a dialog is refused at its field", async ({ signedIn: page,
     await seen(page, "group-failback");
   });
 
-  await test.step("properties of a resource, a node, a network and the cluster", async () => {
+  await test.step("properties of a node and a network", async () => {
     const [network, taken = ""] = Object.keys(recorded.networks);
-    for (const [place, names] of [
-      ["/resources/Web-Address", [required, ...badNames, ["Web", /taken/]]],
-      [`/nodes/${node}`, []],
-      [`/networks/${network}`, [required, ...badNames.slice(0, 2), [taken, /taken/]]],
-      ["", [required, ...badNames]],
-    ] as const) {
-      await openProperties(page, url + place);
-      if (names.length > 0) await refuses(name, "Apply", ...names);
-      await refuses(description, "Apply", control, tooLong);
-    }
+    await openProperties(page, `${url}/nodes/${node}`);
+    await refuses(description, "Apply", control, tooLong);
+    await openProperties(page, `${url}/networks/${network}`);
+    await refuses(description, "Apply", control, tooLong);
+    await refuses(name, "Apply", required, ...badNames.slice(0, 2), [taken, /taken/]);
   });
 
   await test.step("configuration as XML", async () => {
