@@ -172,27 +172,7 @@ test("a drained server and a copy that is behind are not green", async ({ signed
     "Shop",
   );
   await stand.lab.host("bravo").plug("private");
-});
-
-test("a drill kills the database's process, and the database comes back", async ({ stand }) => {
-  const isProtected = () =>
-    stand.client.waitForState("the database is protected", 240, ({ clusters }) => {
-      const cluster = clusters[clusterId];
-      return cluster?.state === "up" && cluster.databases[0]?.state === "protected";
-    });
   await stand.client.operate({ type: "farm.resume", clusterId, resource: "Site-Balancer", node: "bravo" });
-  await isProtected();
-  const plan = {
-    failure: { kind: "service-killed" as const, resource: "Shop-Database" },
-    probes: [{ group: "Shop", address: threeAddresses(stand).Shop, port: 5432 }],
-    promisedMs: 120_000,
-  };
-  const [primary] = await locate(stand, "alpha", "Shop");
-  const { id, steps } = await stand.client.operate({ type: "drill.run", clusterId, plan }, { seconds: 300 });
-  expect(steps.find(({ title }) => title.code === "step.drill-kill")?.node).toBe(primary);
-  const { drill } = await stand.client.call("getDrill", { params: { id: clusterId, drill: id } });
-  expect(drill.measure?.probes).toMatchObject([{ back: true }]);
-  expect(drill.measure?.probes[0]?.outageMs).toBeGreaterThan(0);
 });
 
 test.describe("failures", () => {
@@ -210,6 +190,26 @@ test.describe("failures", () => {
       outdate: (standby) => standby.run(["systemctl", "stop", "pacemaker"], { timeoutMs: 120_000 }),
     };
   }, unnamed);
+});
+
+test("a drill kills the database's process, and the database comes back", async ({ stand }) => {
+  const isProtected = () =>
+    stand.client.waitForState("the database is protected", 240, ({ clusters }) => {
+      const cluster = clusters[clusterId];
+      return cluster?.state === "up" && cluster.databases[0]?.state === "protected";
+    });
+  await isProtected();
+  const plan = {
+    failure: { kind: "service-killed" as const, resource: "Shop-Database" },
+    probes: [{ group: "Shop", address: threeAddresses(stand).Shop, port: 5432 }],
+    promisedMs: 120_000,
+  };
+  const [primary] = await locate(stand, "alpha", "Shop");
+  const { id, steps } = await stand.client.operate({ type: "drill.run", clusterId, plan }, { seconds: 300 });
+  expect(steps.find(({ title }) => title.code === "step.drill-kill")?.node).toBe(primary);
+  const { drill } = await stand.client.call("getDrill", { params: { id: clusterId, drill: id } });
+  expect(drill.measure?.probes).toMatchObject([{ back: true }]);
+  expect(drill.measure?.probes[0]?.outageMs).toBeGreaterThan(0);
 });
 
 const pagesOf = (state: string, places: string[]) =>
