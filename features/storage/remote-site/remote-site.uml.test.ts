@@ -256,10 +256,8 @@ it("the lost site does not serve when it returns, and becomes the standby", asyn
     /Stopped/.test((await far.exec(["crm_resource", "-r", "Shop", "--meta", "-g", "target-role"])).stdout),
   );
   expect(await far.run(["journalctl", "--boot", "--unit=pacemaker"])).not.toMatch(/start operation for Shop/);
-  await until(
-    "that operation has ended",
-    60,
-    async () => (await stand.client.state()).clusters[farId]?.resources.Shop?.state === "offline",
+  await stand.client.waitForState("that operation has ended", 60, ({ operations }) =>
+    Object.values(operations).every(({ state }) => state !== "accepted" && state !== "running"),
   );
   await screen.shows(/Both sites of .* count as active/, "both-sites-active");
   await expect(
