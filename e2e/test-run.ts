@@ -9,6 +9,8 @@ import { findTestFiles } from "@/e2e/test-files";
 import { type Job, jobsOf, runInTurn, shardOf, type Times, takesTurns } from "@/e2e/test-jobs";
 import { cleanUpAfterThisProcess } from "@/lab/clean-up-after";
 import { missingForLab } from "@/lab/fitness";
+import { standInCache } from "@/lab/stand-ins/stand-in-cache";
+import { standIns } from "@/lab/suite";
 import { installSystemPackages } from "@/lab/system-packages";
 
 // `npm test`. docs/internals/lab.md has its arguments.
@@ -93,6 +95,9 @@ if (missing.length === 0) await cleanUpAfterThisProcess();
 else console.error(`This machine cannot carry the lab:\n${missing.map((line) => `  - ${line}`).join("\n")}`);
 
 await runProgram("build", [], run, ["npm", ["run", "--silent", "build"]]);
+// Their first build compiles Pacemaker, which can take longer than a test may wait for its lab.
+if (jobs.some(({ paths }) => paths.some((path) => path.startsWith("e2e/distributions/"))))
+  for (const name of standIns) await standInCache(name, console.log);
 const ofParts = (...parts: Job["part"][]) => jobs.filter(({ part }) => parts.includes(part));
 async function runTests(): Promise<void> {
   for (const job of ofParts("unit")) await runJob(job);
