@@ -1,19 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { diskUse, sharedDisks, stableIds } from "@/features/disk-witness/disk-use";
+import { hostDisk } from "@/features/storage/disks/testing/example-disks";
 import type { HostDisk } from "@/protocol/host-report";
 
-const free: HostDisk = {
-  name: "sdb",
-  path: "/dev/sdb",
-  size: 64 * 1024 * 1024,
-  type: "disk",
-  fileSystem: null,
-  mountPoint: null,
-  ids: ["scsi-SLIO_a", "wwn-0x6001405a"],
-  partitionTable: null,
-  readOnly: false,
-  parts: 0,
-};
+const free = hostDisk({ size: 64 * 1024 * 1024, ids: ["scsi-SLIO_a", "wwn-0x6001405a"] });
 
 describe("a disk may be a witness", () => {
   it.each<[string, Partial<HostDisk>, ReturnType<typeof diskUse>]>([

@@ -1,27 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { diskOffer } from "@/features/disk-witness/ui/disk-offer";
+import { hostDisk } from "@/features/storage/disks/testing/example-disks";
 import type { HostReport } from "@/protocol/host-report";
 
 type Reported = Partial<Pick<HostReport, "watchdogs" | "sbd" | "disks">>;
-const disk = {
-  name: "sdb",
-  path: "/dev/sdb",
-  size: 64 * 1024 * 1024,
-  type: "disk",
-  fileSystem: null,
-  mountPoint: null,
-  ids: ["wwn-0x6001405a"],
-  partitionTable: null,
-  readOnly: false,
-  parts: 0,
-};
+const disk = hostDisk({ ids: ["wwn-0x6001405a"] });
 const hardware = { device: "/dev/watchdog0", identity: "iTCO_wdt", software: false, unstoppable: false };
-const softdog = {
-  device: "/dev/watchdog0",
-  identity: "Software Watchdog",
-  software: true,
-  unstoppable: false,
-};
+const softdog = { ...hardware, identity: "Software Watchdog", software: true };
 const fit: Reported = { watchdogs: [hardware], sbd: null, disks: [disk] };
 
 function offer(...told: (Reported | null)[]) {

@@ -3,7 +3,6 @@ import { describe, expect, it } from "vitest";
 import { type ClockHost, clockFault } from "@/features/drills/agent/clock-ahead";
 import { clockRightOf, isStillAhead } from "@/features/drills/agent/clock-right";
 import type { HostReport } from "@/protocol/host-report";
-import { toProblem } from "@/protocol/problem";
 
 type HostTime = NonNullable<HostReport["time"]>;
 const MAY = "Name:\tnode\nCapInh:\t0000000000000000\nCapEff:\t000001ffffffffff\n";
@@ -58,10 +57,14 @@ class OneServer implements ClockHost {
   now = () => this.wallMs;
 }
 
-const anHourAhead = async () => {
-  const server = new OneServer();
+async function prepared(minutes = 60, server = new OneServer()) {
   const parts = clockFault(server);
-  const { restore } = await parts.prepare({ minutes: 60 }, () => server.time());
+  const { restore } = await parts.prepare({ minutes }, () => server.time());
+  return { server, parts, restore };
+}
+
+const anHourAhead = async () => {
+  const { server, parts, restore } = await prepared();
   const right = server.wallMs;
   server.pass(40);
   await parts.make({}, restore);
@@ -105,9 +108,7 @@ describe("a clock that a drill sets", () => {
   });
 
   it("is not touched by an undo without a record of it, nor by one that comes before it was set", async () => {
-    const server = new OneServer();
-    const parts = clockFault(server);
-    const { restore } = await parts.prepare({ minutes: 60 }, () => server.time());
+    const { server, parts, restore } = await prepared();
     await parts.undo(restore);
     await parts.undo({ ...restore, clock: null });
     await parts.make({}, { ...restore, clock: null });
@@ -122,9 +123,7 @@ describe("a clock that a drill sets", () => {
         fc.nat(300_000),
         fc.integer({ min: 1, max: 1440 }),
         async (off, passed, minutes) => {
-          const server = new OneServer();
-          const parts = clockFault(server);
-          const { restore } = await parts.prepare({ minutes }, () => server.time());
+          const { server, parts, restore } = await prepared(minutes);
           const right = server.wallMs + passed;
           server.pass(passed);
           server.wallMs += off;
@@ -148,26 +147,12 @@ describe("a clock that a drill sets", () => {
 });
 
 describe("a server whose clock may not be set", () => {
-  const refusal = async (spoil: (server: OneServer) => void) => {
-    const server = new OneServer();
-    spoil(server);
-    const code = await clockFault(server)
-      .prepare({ minutes: 60 }, () => server.time())
-      .then(
-        () => null,
-        (thrown: unknown) => toProblem(thrown).code,
-      );
-    expect(server.ran).toEqual([]);
-    return code;
-  };
-  const told = (given: Partial<HostTime>) => (server: OneServer) => {
-    server.told = { ...time, ...given };
-  };
+  const told = (given: Partial<HostTime>) => ({ told: { ...time, ...given } });
 
-  it.each<[string, (server: OneServer) => void]>([
-    ["fault.clock-not-own", (server) => Object.assign(server, { status: MAY_NOT })],
-    ["fault.clock-not-own", (server) => Object.assign(server, { status: "" })],
-    ["fault.clock-not-own", (server) => Object.assign(server, { container: true })],
+  it.each<[string, Partial<OneServer>]>([
+    ["fault.clock-not-own", { status: MAY_NOT }],
+    ["fault.clock-not-own", { status: "" }],
+    ["fault.clock-not-own", { container: true }],
     ["fault.clock-not-kept", told({ service: null, chrony: null })],
     ["fault.clock-not-kept", told({ service: "systemd-timesyncd", chrony: null })],
     ["fault.clock-not-kept", told({ chrony: { ...chrony, steers: false } })],
@@ -175,11 +160,9 @@ describe("a server whose clock may not be set", () => {
     ["fault.clock-not-followed", told({ synchronised: null })],
     // It goes by itself, and others perhaps by it.
     ["fault.clock-not-followed", told({ chrony: { ...chrony, source: null, stratum: 10 } })],
-  ])("is told by %s, and nothing was done", async (code, spoil) => {
-    expect(await refusal(spoil)).toBe(code);
-  });
-
-  it("is any but one with a clock of its own that chrony keeps by another", async () => {
-    expect(await refusal(() => undefined)).toBeNull();
+  ])("is told by %s, and nothing was done", async (code, differences) => {
+    const server = Object.assign(new OneServer(), differences);
+    await expect(prepared(60, server)).rejects.toMatchObject({ problem: { code } });
+    expect(server.ran).toEqual([]);
   });
 });

@@ -7,6 +7,7 @@ import { DrillStore } from "@/features/drills/server/drill-store";
 import { triedDrill } from "@/features/drills/testing/cases";
 import { failedDrill } from "@/features/notifications/server/failed-drill";
 import type { AuditEntry } from "@/protocol/audit";
+import { resourceDefinitionSchema } from "@/protocol/definition";
 import { operationRequestSchema } from "@/protocol/operation";
 import { ConsoleUnderTest, eventually } from "@/server/testing/console-under-test";
 import { joinedCluster } from "@/server/testing/joined-cluster";
@@ -20,16 +21,8 @@ describe("a drill that is scheduled", { timeout: 60_000 }, () => {
   beforeAll(async () => {
     tested = await ConsoleUnderTest.start();
     owner = await tested.signIn();
-    const address = (name: string, ip: string) => ({
-      name,
-      description: "",
-      type: "ocf:heartbeat:IPaddr2",
-      dependsOn: [],
-      online: true,
-      parameters: { ip },
-      monitorSeconds: 10,
-      pendingTimeoutSeconds: null,
-    });
+    const address = (name: string, ip: string) =>
+      resourceDefinitionSchema.parse({ name, type: "ocf:heartbeat:IPaddr2", parameters: { ip } });
     const placed = withMember(triedDefinition(), "Web", address("Place", "192.0.2.80"));
     const definition = withMember(placed, "Web", address("Local", "127.0.0.1"));
     const joined = await joinedCluster(tested, owner, { definition });
@@ -42,7 +35,9 @@ describe("a drill that is scheduled", { timeout: 60_000 }, () => {
   });
 
   const plan = { ...triedDrill, failure: { kind: "service-killed", resource: "Server" } };
-  const schedule = async (cookie: string, inMs = 1500) => {
+  /** A new operator schedules the drill. */
+  const scheduleAs = async (name: string, inMs = 1500) => {
+    const cookie = await tested.addPerson(owner, name, { console: "operator", clusters: {} });
     const wanted = { plan, at: Date.now() + inMs, every: "once", confirmName: null };
     const path = `/api/v1/clusters/${clusterId}/drill-schedules`;
     const { status, body } = await tested.call("POST", path, cookie, wanted);
@@ -54,7 +49,7 @@ describe("a drill that is scheduled", { timeout: 60_000 }, () => {
     tested.parts.database.prisma.operation.count({ where: { type: "drill.run", clusterId } });
 
   it("is requested in its creator's name while the creator has the role", async () => {
-    await schedule(await tested.addPerson(owner, "keeper", { console: "operator", clusters: {} }));
+    await scheduleAs("keeper");
     await eventually("it was asked for", async () => (await asked()) === 1);
   });
 
@@ -67,7 +62,7 @@ describe("a drill that is scheduled", { timeout: 60_000 }, () => {
   });
 
   it("is removed visibly, and refused if due, once its creator has lost the role", async () => {
-    await schedule(await tested.addPerson(owner, "leaver", { console: "operator", clusters: {} }), 3_600_000);
+    await scheduleAs("leaver", 3_600_000);
     const { body: people } = await tested.call("GET", "/api/v1/people", owner);
     const leaver = people.find(({ name }: { name: string }) => name === "leaver");
     await tested.call("PUT", `/api/v1/people/${leaver.id}/disabled`, owner, { disabled: true });
@@ -148,10 +143,7 @@ describe("a drill that is scheduled", { timeout: 60_000 }, () => {
   });
 
   it("is deleted when its cluster ends", async () => {
-    await schedule(
-      await tested.addPerson(owner, "planner", { console: "operator", clusters: {} }),
-      3_600_000,
-    );
+    await scheduleAs("planner", 3_600_000);
     const { clusters, database } = tested.parts;
     const schedules = () => database.prisma.drillSchedule.count({ where: { clusterId } });
     expect(await schedules()).toBe(1);

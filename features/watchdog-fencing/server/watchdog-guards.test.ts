@@ -4,47 +4,25 @@ import { confChanges } from "@/compiler/corosync-conf/conf-changes";
 import { applyEdit } from "@/compiler/editing/apply-edit";
 import { withoutWitness } from "@/compiler/editing/edit-witness";
 import { withMaintenance } from "@/compiler/editing/maintenance";
-import { featureConclusions } from "@/features/server";
 import { consoleServerId } from "@/features/watchdog-fencing/server/choose-witness";
 import { checkChange, checkRequest } from "@/features/watchdog-fencing/server/watchdog-guards";
 import { armed, refusalOf, unfenced, WITNESS } from "@/features/watchdog-fencing/testing/example-cluster";
 import type { ClusterState, ConsoleState, NodeState } from "@/protocol/console-state";
 import { operationRequestSchema } from "@/protocol/operation";
 import type { SbdState } from "@/protocol/watchdog";
-import { mergeCluster } from "@/server/clusters/merge";
-import { ALPHA, sampleHost, sampleReports } from "@/server/clusters/sample-reports";
+import { NOW, type Reported, stateWhen } from "@/server/attention/testing/changed-reports";
+import { ALPHA, sampleHost } from "@/server/clusters/sample-reports";
 import { checkFencingState } from "@/server/operations/checks/cluster-findings";
 
-const now = 1_000_000;
 const runs: SbdState = { active: true, enabled: true, disks: [], ours: true, watchdogSeconds: 10 };
 
 function stateWith(sbd: SbdState | null | undefined, witnessVotes = true): ClusterState {
-  const reports = sampleReports(now);
-  for (const { host, view } of Object.values(reports)) {
+  const change = ({ report: { host }, membership }: Reported) => {
     if (host) host.sbd = host.hostname === "beta" ? sbd : runs;
     const device = { alive: true, casts: witnessVotes, votes: 1 };
-    Object.assign(view?.membership ?? {}, {
-      totalVotes: witnessVotes ? 3 : 2,
-      expectedVotes: 3,
-      neededVotes: 2,
-      device,
-    });
-  }
-  return mergeCluster({
-    id: ALPHA,
-    definition: armed,
-    revision: 1,
-    creation: null,
-    previous: null,
-    now,
-    reports,
-    lastFailovers: {},
-    drift: null,
-    changing: false,
-    fenceTests: {},
-    approval: false,
-    features: featureConclusions,
-  });
+    Object.assign(membership, { totalVotes: witnessVotes ? 3 : 2, expectedVotes: 3, neededVotes: 2, device });
+  };
+  return stateWhen(change, { definition: armed, fenceTests: {} });
 }
 const well = stateWith(runs);
 const ask = (request: object, state: ClusterState | null) =>
@@ -112,7 +90,7 @@ describe("a cluster with watchdog fencing", () => {
 });
 
 describe("maintenance with watchdog fencing", () => {
-  const held = { ...well, maintenance: true, maintenanceSince: now };
+  const held = { ...well, maintenance: true, maintenanceSince: NOW };
   const end = { type: "cluster.maintenance", on: false };
   const left = (since: number): ClusterState => ({
     ...held,
@@ -124,10 +102,10 @@ describe("maintenance with watchdog fencing", () => {
 
   it("lets nobody fence or evict a node that has left with its services", () => {
     const about = { node: "beta", confirmName: "beta" };
-    expect(ask({ ...about, type: "node.fence", action: "reboot" }, left(now + 1))).toBe(
+    expect(ask({ ...about, type: "node.fence", action: "reboot" }, left(NOW + 1))).toBe(
       "watchdog.only-resets",
     );
-    expect(ask({ ...about, type: "node.evict" }, left(now + 1))).toBe("watchdog.node-astray");
+    expect(ask({ ...about, type: "node.evict" }, left(NOW + 1))).toBe("watchdog.node-astray");
   });
 
   it("lets no node stop", () => {
@@ -135,12 +113,12 @@ describe("maintenance with watchdog fencing", () => {
   });
 
   it("does not end by any way while a node has left during it (L1)", () => {
-    expect([held, left(now - 1), left(now + 1)].map((state) => ask(end, state))).toEqual([
+    expect([held, left(NOW - 1), left(NOW + 1)].map((state) => ask(end, state))).toEqual([
       null,
       null,
       "watchdog.node-astray",
     ]);
-    const reports = { state: () => left(now + 1), hostOf: () => null };
+    const reports = { state: () => left(NOW + 1), hostOf: () => null };
     expect(refusalOf(() => checkChange(withMaintenance(armed, null, true), armed, reports))).toBe(
       "watchdog.node-astray",
     );

@@ -1,27 +1,16 @@
-import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, test } from "vitest";
 import type { TaskContext } from "@/agent/tasks/task-context";
 import { type DiskSearch, rescanDisksOf } from "@/features/storage/disks/agent/rescan-disks";
+import { temporaryFolder } from "@/features/storage/testing/temporary-folder";
 
 const context = { remainingMs: () => 5000 } as TaskContext;
 const GiB = 1024 ** 3;
 
-/** Writes the files by which the kernel is asked to search, as sysfs has them. */
-async function sysfsWith(...files: string[]) {
-  const sysfs = await mkdtemp(join(tmpdir(), "understudy-sysfs-"));
-  onTestFinished(() => rm(sysfs, { recursive: true }));
-  for (const file of files) {
-    await mkdir(join(sysfs, file, ".."), { recursive: true });
-    await writeFile(join(sysfs, file), "");
-  }
-  return { sysfs, written: (file: string) => readFile(join(sysfs, file), "utf8") };
-}
-
-const diskSearch = (sysfs: string, ...readings: [string, number][][]): DiskSearch => ({
+const diskSearch = (sysfs: string, ...readings: Record<string, number>[]): DiskSearch => ({
   sysfs,
-  readDisks: async () => new Map(readings.shift()),
+  readDisks: async () => new Map(Object.entries(readings.shift() ?? {})),
   settle: async () => {},
 });
 
@@ -29,16 +18,10 @@ test("searches behind every controller, and names new disks and new sizes", asyn
   const scans = ["class/scsi_host/host0/scan", "class/scsi_host/host1/scan"];
   const nvme = "class/nvme/nvme0/rescan_controller";
   const size = "class/scsi_disk/0:0:0:0/device/rescan";
-  const { sysfs, written } = await sysfsWith(...scans, nvme, size);
-  const before: [string, number][] = [
-    ["sda", 8 * GiB],
-    ["sdb", 10 * GiB],
-  ];
-  const after: [string, number][] = [
-    ["sda", 8 * GiB],
-    ["sdb", 20 * GiB],
-    ["sdc", 5 * GiB],
-  ];
+  const sysfs = temporaryFolder(Object.fromEntries([...scans, nvme, size].map((file) => [file, ""])));
+  const written = (file: string) => readFile(join(sysfs, file), "utf8");
+  const before = { sda: 8 * GiB, sdb: 10 * GiB };
+  const after = { sda: 8 * GiB, sdb: 20 * GiB, sdc: 5 * GiB };
   expect(await rescanDisksOf(diskSearch(sysfs, before, after))({}, context)).toEqual({
     controllers: 3,
     added: ["sdc"],
@@ -49,8 +32,7 @@ test("searches behind every controller, and names new disks and new sizes", asyn
 });
 
 test("finds nothing to search on a server without such controllers", async () => {
-  const { sysfs } = await sysfsWith();
-  const search = diskSearch(sysfs, [["vda", GiB]], [["vda", GiB]]);
+  const search = diskSearch(temporaryFolder(), { vda: GiB }, { vda: GiB });
   const withoutUdev = { ...search, settle: () => Promise.reject(new Error("udevadm is not installed")) };
   expect(await rescanDisksOf(withoutUdev)({}, context)).toEqual({
     controllers: 0,

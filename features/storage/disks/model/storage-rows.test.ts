@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { parseDisks } from "@/agent/host/disks";
 import { disksOf } from "@/agent/host/example-disks";
 import type { StorageRow } from "@/features/storage/disks/model/storage-row";
-import { rowsOf, SNAPSHOT, systemDisk } from "@/features/storage/disks/testing/example-disks";
+import { hostDisk, rowsOf, SNAPSHOT, systemDisk } from "@/features/storage/disks/testing/example-disks";
 
 const GIB = 1024 ** 3;
 const nodesOf = ({ seenBy }: StorageRow) => seenBy.map(({ node }) => node).join("+");
@@ -48,16 +48,9 @@ describe("disks of one node", () => {
   });
 
   it("are not called free where something is on them, or the agent does not look", () => {
-    const [old] = disksOf({ name: "sdd" }).map(({ name, path, size, type, fileSystem, mountPoint }) => ({
-      name,
-      path,
-      size,
-      type,
-      fileSystem,
-      mountPoint,
-    }));
+    const { ids, partitionTable, readOnly, parts, ...old } = hostDisk({ name: "sdd" });
     const disks = disksOf({ name: "sdb", fstype: "ext4" }, { name: "sdc", mountpoint: "/srv" });
-    expect(usesIn(rowsOf({ alpha: old ? [...disks, old] : [] }))).toEqual({
+    expect(usesIn(rowsOf({ alpha: [...disks, old] }))).toEqual({
       "alpha sdb": "unknown",
       "alpha sdc": "outside",
       "alpha sdd": "unknown",

@@ -4,6 +4,21 @@ import { storageRows } from "@/features/storage/disks/model/storage-rows";
 import type { ClusterState } from "@/protocol/console-state";
 import type { HostDisk, HostReport } from "@/protocol/host-report";
 
+/** An empty disk with a persistent name, as an agent reports it. */
+export const hostDisk = (changes: Partial<HostDisk> = {}): HostDisk => ({
+  name: "sdb",
+  path: `/dev/${changes.name ?? "sdb"}`,
+  size: 1e9,
+  type: "disk",
+  fileSystem: null,
+  mountPoint: null,
+  ids: ["wwn-0x1"],
+  partitionTable: null,
+  readOnly: false,
+  parts: 0,
+  ...changes,
+});
+
 export const systemDisk: Printed = {
   name: "sda",
   pttype: "gpt",

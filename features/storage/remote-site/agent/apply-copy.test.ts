@@ -35,17 +35,11 @@ describe.runIf(existsSync("/usr/bin/rsync") && process.getuid?.() === 0)("applyi
   afterEach(() => rm(root, { recursive: true }));
 
   const disk = () => ({ root, held: join(root, ".snapshots") });
-  const apply = (links: boolean) =>
-    applyCopy(
-      disk(),
-      { id, links },
-      {
-        signal: new AbortController().signal,
-        progress: ({ done, total }) => {
-          share = done / (total ?? 0);
-        },
-      },
-    );
+  const noteShare: Parameters<typeof applyCopy>[2]["progress"] = ({ done, total }) => {
+    share = done / (total ?? 0);
+  };
+  const apply = (links: boolean, progress = noteShare) =>
+    applyCopy(disk(), { id, links }, { signal: new AbortController().signal, progress });
   const text = (...path: string[]) => readFile(join(...path), "utf8");
   const inodesIn = (folder: string) =>
     Promise.all(["image", "orders", "twin"].map(async (name) => (await stat(join(folder, name))).ino));
@@ -116,16 +110,9 @@ describe.runIf(existsSync("/usr/bin/rsync") && process.getuid?.() === 0)("applyi
 
   it("finishes a rehearsal whose copy the sender rotates away meanwhile, and fails a takeover", async () => {
     const rotating = (links: boolean, ...paths: string[]) =>
-      applyCopy(
-        disk(),
-        { id, links },
-        {
-          signal: new AbortController().signal,
-          progress() {
-            for (const path of paths) rmSync(path, { recursive: true, force: true });
-          },
-        },
-      );
+      apply(links, () => {
+        for (const path of paths) rmSync(path, { recursive: true, force: true });
+      });
     await expect(rotating(true, `${copy}.complete`)).rejects.toThrow(/newer ones/);
     await writeFile(`${copy}.complete`, "");
     await rotating(false, `${copy}.complete`, copy);

@@ -72,6 +72,12 @@ function ask(
   };
   return operation({ once } as never, { force } as never, {} as never);
 }
+
+function takeOver(site: FakeSite, lost: FakeSite, journal?: Map<string, unknown>) {
+  lost.owner = () => Promise.reject(new Error("not mounted"));
+  return ask(switchSites, site, lost, true, journal);
+}
+
 const stale = (role: Role) => new FakeSite(role, "old", { term: 1, role: "standby" });
 const newest = (role: Role) => new FakeSite(role, "new", { term: 2, role: "active" });
 
@@ -123,15 +129,9 @@ it("a demoted site's disk says so before its role does", async () => {
 
 it("a takeover deletes no copy that it has not applied (L4)", async () => {
   const [site, lost] = [Object.assign(newest("standby"), { received: "copy" }), stale("active")];
-  lost.owner = () => Promise.reject(new Error("not mounted"));
-  await ask(switchSites, site, lost, true);
+  await takeOver(site, lost);
   expect(site).toMatchObject({ role: "active", data: "new", received: "copy" });
 });
-
-function takeOver(site: FakeSite, lost: FakeSite) {
-  lost.owner = () => Promise.reject(new Error("not mounted"));
-  return ask(switchSites, site, lost, true);
-}
 
 it.each<[string, FilesTerm | null, string | null]>([
   ["it has no copy", { term: 1, role: "active" }, null],
@@ -202,19 +202,14 @@ it("a takeover does not stop a site that has its disk after all and requires app
   expect(other).toMatchObject({ role: "active", serves: true });
 });
 
+const changes = ["writeTerm", "setRole", "send", "applyCopy", "turnServices", "deleteCopies"] as const;
+
 /** Stops the operation after its nth change, as a crash of the console does. Returns false if it has ended before. */
 function crashAfter(nth: number, sites: FakeSite[], start: () => Promise<unknown>): Promise<boolean> {
   let count = 0;
   return new Promise((resolve, reject) => {
     for (const site of sites)
-      for (const name of [
-        "writeTerm",
-        "setRole",
-        "send",
-        "applyCopy",
-        "turnServices",
-        "deleteCopies",
-      ] as const) {
+      for (const name of changes) {
         const change: (argument: never) => Promise<unknown> = site[name];
         const counted = async (argument: never) => {
           await change(argument);
@@ -246,13 +241,9 @@ it("a switch that is resumed at any point has every write, also those made while
 
 it("a takeover that is resumed at any point finishes, and keeps the snapshot of the whole old files (L6)", async () => {
   for (let nth = 1; ; nth++) {
-    const [site, lost, journal] = [
-      Object.assign(stale("standby"), { received: "copy" }),
-      newest("active"),
-      new Map(),
-    ];
-    lost.owner = () => Promise.reject(new Error("not mounted"));
-    const run = () => ask(switchSites, site, lost, true, journal);
+    const site = Object.assign(stale("standby"), { received: "copy" });
+    const [lost, journal] = [newest("active"), new Map()];
+    const run = () => takeOver(site, lost, journal);
     if (!(await crashAfter(nth, [site], run))) return expect(nth).toBeGreaterThan(5);
     await run();
     expect(site).toMatchObject({

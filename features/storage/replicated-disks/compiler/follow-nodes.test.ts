@@ -2,12 +2,11 @@ import { expect, it } from "vitest";
 import { withNode, withoutNode } from "@/compiler/editing/edit-nodes";
 import { possibleOwnersOf } from "@/compiler/editing/possible-owners";
 import { disksOnNodes, withoutCopyOn } from "@/features/storage/replicated-disks/compiler/follow-nodes";
-import { withReplicatedDisk } from "@/features/storage/replicated-disks/compiler/with-replicated-disk";
+import { withDisk } from "@/features/storage/replicated-disks/testing/example-disk";
 import type { Definition } from "@/protocol/definition";
-import { sampleDefinition } from "@/server/clusters/sample-reports";
 
 const clone = "Data-Copies";
-const pair = withReplicatedDisk(sampleDefinition, { group: "Data", minor: 0, mountPoint: "/srv/data" });
+const pair = withDisk();
 const node = { name: "gamma", nodeId: 3, serverId: crypto.randomUUID(), description: "", paused: null };
 const three = disksOnNodes(pair, withNode(pair, { node, interfaces: {}, plugs: {} }));
 const owners = (before: Definition, after: Definition) =>

@@ -54,22 +54,17 @@ it("DRBD's configuration has both copies with their addresses, of either kind", 
   expect(file).toContain("device /dev/drbd3 minor 3;");
 });
 
-it("a disk is mounted in a folder of its own, not in one of the system", () => {
-  const isTaken = (path: string) => mountPointSchema.safeParse(path).success;
-  for (const path of ["/srv/data", "/data", "/var/lib/postgresql", "/mnt/a-b_c.d", "/home/shop"])
-    expect(isTaken(path), path).toBe(true);
-  for (const path of [
-    "",
-    "/",
-    "srv",
-    "/etc",
-    "/usr/local",
-    "/var",
-    "/var/lib",
-    "/srv/../etc",
-    "/srv/a b",
-    "/srv/",
-    "/home",
-  ])
-    expect(isTaken(path), path).toBe(false);
-});
+const isMountPoint = (path: string) => mountPointSchema.safeParse(path).success;
+
+it.each(["/srv/data", "/data", "/var/lib/postgresql", "/mnt/a-b_c.d", "/home/shop"])(
+  "a disk can be mounted at %s",
+  (path) => expect(isMountPoint(path)).toBe(true),
+);
+
+it.each(["/", "/etc", "/usr/local", "/var", "/var/lib", "/home"])("the system keeps its folder %s", (path) =>
+  expect(isMountPoint(path)).toBe(false),
+);
+
+it.each(["", "srv", "/srv/../etc", "/srv/a b", "/srv/"])("%j is no plain path for a mount point", (path) =>
+  expect(isMountPoint(path)).toBe(false),
+);

@@ -1,20 +1,10 @@
 import { expect, it } from "vitest";
 import { disksOf, type Printed } from "@/agent/host/example-disks";
+import { hostDisk } from "@/features/storage/disks/testing/example-disks";
 import { disksWithData, emptyDisks } from "@/features/storage/replicated-disks/model/empty-disks";
 import type { HostDisk } from "@/protocol/host-report";
 
-const empty: HostDisk = {
-  name: "sdb",
-  path: "/dev/sdb",
-  size: 10e9,
-  type: "disk",
-  fileSystem: null,
-  mountPoint: null,
-  ids: ["ata-DISK_1", "wwn-0x5000c500a1b2c3d4"],
-  partitionTable: null,
-  readOnly: false,
-  parts: 0,
-};
+const empty = hostDisk({ size: 10e9, ids: ["ata-DISK_1", "wwn-0x5000c500a1b2c3d4"] });
 const isOffered = (change: Partial<HostDisk>) => emptyDisks([{ ...empty, ...change }]).length === 1;
 
 it("an empty disk is offered under its persistent name", () => {

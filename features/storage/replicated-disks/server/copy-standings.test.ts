@@ -1,16 +1,16 @@
 import { describe, expect, it } from "vitest";
 import { defaultSettings } from "@/features/storage/replicated-disks/compiler/edit-drbd-file";
-import { withReplicatedDisk } from "@/features/storage/replicated-disks/compiler/with-replicated-disk";
 import type { DrbdVolume } from "@/features/storage/replicated-disks/protocol";
 import { diskNotProtected } from "@/features/storage/replicated-disks/server/disk-not-protected";
 import { replicatedDisksPart } from "@/features/storage/replicated-disks/server/replicated-disk-state";
+import { withDisk } from "@/features/storage/replicated-disks/testing/example-disk";
 import type { ClusterState } from "@/protocol/console-state";
 import type { Situation } from "@/server/attention/situation";
 import { collectEvidence } from "@/server/clusters/evidence";
-import { sampleDefinition, sampleReports, sampleResource } from "@/server/clusters/sample-reports";
+import { sampleReports, sampleResource } from "@/server/clusters/sample-reports";
 
 const NOW = 1_000_000;
-const definition = withReplicatedDisk(sampleDefinition, { group: "Data", minor: 0, mountPoint: "/srv/data" });
+const definition = withDisk();
 const setup = { device: "/dev/sdb", deviceBytes: 1e9, settings: defaultSettings };
 
 const alone = (disk: string, role = "Secondary", current = "a", before = "0"): DrbdVolume => ({

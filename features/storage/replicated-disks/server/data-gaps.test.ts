@@ -1,13 +1,13 @@
 import { expect, it } from "vitest";
 import { withMember } from "@/compiler/editing/edit-groups";
-import { withReplicatedDisk } from "@/features/storage/replicated-disks/compiler/with-replicated-disk";
 import type { Protection } from "@/features/storage/replicated-disks/protocol";
 import { dataGapsOf } from "@/features/storage/replicated-disks/server/data-gaps";
 import { shortTimeouts } from "@/features/storage/replicated-disks/server/short-timeouts";
+import { withDisk } from "@/features/storage/replicated-disks/testing/example-disk";
+import { resourceDefinitionSchema } from "@/protocol/definition";
 import type { Situation } from "@/server/attention/situation";
-import { sampleDefinition } from "@/server/clusters/sample-reports";
 
-const definition = withReplicatedDisk(sampleDefinition, { group: "Data", minor: 0, mountPoint: "/srv/data" });
+const definition = withDisk();
 
 it.each<[Protection, string[], string[]]>([
   ["protected", ["alpha", "beta"], []],
@@ -42,16 +42,11 @@ it.each<[Protection, string[], string[]]>([
 
 it("a service on the disk is reported if its check gives up before a pause of the disk is over", () => {
   const reported = (pendingTimeoutSeconds: number) => {
-    const service = {
+    const service = resourceDefinitionSchema.parse({
       name: "Shop",
-      description: "",
       type: "systemd:shop",
-      parameters: {},
-      dependsOn: [],
-      online: true,
-      monitorSeconds: 10,
       pendingTimeoutSeconds,
-    };
+    });
     const situation = {
       definition: withMember(definition, "Data", service),
       cluster: { timing: { tokenMs: 3000 } },

@@ -1,26 +1,18 @@
 import { expect, it } from "vitest";
 import { withMember } from "@/compiler/editing/edit-groups";
-import { withReplicatedDisk } from "@/features/storage/replicated-disks/compiler/with-replicated-disk";
 import { deleteDiskOperations } from "@/features/storage/replicated-disks/server/delete-disk";
-import type { Definition } from "@/protocol/definition";
-import { toProblem } from "@/protocol/problem";
-import type { AgentHub } from "@/server/agents/agent-hub";
-import { ALPHA, BETA, sampleDefinition } from "@/server/clusters/sample-reports";
-import type { ExecutorParts } from "@/server/operations/engine/operation-kind";
-import { OperationRun } from "@/server/operations/engine/operation-run";
+import { withDisk } from "@/features/storage/replicated-disks/testing/example-disk";
+import { ids, noTask, partsWith, problemOf, runWith } from "@/features/storage/testing/operation";
+import { type Definition, resourceDefinitionSchema } from "@/protocol/definition";
 
-const disk = { group: "Data", minor: 0, mountPoint: "/srv/data" };
-const definition = withReplicatedDisk(sampleDefinition, disk);
+const definition = withDisk();
 
-/** Asks for the deletion of a disk, and returns the problem. No task may run. */
-async function refusal(stored: Definition, name: string, away: string[] = []) {
-  const hub = { isConnected: (server: string) => !away.includes(server) } as unknown as AgentHub;
-  const parts = { definitions: { load: async () => ({ definition: stored }) } } as unknown as ExecutorParts;
-  const run = new OperationRun(ALPHA, "root", hub, () => {});
-  const request = { id: ALPHA, clusterId: ALPHA, type: "replicated-disk.delete", name } as const;
+/** Asks for the deletion of a disk, and returns the problem. */
+async function refusal(stored: Definition, name: string, away?: string) {
+  const request = { ...ids, type: "replicated-disk.delete", name } as const;
   const { execute } = deleteDiskOperations["replicated-disk.delete"];
-  const { code, params } = toProblem(await execute(run, request, parts).catch((thrown) => thrown));
-  return [code, params];
+  const problem = await problemOf(execute(runWith(noTask, { away }), request, partsWith(stored)));
+  return [problem?.code, problem?.params];
 }
 
 it("a group without a replicated disk is not deleted this way", async () => {
@@ -28,16 +20,7 @@ it("a group without a replicated disk is not deleted this way", async () => {
 });
 
 it("a disk is not deleted while a service in its group uses it", async () => {
-  const shop = {
-    name: "Shop",
-    description: "",
-    type: "systemd:shop",
-    parameters: {},
-    dependsOn: [],
-    online: true,
-    monitorSeconds: 10,
-    pendingTimeoutSeconds: null,
-  };
+  const shop = resourceDefinitionSchema.parse({ name: "Shop", type: "systemd:shop" });
   expect(await refusal(withMember(definition, "Data", shop), "Data")).toEqual([
     "disk.in-group",
     { group: "Data", resources: "Shop" },
@@ -45,5 +28,5 @@ it("a disk is not deleted while a service in its group uses it", async () => {
 });
 
 it("a disk is not deleted while a node is away, which would keep its part", async () => {
-  expect(await refusal(definition, "Data", [BETA])).toEqual(["disk.node-away", { node: "beta" }]);
+  expect(await refusal(definition, "Data", "beta")).toEqual(["disk.node-away", { node: "beta" }]);
 });

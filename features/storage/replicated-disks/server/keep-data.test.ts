@@ -1,14 +1,10 @@
 import { expect, it } from "vitest";
-import { withReplicatedDisk } from "@/features/storage/replicated-disks/compiler/with-replicated-disk";
 import { keepData } from "@/features/storage/replicated-disks/server/keep-data";
+import { withDisk } from "@/features/storage/replicated-disks/testing/example-disk";
+import { ids, partsWith, runWith } from "@/features/storage/testing/operation";
 import { problemError } from "@/protocol/phrase";
 import { toProblem } from "@/protocol/problem";
-import type { AgentHub } from "@/server/agents/agent-hub";
-import { ALPHA, sampleDefinition } from "@/server/clusters/sample-reports";
-import type { ExecutorParts } from "@/server/operations/engine/operation-kind";
-import { OperationRun } from "@/server/operations/engine/operation-run";
 
-const definition = withReplicatedDisk(sampleDefinition, { group: "Data", minor: 0, mountPoint: "/srv/data" });
 const resource = "Data-Copy";
 
 interface Scene {
@@ -33,33 +29,23 @@ async function keep({
 }: Scene) {
   const tasks: string[] = [];
   let allowed = "alpha";
-  const runTask = async (serverId: string, type: string, { node }: { node?: string }) => {
-    if (type === "host.report") return { hostname: serverId === ALPHA ? "alpha" : "beta" };
+  const run = runWith((hostname, type, { node }: { node?: string }) => {
+    if (type === "host.report") return { hostname };
     tasks.push(`${type.slice("drbd.".length)} ${node ?? ""}`.trim());
     if (type === fails) throw new Error("refused");
     const before = allowed;
     allowed = node ?? allowed;
     return { before, endsWithResync };
-  };
-  const hub = { runTask } as unknown as AgentHub;
+  });
   const copies = answering.map((node) => ({ node, inUse: promotedOn.includes(node) }));
   const state = {
     replicatedDisks: [{ name: resource, state: diskState, copies }],
     resources: { [resource]: { promotedOn }, "Data-Files": { owner: clientsOn } },
   };
-  const parts = { definitions: { load: async () => ({ definition }) }, stateOf: () => state };
   const problem = await keepData(
-    new OperationRun(ALPHA, "root", hub, () => {}),
-    {
-      id: ALPHA,
-      clusterId: ALPHA,
-      type: "replicated-disk.keep-data",
-      resource,
-      node: "beta",
-      reason: "",
-      snapshot: true,
-    },
-    parts as unknown as ExecutorParts,
+    run,
+    { ...ids, type: "replicated-disk.keep-data", resource, node: "beta", reason: "", snapshot: true },
+    partsWith(withDisk(), { stateOf: () => state }),
     ({ services }, _, report) => {
       if (services.includes("Data-Files") && clientsOn && report?.hostname === clientsOn)
         throw problemError({ code: "target.in-use", params: { resource: "Target", initiators: "client" } });

@@ -2,24 +2,21 @@ import { describe, expect, it } from "vitest";
 import { withoutResource } from "@/compiler/editing/deletion";
 import { replicatedDiskClaims } from "@/features/storage/replicated-disks/compiler/disk-claims";
 import { defaultSettings } from "@/features/storage/replicated-disks/compiler/edit-drbd-file";
-import { withReplicatedDisk } from "@/features/storage/replicated-disks/compiler/with-replicated-disk";
 import { replicatedDiskLifecycle } from "@/features/storage/replicated-disks/server/lifecycle";
 import { replaceDisk } from "@/features/storage/replicated-disks/server/replace-disk";
+import { withDisk } from "@/features/storage/replicated-disks/testing/example-disk";
+import { ids, partsWith, problemOf, runWith } from "@/features/storage/testing/operation";
 import type { Definition } from "@/protocol/definition";
 import { problemError } from "@/protocol/phrase";
 import { toProblem } from "@/protocol/problem";
-import type { AgentHub } from "@/server/agents/agent-hub";
 import { prepareApplications } from "@/server/applications/lifecycle-steps";
-import { ALPHA, BETA, sampleDefinition } from "@/server/clusters/sample-reports";
+import { ALPHA, BETA } from "@/server/clusters/sample-reports";
 import type { LifecycleEvents } from "@/server/operations/engine/lifecycle";
-import type { ExecutorParts } from "@/server/operations/engine/operation-kind";
-import { OperationRun } from "@/server/operations/engine/operation-run";
 
-const before = withReplicatedDisk(sampleDefinition, { group: "Data", minor: 0, mountPoint: "/srv/data" });
+const before = withDisk();
 const device = "/dev/sdb";
 const [network, otherNetwork] = before.networks;
 const copies = (network?.interfaces ?? []).map(({ node, address }) => ({ hostname: node, device, address }));
-const nameOf = (serverId: string) => (serverId === ALPHA ? "alpha" : "beta");
 
 interface Scene {
   beta?: string;
@@ -42,8 +39,7 @@ function setUp({
   inUse,
 }: Scene) {
   const tasks: Record<string, object> = {};
-  const runTask = async (serverId: string, type: string, input: object) => {
-    const node = nameOf(serverId);
+  const answer = (node: string, type: string, input: object) => {
     if (type !== "drbd.inspect" && node === inUse)
       throw problemError({ code: "disk.in-use", params: { drbd: "Data" } });
     if (type !== "drbd.inspect") return Object.assign(tasks, { [`${type} ${node}`]: input });
@@ -52,25 +48,19 @@ function setUp({
     const layout = { minor: 0, port: 7789, copies };
     return { device, settings: defaultSettings, inUse: node === "alpha", layout, ...inspected?.[node] };
   };
-  const hub = { isConnected: (id: string) => nameOf(id) !== off, runTask };
   const standings = [
     { place: "alpha", standing: "newest" },
     { place: "beta", standing: beta },
   ];
   const dataSets = [{ kind: "replicated-disk", resource: "Data-Copy", copies: standings }];
   const stores = halfRestored.map((node) => ({ node, rollback: { snapshot: "daily" } }));
-  const parts = {
-    definitions: { load: async () => ({ definition: before }) },
-    stateOf: () => ({
-      applications: { Data: { dataSets } },
-      replicatedDisks: [],
-      resources: {},
-      snapshotDisks: [{ resource: "Data-Files", stores }],
-    }),
-    hostnameOf: nameOf,
-    participant: (serverId: string) => ({ name: nameOf(serverId), serverId }),
-  } as unknown as ExecutorParts;
-  return { tasks, parts, run: new OperationRun(ALPHA, "root", hub as unknown as AgentHub, () => {}) };
+  const state = {
+    applications: { Data: { dataSets } },
+    replicatedDisks: [],
+    resources: {},
+    snapshotDisks: [{ resource: "Data-Files", stores }],
+  };
+  return { tasks, parts: partsWith(before, { stateOf: () => state }), run: runWith(answer, { away: off }) };
 }
 
 /** Runs both halves of a hook. Returns the tasks that change something, or the code of the refusal. */
@@ -179,67 +169,33 @@ it("a changed address of the replication network reaches both files, or is refus
   expect(await hook("changeAddresses", { after: moved(otherNetwork?.name) })).toEqual({});
 });
 
-const request = {
-  id: ALPHA,
-  clusterId: ALPHA,
-  type: "replicated-disk.replace",
-  resource: "Data-Copy",
-  node: "alpha",
-  device,
-} as const;
+/** Replaces the disk of alpha. Beta has a usable copy. */
+async function replace(alpha: object, isBetaInUse = true) {
+  const beta = { usable: true, bytes: 1e9, inUse: isBetaInUse };
+  const { run, parts, tasks } = setUp({ inspected: { alpha, beta } });
+  const request = {
+    ...ids,
+    type: "replicated-disk.replace",
+    resource: "Data-Copy",
+    node: "alpha",
+    device,
+  } as const;
+  const requireUnused = async () => {};
+  const problem = await problemOf(replaceDisk(run, request, parts, () => null, requireUnused));
+  return { code: problem?.code, tasks };
+}
 
-it.each<[string, string, object]>([
-  ["from a copy that only calls itself up to date", "disk.no-source", { inUse: false }],
-  ["while it is merely drained", "disk.not-known-failed", { inUse: true }],
-])("a node's disk is not replaced %s (L2)", async (_, code, beta) => {
-  const { run, parts, tasks } = setUp({
-    inspected: {
-      alpha: { isUp: false, inUse: false, deviceBytes: 1e9 },
-      beta: { usable: true, bytes: 1e9, ...beta },
-    },
-  });
-  expect(
-    (
-      await replaceDisk(
-        run,
-        request,
-        parts,
-        () => null,
-        async () => {},
-      ).then(() => null, toProblem)
-    )?.code,
-  ).toBe(code);
-  expect(tasks).toEqual({});
-});
+const stopped = { isUp: false, inUse: false, deviceBytes: 1e9 };
 
-it("a healthy copy is refused at once, before Pacemaker can stop it (L2)", async () => {
-  const { run, parts, tasks } = setUp({
-    inspected: { alpha: { isUp: true, usable: true }, beta: { usable: true, bytes: 1e9, inUse: true } },
-  });
-  await expect(
-    replaceDisk(
-      run,
-      request,
-      parts,
-      () => null,
-      async () => {},
-    ),
-  ).rejects.toMatchObject({
-    problem: { code: "disk.not-failed" },
-  });
-  expect(tasks).toEqual({});
+it.each([
+  ["from a copy that only calls itself up to date", "disk.no-source", stopped, false],
+  ["while it is merely drained", "disk.not-known-failed", stopped, true],
+  ["while it is healthy, and is refused at once", "disk.not-failed", { isUp: true, usable: true }, true],
+])("a node's disk is not replaced %s (L2)", async (_, code, alpha, isBetaInUse) => {
+  expect(await replace(alpha, isBetaInUse)).toEqual({ code, tasks: {} });
 });
 
 it("a start that fails while the disk is replaced is tried again", async () => {
-  const { run, parts, tasks } = setUp({
-    inspected: { alpha: { isUp: true, inUse: false }, beta: { usable: true, bytes: 1e9, inUse: true } },
-  });
-  await replaceDisk(
-    run,
-    request,
-    parts,
-    () => null,
-    async () => {},
-  );
-  expect(tasks["failures.clean beta"]).toEqual({ resource: "Data-Copy", node: "alpha" });
+  const { code, tasks } = await replace({ isUp: true, inUse: false });
+  expect([code, tasks["failures.clean beta"]]).toEqual([undefined, { resource: "Data-Copy", node: "alpha" }]);
 });

@@ -3,44 +3,29 @@ import { clonedDisk, disksOf } from "@/agent/host/example-disks";
 import { definitionOfPlan } from "@/compiler/plan/definition-of-plan";
 import { requireDifferentDisks } from "@/features/storage/replicated-disks/server/check-new-disk";
 import { newDiskOperations } from "@/features/storage/replicated-disks/server/new-disk";
+import { newDiskRequest } from "@/features/storage/replicated-disks/testing/example-disk";
+import { partsWith, problemOf, runWith } from "@/features/storage/testing/operation";
 import type { TaskInput, TaskType } from "@/protocol/agent-task";
 import type { Definition } from "@/protocol/definition";
 import type { HostReport } from "@/protocol/host-report";
-import type { RequestOf } from "@/protocol/operation";
 import { problemError } from "@/protocol/phrase";
-import { toProblem } from "@/protocol/problem";
-import type { AgentHub } from "@/server/agents/agent-hub";
-import { ALPHA, BETA, sampleDefinition, samplePlan } from "@/server/clusters/sample-reports";
+import { sampleDefinition, samplePlan } from "@/server/clusters/sample-reports";
 import type { FeatureOperationParts } from "@/server/feature-parts";
-import type { ExecutorParts } from "@/server/operations/engine/operation-kind";
-import { OperationRun } from "@/server/operations/engine/operation-run";
 
-const request: RequestOf<"replicated-disk.create"> = {
-  id: ALPHA,
-  clusterId: ALPHA,
-  type: "replicated-disk.create",
-  name: "Data",
-  network: "Private",
-  disks: [
-    { node: "alpha", device: "/dev/sdb" },
-    { node: "beta", device: "/dev/sdc" },
-  ],
-  mountPoint: "/srv/data",
-  fileSystem: "ext4",
-  owner: null,
-  source: null,
-};
+const request = newDiskRequest([
+  { node: "alpha", device: "/dev/sdb" },
+  { node: "beta", device: "/dev/sdc" },
+]);
 
 const unfenced = definitionOfPlan({ ...samplePlan, fencing: { ...samplePlan.fencing, enabled: false } });
 
 interface Scene {
   bytes?: number;
   sectorBytes?: number;
-  /** Of beta's agent. */
   /** Another node uses the disk once this task has run. */
   usedAfter?: TaskType;
   fails?: TaskType;
-  /** The server on which that task works. */
+  /** The node on which that task works. */
   spared?: string;
   version?: number;
   /** What both disks say of themselves. */
@@ -52,39 +37,25 @@ interface Scene {
 async function create(scene: Scene, change: Partial<typeof request> = {}) {
   const done: string[] = [];
   const made: Partial<TaskInput<"drbd.make-copy">>[] = [];
-  const runTask = async (server: string, type: TaskType, input: object) => {
+  const run = runWith((node, type, input: object) => {
     if (type === "drbd.make-copy") made.push(input);
-    done.push(`${type} ${server === ALPHA ? "alpha" : "beta"}`);
-    if (type === scene.fails && server !== scene.spared) throw new Error("refused");
-    const bytes = server === ALPHA ? 10e9 : (scene.bytes ?? 10e9);
-    const sectorBytes = server === ALPHA ? 512 : scene.sectorBytes;
-    return type === "drbd.check-disk"
-      ? {
-          bytes,
-          sectorBytes,
-          version: scene.version,
-          device: "/dev/disk/by-path/a",
-          path: "/dev/sdb",
-          minors: [0],
-          ports: [],
-        }
-      : {};
-  };
+    done.push(`${type} ${node}`);
+    if (type === scene.fails && node !== scene.spared) throw new Error("refused");
+    if (type !== "drbd.check-disk") return {};
+    const { bytes = 10e9, sectorBytes } = node === "alpha" ? { sectorBytes: 512, bytes: 10e9 } : scene;
+    const names = { device: "/dev/disk/by-path/a", path: "/dev/sdb" };
+    return { ...names, bytes, sectorBytes, version: scene.version, minors: [0], ports: [] };
+  });
   const requireUnused = async () => {
     if (done.includes(`${scene.usedAfter} beta`))
       throw problemError({ code: "disk.used-elsewhere", params: { node: "alpha", device: "" } });
   };
-  const hub = { isConnected: () => true, runTask } as unknown as AgentHub;
   const disks = ["/dev/sdb", "/dev/sdc"].map((path) => ({ path, ids: scene.ids ?? [] }));
   const report = () => ({ host: { disks } as unknown as HostReport });
   const clusters = { report } as unknown as FeatureOperationParts["clusters"];
-  const parts = {
-    definitions: { load: async () => ({ definition: scene.definition ?? sampleDefinition }) },
-    hostnameOf: (server: string) => (server === ALPHA ? "alpha" : "beta"),
-  } as unknown as ExecutorParts;
-  const run = new OperationRun(ALPHA, "root", hub, () => {});
+  const parts = partsWith(scene.definition ?? sampleDefinition);
   const { execute } = newDiskOperations({ clusters }, requireUnused)["replicated-disk.create"];
-  const problem = await execute(run, { ...request, ...change }, parts).then(() => null, toProblem);
+  const problem = await problemOf(execute(run, { ...request, ...change }, parts));
   return { code: problem?.code, done, made, steps: run.steps };
 }
 
@@ -122,7 +93,7 @@ describe("a replicated disk is refused before anything is changed", () => {
 
 it("a set-up that fails is undone on both nodes", async () => {
   for (const fails of ["drbd.make-copy", "drbd.format", "drbd.hand-over"] as const) {
-    const { done } = await create({ fails, ...(fails === "drbd.make-copy" && { spared: ALPHA }) });
+    const { done } = await create({ fails, ...(fails === "drbd.make-copy" && { spared: "alpha" }) });
     expect(done.filter((task) => task.startsWith("drbd.remove-copy")).sort(), fails).toEqual([
       "drbd.remove-copy alpha",
       "drbd.remove-copy beta",
@@ -142,10 +113,6 @@ it("the second copy is begun only when the first is made", async () => {
 it.each([8, 9])("the set-up says that it is untested only with DRBD 9 (version %i)", async (version) => {
   const { steps } = await create({ fails: "drbd.format", version });
   expect(steps.some(({ finding }) => finding?.code === "finding.drbd-untested")).toBe(version === 9);
-});
-
-it("the nodes of the sample are those of the request", () => {
-  expect(sampleDefinition.nodes.map(({ serverId }) => serverId)).toEqual([ALPHA, BETA]);
 });
 
 it("the nodes are asked again after the shrinking", async () => {

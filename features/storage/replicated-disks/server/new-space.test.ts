@@ -1,22 +1,16 @@
 import { expect, it } from "vitest";
 import { compile } from "@/compiler/compile";
-import { withReplicatedDisk } from "@/features/storage/replicated-disks/compiler/with-replicated-disk";
 import type { SpacePlace } from "@/features/storage/replicated-disks/protocol-space";
 import { newDiskOperations } from "@/features/storage/replicated-disks/server/new-disk";
+import { newDiskRequest, withDisk } from "@/features/storage/replicated-disks/testing/example-disk";
+import { partsWith, problemOf, runWith } from "@/features/storage/testing/operation";
 import type { TaskType } from "@/protocol/agent-task";
 import type { Definition } from "@/protocol/definition";
-import type { RequestOf } from "@/protocol/operation";
-import { toProblem } from "@/protocol/problem";
 import type { UnfinishedDisk } from "@/protocol/unfinished-disk";
-import type { AgentHub } from "@/server/agents/agent-hub";
-import { ALPHA, sampleDefinition } from "@/server/clusters/sample-reports";
+import { sampleDefinition } from "@/server/clusters/sample-reports";
 import type { FeatureOperationParts } from "@/server/feature-parts";
-import type { ExecutorParts } from "@/server/operations/engine/operation-kind";
-import { OperationRun } from "@/server/operations/engine/operation-run";
 
 const file = { kind: "file", folder: "/var/lib/understudy-disks" } as const;
-const withDisk = (mountPoint = "/srv/data") =>
-  withReplicatedDisk(sampleDefinition, { group: "Data", minor: 0, mountPoint });
 
 interface Scene {
   /** On alpha, whose disks have 512-byte sectors. Beta has a file on 4096-byte sectors. */
@@ -30,25 +24,23 @@ interface Scene {
 async function create({ place = file, left, resumedWith }: Scene) {
   const tasks: { type: TaskType; input: object }[] = [];
   const saved: Definition[] = [];
-  const runTask = async (server: string, type: TaskType, input: object) => {
+  const answer = (node: string, type: TaskType, input: object) => {
     tasks.push({ type, input });
     if (type === "drbd.format") throw new Error("refused");
     if (type === "cib.read")
       return { xml: `<cib>${compile(resumedWith ?? sampleDefinition, {}).configuration}</cib>` };
     if (type === "host.report") return { disks: [], unfinishedDisks: left };
-    return { minors: [], ports: [], sectorBytes: server === ALPHA ? 512 : 4096 };
+    return { minors: [], ports: [], sectorBytes: node === "alpha" ? 512 : 4096 };
   };
-  const hub = { isConnected: () => true, runTask } as unknown as AgentHub;
   const save = async (_: unknown, next: { definition: Definition }) => {
     saved.push(next.definition);
     return next;
   };
-  const parts = {
+  const parts = partsWith(sampleDefinition, {
     definitions: { load: async () => ({ definition: sampleDefinition, secrets: {} }), save },
-    hostnameOf: (server: string) => (server === ALPHA ? "alpha" : "beta"),
     commandNode: async () => "alpha",
     lifecycles: {},
-  } as unknown as ExecutorParts;
+  });
   const earlier = {
     values: { "set-up": { value: "earlier" } },
     servers: [],
@@ -57,32 +49,14 @@ async function create({ place = file, left, resumedWith }: Scene) {
     cancelledBy: null,
   };
   const nothing = async () => {};
-  const run = new OperationRun(
-    ALPHA,
-    "root",
-    hub,
-    nothing,
-    resumedWith && { earlier, save: nothing, forget: nothing },
-  );
+  const run = runWith(answer, { resumption: resumedWith && { earlier, save: nothing, forget: nothing } });
   const clusters = { report: () => ({ host: null }) } as unknown as FeatureOperationParts["clusters"];
-  const request: RequestOf<"replicated-disk.create"> = {
-    id: ALPHA,
-    clusterId: ALPHA,
-    type: "replicated-disk.create",
-    name: "Data",
-    network: "Private",
-    mountPoint: "/srv/data",
-    fileSystem: "ext4",
-    owner: null,
-    source: null,
-    sizeMib: 100,
-    disks: [
-      { node: "alpha", place },
-      { node: "beta", place: file },
-    ],
-  };
+  const request = newDiskRequest([
+    { node: "alpha", place },
+    { node: "beta", place: file },
+  ]);
   const { execute } = newDiskOperations({ clusters }, nothing)["replicated-disk.create"];
-  const problem = await execute(run, request, parts).then(() => null, toProblem);
+  const problem = await problemOf(execute(run, { ...request, sizeMib: 100 }, parts));
   const changes = tasks.filter(({ type }) => type === "disk-space.make" || type === "drbd.remove-copy");
   return { code: problem?.code ?? null, changes, saved };
 }

@@ -1,5 +1,4 @@
 import { readFileSync } from "node:fs";
-import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
 import { definitionOfPlan } from "@/compiler/plan/definition-of-plan";
 import { parseDrbdStatus } from "@/features/storage/replicated-disks/agent/drbd-status";
@@ -18,13 +17,18 @@ const definition = definitionOfPlan(
 );
 
 /** What a node of the recordings told. */
-function told(name: string, generation: DrbdVolume["generation"] = null): DrbdVolume[] {
-  const path = fileURLToPath(new URL(`../agent/recorded/${name}.txt`, import.meta.url));
-  return parseDrbdStatus(readFileSync(path, "utf8")).map(({ minor: _, ...volume }) => ({
+function told(name: string, change: Partial<DrbdVolume> = {}): DrbdVolume[] {
+  const status = readFileSync(new URL(`../agent/recorded/${name}.txt`, import.meta.url), "utf8");
+  return parseDrbdStatus(status).map(({ minor: _, ...volume }) => ({
     ...volume,
-    generation,
+    generation: null,
+    ...change,
   }));
 }
+
+/** A disconnected copy that has gone on from the generation that both had. */
+const apart = (node: string, current: string, change: Partial<DrbdVolume> = {}) =>
+  told(`both-changed-${node}`, { generation: { current, before: "96c9" }, ...change });
 
 /** As alpha and beta tell it. undefined: an agent that does not look. */
 function concluded(...volumes: (DrbdVolume[] | null | undefined)[]) {
@@ -66,7 +70,7 @@ describe("a replicated disk", () => {
   });
 
   it("is disconnected if only the standby has given the connection up, and the advice names the standby", () => {
-    const standby = told("both-changed-bravo").map((volume) => ({ ...volume, role: "Secondary" }));
+    const standby = told("both-changed-bravo", { role: "Secondary" });
     const { state: replicatedDisks } = concluded(told("alone-alpha"), standby);
     expect(replicatedDisks).toMatchObject([{ state: "apart", node: "alpha" }]);
     const [trouble] = diskNotProtected({
@@ -77,13 +81,13 @@ describe("a replicated disk", () => {
   });
 
   it("is not disconnected while both nodes try to connect, or once the owner sees its peer again", () => {
-    const standby = (name: string) => told(name).map((volume) => ({ ...volume, role: "Secondary" }));
+    const standby = (name: string) => told(name, { role: "Secondary" });
     expect(concluded(told("alone-alpha"), standby("alone-alpha")).state[0]?.state).toBe("alone");
     expect(concluded(told("copying-alpha"), standby("both-changed-bravo")).state[0]?.state).toBe("copying");
   });
 
   it("is not protected once the standby reports a failed disk, even before the owner does", () => {
-    const standby = told("protected-bravo").map((volume) => ({ ...volume, disk: "Diskless" }));
+    const standby = told("protected-bravo", { disk: "Diskless" });
     expect(concluded(told("protected-alpha"), standby)).toMatchObject({
       state: [{ state: "disk-failed" }],
       degraded,
@@ -91,11 +95,7 @@ describe("a replicated disk", () => {
   });
 
   it("asks for no new disk while DRBD starts on the standby and has not attached its disk yet", () => {
-    const starting = told("both-changed-bravo").map((volume) => ({
-      ...volume,
-      role: "Secondary",
-      disk: "Diskless",
-    }));
+    const starting = told("both-changed-bravo", { role: "Secondary", disk: "Diskless" });
     const [found] = concluded(told("alone-alpha"), starting).state;
     expect(found?.state).toBe("alone");
     expect(found?.needDisk).toBeUndefined();
@@ -114,10 +114,7 @@ describe("a replicated disk", () => {
 
   it("was changed on both where each wrote since they had the same data", () => {
     const changed = (alpha: string, beta: string) =>
-      concluded(
-        told("both-changed-alpha", { current: alpha, before: "96c9" }),
-        told("both-changed-bravo", { current: beta, before: "96c9" }),
-      ).state;
+      concluded(apart("alpha", alpha), apart("bravo", beta)).state;
     expect(changed("bef8", "a5fc")).toMatchObject([{ state: "both-changed" }]);
     expect(changed("bef8", "bef8")).toMatchObject([{ state: "apart" }]);
   });
@@ -125,7 +122,7 @@ describe("a replicated disk", () => {
   it.each(["alpha", "beta"])("that is primary on both nodes is served by %s if Pacemaker says so", (node) => {
     const reports = sampleReports(NOW);
     for (const [i, { host }] of Object.values(reports).entries())
-      if (host) host.drbd = told("both-changed-alpha", { current: `${i}ef8`, before: "96c9" });
+      if (host) host.drbd = apart("alpha", `${i}ef8`);
     const evidence = collectEvidence(definition, reports, NOW, false);
     evidence.chosen?.pacemaker.resources.push({ name: "Data", role: "promoted", nodes: [node] } as never);
     const stray = {
@@ -142,22 +139,16 @@ describe("a replicated disk", () => {
   });
 
   it("of which only an old copy can be reached is not used, and has no newest copy", () => {
-    const old = told("both-changed-bravo", { current: "a5fc", before: "96c9" }).map((volume) => ({
-      ...volume,
-      disk: "Outdated",
-    }));
+    const old = apart("bravo", "a5fc", { disk: "Outdated" });
     expect(concluded(undefined, old).state).toMatchObject([
       { state: "old-only", node: null, copies: [{ node: "beta", usable: false }] },
     ]);
-    const other = told("both-changed-bravo", { current: "bef8", before: "96c9" }).map((volume) => ({
-      ...volume,
-      disk: "Outdated",
-    }));
+    const other = apart("bravo", "bef8", { disk: "Outdated" });
     expect(concluded(other, old).state).toMatchObject([{ state: "both-changed", node: null }]);
   });
 
   it("that was never written has no generation before, and was not changed on both", () => {
-    const fresh = (current: string) => told("both-changed-alpha", { current, before: "0" });
+    const fresh = (current: string) => told("both-changed-alpha", { generation: { current, before: "0" } });
     expect(concluded(fresh("1"), fresh("2")).state).toMatchObject([{ state: "apart" }]);
   });
 
@@ -166,7 +157,7 @@ describe("a replicated disk", () => {
   });
 
   it("is served from the other node after the disk below it failed", () => {
-    const diskless = told("protected-alpha").map((volume) => ({ ...volume, disk: "Diskless" }));
+    const diskless = told("protected-alpha", { disk: "Diskless" });
     expect(concluded(diskless, told("protected-bravo")).state).toMatchObject([{ state: "disk-failed" }]);
   });
 
@@ -178,7 +169,7 @@ describe("a replicated disk", () => {
   });
 
   it("that the cluster does not manage is not the cluster's", () => {
-    const other = told("alone-alpha").map((volume) => ({ ...volume, resource: "backup" }));
+    const other = told("alone-alpha", { resource: "backup" });
     expect(concluded([...told("protected-alpha"), ...other]).state).toMatchObject([{ state: "protected" }]);
   });
 });

@@ -1,13 +1,13 @@
 import { expect, it } from "vitest";
 import { lostCopies } from "@/compiler/safety/lost-copies";
-import { withReplicatedDisk } from "@/features/storage/replicated-disks/compiler/with-replicated-disk";
 import { replicatedDisksPart } from "@/features/storage/replicated-disks/server/replicated-disk-state";
+import { withDisk } from "@/features/storage/replicated-disks/testing/example-disk";
 import type { DataSet } from "@/protocol/application";
 import { collectEvidence } from "@/server/clusters/evidence";
-import { sampleDefinition, sampleReports } from "@/server/clusters/sample-reports";
+import { sampleReports } from "@/server/clusters/sample-reports";
 
 const NOW = 1_000_000;
-const definition = withReplicatedDisk(sampleDefinition, { group: "Data", minor: 0, mountPoint: "/srv/data" });
+const definition = withDisk();
 const peers = [{ connection: "Connected", disk: "UpToDate", replication: "Established" }];
 const volume = { resource: "Data", volume: 0, role: "Secondary", disk: "UpToDate", peers };
 const rollback = { snapshot: "daily", percent: 40, isRunning: false };

@@ -1,11 +1,11 @@
 import { expect, it } from "vitest";
 import { defaultSettings } from "@/features/storage/replicated-disks/compiler/edit-drbd-file";
-import { withReplicatedDisk } from "@/features/storage/replicated-disks/compiler/with-replicated-disk";
 import type { CopySetup } from "@/features/storage/replicated-disks/protocol-upkeep";
+import { withDisk } from "@/features/storage/replicated-disks/testing/example-disk";
 import { attentionWhen } from "@/server/attention/testing/changed-reports";
-import { BETA, sampleDefinition } from "@/server/clusters/sample-reports";
+import { BETA } from "@/server/clusters/sample-reports";
 
-const definition = withReplicatedDisk(sampleDefinition, { group: "Data", minor: 0, mountPoint: "/srv/data" });
+const definition = withDisk();
 const usual = { device: "/dev/vg/data", deviceBytes: 1e9, settings: defaultSettings };
 
 const itemWith = (ofBeta: Partial<CopySetup>, changing = false) =>

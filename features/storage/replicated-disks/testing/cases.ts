@@ -2,6 +2,7 @@ import type { FeatureCases } from "@/e2e/feature-cases";
 import { badNewDisk } from "@/features/storage/disks/testing/cases";
 import { excuses } from "@/lab/torture/month/played";
 import {
+  aboutResource,
   badCluster,
   badNode,
   badRequiredReason,
@@ -10,6 +11,7 @@ import {
   unknownName,
 } from "@/protocol/testing/bad-fields";
 import {
+  type Bad,
   MISSING,
   notBooleans,
   notIds,
@@ -25,6 +27,9 @@ const badPlace = (at: string) => ({
   [`${at}.group`]: [...notTexts, "", "-f", "a/b", ".."],
   [`${at}.folder`]: [...notTexts, "", "srv", "/", "/tmp/x", "/srv/../etc", "/srv/a b", "/srv/%n"],
 });
+
+const aboutDisk = (clusterId: string, good: object = {}, bad: Bad = {}) =>
+  aboutResource(clusterId, good, { resource: [...notIds, MISSING, unknownName], ...bad });
 
 export const replicatedDiskCases = {
   requests: (clusterId) => ({
@@ -69,15 +74,10 @@ export const replicatedDiskCases = {
       good: { clusterId, name: "Data" },
       bad: { ...badCluster, name: [...notNames, MISSING] },
     },
-    "replicated-disk.configure": {
-      good: {
-        clusterId,
-        resource: "Server",
-        settings: { mode: "synchronous", copyLimitMib: 50, compareEveryDays: 30 },
-      },
-      bad: {
-        ...badCluster,
-        resource: [...notIds, MISSING, unknownName],
+    "replicated-disk.configure": aboutDisk(
+      clusterId,
+      { settings: { mode: "synchronous", copyLimitMib: 50, compareEveryDays: 30 } },
+      {
         "settings.mode": [...notTexts, MISSING, "C"],
         "settings.fastResync": notBooleans,
         newSecret: notBooleans,
@@ -85,47 +85,32 @@ export const replicatedDiskCases = {
         "settings.copyLimitMib": [...notWholeNumbers(1, 4096), MISSING],
         "settings.compareEveryDays": orNull(notWholeNumbers(1, 365)),
       },
-    },
-    "replicated-disk.compare": {
-      good: { clusterId, resource: "Server" },
-      bad: { ...badCluster, resource: [...notIds, MISSING, unknownName] },
-    },
-    "replicated-disk.grow": {
-      good: {
-        clusterId,
-        resource: "Server",
-        sizeMib: 200,
-        deleteSnapshots: [{ node: "alpha", name: "data-1" }],
-      },
-      bad: {
-        ...badCluster,
-        resource: [...notIds, MISSING, unknownName],
+    ),
+    "replicated-disk.compare": aboutDisk(clusterId),
+    "replicated-disk.grow": aboutDisk(
+      clusterId,
+      { sizeMib: 200, deleteSnapshots: [{ node: "alpha", name: "data-1" }] },
+      {
         sizeMib: notWholeNumbers(1, 1024 ** 3),
         deleteSnapshots: notLists,
         "deleteSnapshots.*.node": [...notAnyNode, MISSING],
         "deleteSnapshots.*.name": [...notTexts, MISSING, "", "-f", "a/b"],
       },
-    },
-    "replicated-disk.repair": {
-      good: { clusterId, resource: "Server", node: "alpha", reason: "Bad block" },
-      bad: { ...badCluster, ...badNode, ...badRequiredReason, resource: [...notIds, MISSING, unknownName] },
-    },
-    "replicated-disk.replace": {
-      good: {
-        clusterId,
-        resource: "Server",
-        node: "alpha",
-        device: "",
-        place: { kind: "volume", group: "vg0" },
-      },
-      bad: {
-        ...badCluster,
+    ),
+    "replicated-disk.repair": aboutDisk(
+      clusterId,
+      { node: "alpha", reason: "Bad block" },
+      { ...badNode, ...badRequiredReason },
+    ),
+    "replicated-disk.replace": aboutDisk(
+      clusterId,
+      { node: "alpha", device: "", place: { kind: "volume", group: "vg0" } },
+      {
         ...badNode,
-        resource: [...notIds, MISSING, unknownName],
         ...badPlace("place"),
         device: [...notTexts, MISSING, "/dev/sdc", "sdb", "/dev/../etc/passwd"],
       },
-    },
+    ),
     "replicated-disk.free-space": {
       good: { clusterId, node: "alpha", device: "/dev/disk-files/Data-0123abcd", reason: "Not needed" },
       bad: {
@@ -135,16 +120,11 @@ export const replicatedDiskCases = {
         device: [...notTexts, MISSING, "", "sdb", "/dev/../etc/passwd"],
       },
     },
-    "replicated-disk.keep-data": {
-      good: { clusterId, resource: "Server", node: "alpha", reason: "Newest" },
-      bad: {
-        ...badCluster,
-        ...badNode,
-        ...badRequiredReason,
-        snapshot: notBooleans,
-        resource: [...notIds, MISSING, unknownName],
-      },
-    },
+    "replicated-disk.keep-data": aboutDisk(
+      clusterId,
+      { node: "alpha", reason: "Newest" },
+      { ...badNode, ...badRequiredReason, snapshot: notBooleans },
+    ),
   }),
   dialogsElsewhere: {
     "new-replicated-disk":

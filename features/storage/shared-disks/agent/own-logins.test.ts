@@ -1,9 +1,9 @@
-import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it } from "vitest";
 import { updateRecord } from "@/features/storage/shared-disks/agent/node-record";
 import { loginIn } from "@/features/storage/shared-disks/agent/own-logins";
+import { temporaryFolder } from "@/features/storage/testing/temporary-folder";
 
 const target = "iqn.2026-01.example:array";
 const ofIscsiadm = `# BEGIN RECORD 2.1.8
@@ -15,10 +15,7 @@ node.conn[0].port = 3260
 `;
 
 it("a login that the console made is read back with its secret, and that of an administrator is not (L5)", async () => {
-  const folder = await mkdtemp(join(tmpdir(), "record-"));
-  onTestFinished(() => rm(folder, { recursive: true }));
-  const file = join(folder, "default");
-  await writeFile(file, ofIscsiadm);
+  const file = join(temporaryFolder({ default: ofIscsiadm }), "default");
   await updateRecord(file, {
     "node.startup": "automatic",
     "node.session.auth.authmethod": "CHAP",

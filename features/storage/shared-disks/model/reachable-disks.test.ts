@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { hostDisk } from "@/features/storage/disks/testing/example-disks";
 import {
   disksBelow,
   emptySharedDisks,
@@ -6,17 +7,7 @@ import {
 } from "@/features/storage/shared-disks/model/reachable-disks";
 import type { HostDisk } from "@/protocol/host-report";
 
-const disk = (name: string, more: Partial<HostDisk> = {}): HostDisk => ({
-  name,
-  path: `/dev/${name}`,
-  size: 1e9,
-  type: "disk",
-  fileSystem: null,
-  mountPoint: null,
-  parts: 0,
-  ids: ["wwn-0x1"],
-  ...more,
-});
+const disk = (name: string, more: Partial<HostDisk> = {}) => hostDisk({ name, ...more });
 
 it("a disk is offered only if every node sees it empty, whatever the kernel calls it", () => {
   const own = { disks: [disk("sda")] };

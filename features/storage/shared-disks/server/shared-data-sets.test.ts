@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { readCib } from "@/compiler/cib-model/read";
 import { requireDataSafe } from "@/compiler/safety/check-data";
+import { hostDisk } from "@/features/storage/disks/testing/example-disks";
 import { sharedDisksPart } from "@/features/storage/shared-disks/server/shared-disk-state";
 import { hasOwnCopyOn } from "@/protocol/application";
 import type { ClusterState } from "@/protocol/console-state";
@@ -24,16 +25,7 @@ function cluster({ before = "", constraints = "" } = {}): Definition {
   return { nodes, networks: [], configuration, notes, secretParameters: {} } as unknown as Definition;
 }
 
-const idle = (...ids: string[]): HostDisk => ({
-  name: "sdb",
-  path: "/dev/sdb",
-  size: 1e9,
-  type: "disk",
-  fileSystem: "LVM2_member",
-  mountPoint: null,
-  parts: 0,
-  ids,
-});
+const idle = (...ids: string[]) => hostDisk({ fileSystem: "LVM2_member", ids });
 const active = (disk: HostDisk, volume = "Data-data"): HostDisk[] => [
   { ...disk, parts: 1 },
   { ...idle(), name: volume, type: "lvm", fileSystem: "ext4" },

@@ -1,5 +1,4 @@
-import { mkdtemp, readFile, rm, truncate, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { readFile, truncate, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import {
@@ -8,17 +7,17 @@ import {
   copyChangedBlocks,
 } from "@/features/storage/snapshots/agent/copy-changed-blocks";
 import { BLOCK, recordIn } from "@/features/storage/snapshots/agent/rollback-record";
+import { temporaryFolder } from "@/features/storage/testing/temporary-folder";
 
 const old = Buffer.alloc(3 * 1024 ** 2 + 512, "old data.");
 const changed = Buffer.from(old)
   .fill("new", 100, 9000)
   .fill("new", 1024 ** 2, 1024 ** 2 + 9000)
   .fill("new", old.length - 10);
-let folder: string;
 let copy: BlockCopy;
 
 beforeEach(async () => {
-  folder = await mkdtemp(join(tmpdir(), "understudy-rollback-"));
+  const folder = temporaryFolder();
   copy = { snapshot: "monday", source: join(folder, "snapshot"), target: join(folder, "device") };
   await writeFile(copy.source, Buffer.concat([old, Buffer.from("DRBD's metadata")]));
   await writeFile(copy.target, changed);
@@ -26,10 +25,7 @@ beforeEach(async () => {
   let now = 0;
   vi.spyOn(performance, "now").mockImplementation(() => 1000 * now++);
 });
-afterEach(async () => {
-  vi.restoreAllMocks();
-  await rm(folder, { recursive: true });
-});
+afterEach(() => void vi.restoreAllMocks());
 
 const record = async () => recordIn((await readFile(copy.target)).toString("utf8", 0, BLOCK));
 async function attemptOneRead() {

@@ -34,9 +34,10 @@ vi.mock("@/features/storage/snapshots/agent/open-store", () => ({
 }));
 vi.mock("@/agent/while-locked", () => ({ whileLocked: (_: string, work: () => unknown) => work() }));
 
+const named = { resource: "Files", snapshot: "old" };
+const check = (more = {}) => snapshotExecutors["snapshot.check-rollback"]({ ...named, ...more }, {} as never);
+
 it("a nearly full pool refuses a rollback and loses its oldest snapshot, unless the disk is half restored", async () => {
-  const check = () =>
-    snapshotExecutors["snapshot.check-rollback"]({ resource: "Files", snapshot: "old" }, {} as never);
   await expect(check()).rejects.toThrow(/81 % full/);
   await snapshotCommands[0].run();
   expect(store.remove.mock.calls).toEqual([["old"]]);
@@ -50,16 +51,10 @@ it("a nearly full pool refuses a rollback and loses its oldest snapshot, unless 
 it("a rollback whose snapshot cannot be given room for a resync needs consent (L4)", async () => {
   const snapshots = [{ name: "old", state: "usable", room: { bytes: 2 ** 25, usedPercent: 50 } }];
   Object.assign(store, { facts: { kind: "lvm", freeBytes: 0, resyncBytes: 2 ** 30, snapshots } });
-  const check = (acceptCrashRisk: boolean) =>
-    snapshotExecutors["snapshot.check-rollback"](
-      { resource: "Files", snapshot: "old", acceptCrashRisk },
-      {} as never,
-    );
-  await expect(check(false)).rejects.toThrow(/destroy both/);
-  await check(true);
+  await expect(check({ acceptCrashRisk: false })).rejects.toThrow(/destroy both/);
+  await check({ acceptCrashRisk: true });
 });
 
-const named = { resource: "Files", snapshot: "old" };
 const thin = { kind: "thin", usedPercent: 10, snapshots: [{ name: "old", state: "usable" }] };
 
 it("the snapshot of a half-restored disk cannot be mounted, which would replay its journal", async () => {
@@ -74,8 +69,6 @@ it.each(["by-uuid", "by-label"])(
   async (kind) => {
     Object.assign(store, { facts: thin });
     disk.device = `/dev/disk/${kind}/files`;
-    await expect(snapshotExecutors["snapshot.check-rollback"](named, {} as never)).rejects.toThrow(
-      /name disappears/,
-    );
+    await expect(check()).rejects.toThrow(/name disappears/);
   },
 );

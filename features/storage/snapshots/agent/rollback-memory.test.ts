@@ -1,13 +1,11 @@
 import { execFileSync } from "node:child_process";
-import { mkdtemp, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it } from "vitest";
 import { peakMemory } from "@/agent/testing/peak-memory";
+import { temporaryFolder } from "@/features/storage/testing/temporary-folder";
 
 async function rollBack(mib: number): Promise<number> {
-  const folder = await mkdtemp(join(tmpdir(), "understudy-memory-"));
-  onTestFinished(() => rm(folder, { recursive: true }));
+  const folder = temporaryFolder();
   const copy = { snapshot: "monday", source: join(folder, "snapshot"), target: join(folder, "device") };
   for (const file of [copy.source, copy.target])
     execFileSync("dd", ["if=/dev/urandom", `of=${file}`, "bs=1M", `count=${mib}`, "status=none"]);

@@ -1,32 +1,32 @@
 import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
-import { mkdir, mkdtemp, rm, stat, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { expect, it, onTestFinished, vi } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { sshCommand } from "@/features/storage/snapshots/agent/remote-shell";
 import { checkDestination, connect } from "@/features/storage/snapshots/agent/rsync";
+import { temporaryFolder, writeFiles } from "@/features/storage/testing/temporary-folder";
 
 vi.mock("@/features/storage/snapshots/agent/remote-shell", () => ({ sshCommand: vi.fn() }));
 
-it.runIf(existsSync("/usr/bin/rrsync"))(
-  "a first copy through rrsync keeps half a file when the link breaks, and the next completes it (L6)",
-  async () => {
-    const folder = await mkdtemp(join(tmpdir(), "understudy-rsync-"));
-    onTestFinished(() => rm(folder, { recursive: true }));
-    const [source, server, shell] = [join(folder, "source"), join(folder, "server"), join(folder, "ssh")];
-    for (const each of [source, server]) await mkdir(each);
+const servers = [{ host: "backup", port: 22, user: "root", hostKey: null }];
+const destination = { id: "export", record: "a", servers, directory: "/", keep: 1 };
+
+/** Replaces SSH with a script that the server runs. */
+function serverRuns(script: string): void {
+  const folder = temporaryFolder();
+  writeFiles(folder, { ssh: `#!/bin/bash\nshift 3\nexport SSH_ORIGINAL_COMMAND="$*"\n${script}\n` }, 0o755);
+  vi.mocked(sshCommand).mockResolvedValue(join(folder, "ssh"));
+}
+
+describe.runIf(existsSync("/usr/bin/rrsync"))("through rrsync", () => {
+  it("a first copy keeps half a file when the link breaks, and the next completes it (L6)", async () => {
+    const [source, server] = [temporaryFolder(), temporaryFolder()];
     const size = 1_000_000;
     await writeFile(join(source, "image"), randomBytes(size));
     // Each connection carries only three quarters of the file.
-    await writeFile(
-      shell,
-      `#!/bin/bash\nshift 3\nSSH_ORIGINAL_COMMAND="$*" exec rrsync ${server} < <(exec stdbuf -o0 head -c ${size * 0.75})\n`,
-      { mode: 0o755 },
-    );
-    vi.mocked(sshCommand).mockResolvedValue(shell);
-    const servers = [{ host: "backup", port: 22, user: "root", hostKey: null }];
-    const { directory } = await connect({ id: "export", record: "a", servers, directory: "/", keep: 1 }, {});
+    serverRuns(`exec rrsync ${server} < <(exec stdbuf -o0 head -c ${size * 0.75})`);
+    const { directory } = await connect(destination, {});
     const progress = vi.fn();
 
     await expect(directory.copy(source, "1", { bases: [], isFirst: true }, progress)).rejects.toThrow(
@@ -37,46 +37,23 @@ it.runIf(existsSync("/usr/bin/rrsync"))(
     expect(progress.mock.lastCall?.[0] / size).toBeCloseTo(1, 1);
     expect(await directory.compare(source, "2", progress)).toBeUndefined();
     expect(await directory.compare(source, "1", progress)).toBe("image");
-  },
-);
+  });
 
-it.runIf(existsSync("/usr/bin/rrsync"))(
-  "finds the directory of rrsync although the server's first error message is lost",
-  async () => {
-    const folder = await mkdtemp(join(tmpdir(), "understudy-rsync-"));
-    onTestFinished(() => rm(folder, { recursive: true }));
-    const [server, shell, tried] = [join(folder, "server"), join(folder, "ssh"), join(folder, "tried")];
-    await mkdir(server);
-    await writeFile(
-      shell,
-      `#!/bin/bash\nshift 3\n[ -e ${tried} ] || exec 2>${tried}\nSSH_ORIGINAL_COMMAND="$*" exec rrsync ${server}\n`,
-      { mode: 0o755 },
-    );
-    vi.mocked(sshCommand).mockResolvedValue(shell);
-    const servers = [{ host: "backup", port: 22, user: "root", hostKey: null }];
+  it("the directory is found although the server's first error message is lost", async () => {
+    const [server, tried] = [temporaryFolder(), join(temporaryFolder(), "tried")];
+    serverRuns(`[ -e ${tried} ] || exec 2>${tried}\nexec rrsync ${server}`);
     const directory = join(server, "Web");
-    await connect({ id: "export", record: "a", servers, directory, keep: 1 }, { create: true });
+    await connect({ ...destination, directory }, { create: true });
     expect(existsSync(join(directory, ".understudy"))).toBe(true);
-  },
-);
+  });
 
-it.runIf(existsSync("/usr/bin/rrsync"))(
-  "a site that is receiving a copy passes the check, and one without the directory does not",
-  async () => {
-    const folder = await mkdtemp(join(tmpdir(), "understudy-rsync-"));
-    onTestFinished(() => rm(folder, { recursive: true }));
-    const shell = join(folder, "ssh");
-    vi.mocked(sshCommand).mockResolvedValue(shell);
-    const servers = [{ host: "far", port: 22, user: "root", hostKey: null }];
-    async function check(id: string, command: string) {
-      await writeFile(shell, `#!/bin/bash\nshift 3\nSSH_ORIGINAL_COMMAND="$*" exec ${command}\n`, {
-        mode: 0o755,
-      });
-      await checkDestination({ id, record: "a", servers, directory: "/", keep: 1 });
-    }
-    const busy = `flock ${folder} rrsync ${folder}`;
-    await expect(check("site", busy)).resolves.toBeUndefined();
-    await expect(check("export", busy)).rejects.toThrow(/Another instance/);
-    await expect(check("site", `rrsync ${folder}/missing`)).rejects.toThrow(/cannot be used/);
-  },
-);
+  it("a site that is receiving a copy passes the check, and one without the directory does not", async () => {
+    const folder = temporaryFolder();
+    const check = (id: string) => checkDestination({ ...destination, id });
+    serverRuns(`exec flock ${folder} rrsync ${folder}`);
+    await check("site");
+    await expect(check("export")).rejects.toThrow(/Another instance/);
+    serverRuns(`exec rrsync ${folder}/missing`);
+    await expect(check("site")).rejects.toThrow(/cannot be used/);
+  });
+});

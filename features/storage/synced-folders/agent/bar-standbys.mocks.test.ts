@@ -18,6 +18,7 @@ vi.mock("@/features/storage/synced-folders/agent/last-recorded");
 const directory = mkdtempSync(`${tmpdir()}/folder-`);
 writeFileSync(`${directory}/page`, "");
 const changedAt = Date.now();
+const failedSearch = { stdout: "", stderr: "", exitCode: 1 };
 let placement: Placement | null;
 
 const runsOn = (...nodes: string[]) =>
@@ -51,32 +52,21 @@ it("bars the standby of a folder that has changed since its last round", async (
   expect(placement).toMatchObject({ current: [], behind: [{ node: "bravo" }] });
 });
 
-it("lets an unchanged folder fail over", async () => {
-  lastRoundWasAt(changedAt);
-  await barStandbys();
-  expect(placement?.current).toEqual(["bravo"]);
-});
-
-it("does not take a search that failed for an unchanged folder (L3)", async () => {
-  vi.mocked(runCommand).mockResolvedValueOnce({ stdout: "", stderr: "", exitCode: 1 });
+it.each([
+  ["the search failed (L3)", () => vi.mocked(runCommand).mockResolvedValueOnce(failedSearch)],
+  ["the group has stopped during the search", () => duringSearch(() => runsOn())],
+])("bars the standby although %s", async (_, arrange) => {
+  arrange();
   await barStandbys();
   expect(placement?.current).toEqual([]);
 });
 
-it("bars the standby although the group has stopped during the search", async () => {
-  duringSearch(() => runsOn());
-  await barStandbys();
-  expect(placement?.current).toEqual([]);
-});
-
-it("does not bar the node that has taken the group over during the search", async () => {
-  duringSearch(() => runsOn("bravo"));
-  await barStandbys();
-  expect(placement?.current).toEqual(["bravo"]);
-});
-
-it("does not bar a standby that has caught up during the search", async () => {
-  duringSearch(() => lastRoundWasAt(changedAt));
+it.each([
+  ["the folder is unchanged", () => lastRoundWasAt(changedAt)],
+  ["it has taken the group over during the search", () => duringSearch(() => runsOn("bravo"))],
+  ["it has caught up during the search", () => duringSearch(() => lastRoundWasAt(changedAt))],
+])("does not bar the standby if %s", async (_, arrange) => {
+  arrange();
   await barStandbys();
   expect(placement?.current).toEqual(["bravo"]);
 });

@@ -1,18 +1,16 @@
-import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { expect, it, onTestFinished } from "vitest";
+import { rm } from "node:fs/promises";
+import { expect, it } from "vitest";
 import { DatabaseSearch } from "@/features/storage/synced-folders/agent/database-search";
+import { temporaryFolder, writeFiles } from "@/features/storage/testing/temporary-folder";
 
 it.each([[["db/ibdata1"]], [["gone", "db"]], [null]])(
   "finds a database after a round with the paths %j, until it is deleted",
   async (paths) => {
-    const directory = await mkdtemp(`${tmpdir()}/database-search-`);
-    onTestFinished(() => rm(directory, { recursive: true }));
+    const directory = temporaryFolder();
     const search = new DatabaseSearch({ directory, excludes: [] });
     const found = async () => (await search.run()).first;
     await found();
-    await mkdir(`${directory}/db`);
-    for (const name of ["page", "db/ibdata1"]) await writeFile(`${directory}/${name}`, "1");
+    writeFiles(directory, { page: "1", "db/ibdata1": "1" });
     search.note(["page"]);
     expect(await found()).toBeUndefined();
     search.note(paths);

@@ -1,17 +1,16 @@
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { expect, it, onTestFinished, vi } from "vitest";
+import { writeFileSync } from "node:fs";
+import { expect, it, vi } from "vitest";
 import { authorize } from "@/agent/ssh/authorized-keys";
 import { setPeers } from "@/features/storage/synced-folders/agent/folder-keys";
 import { placesOf } from "@/features/storage/synced-folders/agent/places";
 import { readPeers } from "@/features/storage/synced-folders/agent/unison";
+import { temporaryFolder } from "@/features/storage/testing/temporary-folder";
 
 vi.mock("@/agent/ssh/authorized-keys");
 vi.mock("@/features/storage/synced-folders/agent/places");
 
 it("stores the peers although one of them connects at once, and leaves an empty file", async () => {
-  const records = mkdtempSync(`${tmpdir()}/folder-`);
-  onTestFinished(() => rmSync(records, { recursive: true }));
+  const records = temporaryFolder();
   const places = { peers: `${records}/peers`, knownHosts: `${records}/hosts`, runtime: `${records}/run` };
   vi.mocked(placesOf).mockReturnValue(places as never);
   vi.mocked(authorize).mockImplementation(async () => writeFileSync(places.peers, "", { flag: "a" }));

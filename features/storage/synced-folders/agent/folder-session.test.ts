@@ -1,8 +1,7 @@
-import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { dirname } from "node:path";
+import { existsSync } from "node:fs";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { Session } from "@/features/storage/synced-folders/agent/session";
+import { temporaryFolder, writeFiles } from "@/features/storage/testing/temporary-folder";
 
 const SERVE = `import sys
 top, *sys.path[:0] = sys.argv[1:]
@@ -16,22 +15,14 @@ const MODULES = ["agent/python", "features/storage/synced-folders/agent/ocf-lib"
 );
 
 async function indexed() {
-  const top = mkdtempSync(`${tmpdir()}/session-`);
-  const write = (path: string, text = "") => {
-    mkdirSync(dirname(`${top}/${path}`), { recursive: true });
-    writeFileSync(`${top}/${path}`, text);
-  };
+  const top = temporaryFolder({ "records/id/peers.json": "[{},{}]", "folder/page": "" });
+  const write = (path: string, text = "") => writeFiles(top, { [path]: text });
   const cib = `<cib><configuration><resources><primitive type="synced-folder"><instance_attributes>
     <nvpair name="folder_id" value="id"/><nvpair name="directory" value="${top}/folder"/>
     </instance_attributes></primitive></resources></configuration></cib>`;
   write("cib", cib);
-  write("records/id/peers.json", "[{},{}]");
-  write("folder/page");
   const session = new Session(["python3", ["-Bc", SERVE, top, ...MODULES]]);
-  onTestFinished(() => {
-    session.close();
-    rmSync(top, { recursive: true });
-  });
+  onTestFinished(() => session.close());
   const request = { name: "changes", scans: true, announces: false, wasEqual: true, excludes: [] };
   const changes = (other = {}) => session.ask(`${JSON.stringify({ ...request, ...other })}\n`);
   expect(await changes()).toMatchObject({ isWatched: true });

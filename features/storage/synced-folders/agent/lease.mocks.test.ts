@@ -1,7 +1,6 @@
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { expect, it, onTestFinished, vi } from "vitest";
+import { expect, it, vi } from "vitest";
 import { expiredSince, hasLease, Lease } from "@/features/storage/synced-folders/agent/lease";
+import { temporaryFolder } from "@/features/storage/testing/temporary-folder";
 
 const clock = vi.hoisted(() => ({ seconds: 0 }));
 vi.mock("node:os", async (original) => ({ ...(await original<object>()), uptime: () => clock.seconds }));
@@ -13,8 +12,7 @@ it.each([
   ["an orderly restart", true, 600],
   ["a crash", false, 30],
 ])("after %s, rounds that complete none keep the standby current (%s) for %i s", (_, isOrderly, seconds) => {
-  const id = mkdtempSync(`${tmpdir()}/leases-`);
-  onTestFinished(() => rmSync(id, { recursive: true }));
+  const id = temporaryFolder();
   clock.seconds = 0;
   expect(hasLease(id, "bravo")).toBe(false);
   const first = new Lease(id, "bravo", 0);

@@ -113,116 +113,69 @@ function conclude(
   };
 }
 
+const nothingRuns = (view: Pacemaker) => Object.assign(view, { resources: [] });
+const allOffline = ["Web-Sync", "Web"];
+
 describe("the copies of a folder on alpha and beta", () => {
-  it.each<[string, Scene, string[], string[], boolean]>([
-    ["both are equal", { placement: both, round: {} }, ["current", "newest"], [], false],
-    [
-      "alpha lacks a disk (L8)",
-      { placement: both, round: {}, mounts: unmounted },
-      ["absent", "newest"],
-      ["alpha"],
-      false,
-    ],
-    [
-      "beta is off and alpha has a new disk",
-      { placement: both, mounts: accepted },
-      ["behind", "newest"],
-      ["alpha"],
-      true,
-    ],
-    [
-      "alpha's lease has ended, and the placement does not say so yet",
-      { placement: both, round: { isExpired: true } },
-      ["behind", "newest"],
-      ["alpha"],
-      false,
-    ],
-    ["alpha missed rounds", { placement: alone, round: {} }, ["behind", "newest"], ["alpha"], false],
-    [
-      "alpha is new",
-      { placement: { ...alone, behind: [] }, round: {} },
-      ["copying", "newest"],
-      ["alpha"],
-      false,
-    ],
-    ["beta is off and alpha can take over", { placement: both }, ["current", "newest"], [], false],
-    ["beta runs only Corosync", { placement: alone, isPending: true }, ["behind", "newest"], ["alpha"], true],
-    ["beta is off and alpha is stale", { placement: alone }, ["behind", "newest"], ["alpha"], true],
-    [
-      "beta is off and alpha is empty",
-      { placement: alone, hasFiles: false },
-      ["absent", "newest"],
-      ["alpha"],
-      true,
-    ],
-    [
-      "alpha is alone with an old CIB (L3)",
-      { placement: both, isQuorate: false },
-      ["unknown", "unknown"],
-      [],
-      false,
-    ],
-    [
-      "only the synchronisation is stopped (L3)",
-      { placement: both, round: {}, syncs: false },
-      ["unknown", "newest"],
-      ["alpha"],
-      false,
-    ],
-    ["the group is offline", { placement: both, offline: ["Web"] }, ["current", "newest"], [], false],
-    [
-      "the group went offline after its synchronisation (L3)",
-      { placement: both, offline: ["Web-Sync", "Web"] },
-      ["unknown", "unknown"],
-      ["alpha", "beta"],
-      false,
-    ],
-    [
-      "the group went offline after a member that the synchronisation follows (L3)",
-      { placement: both, offline: ["Cron", "Web"] },
-      ["unknown", "unknown"],
-      ["alpha", "beta"],
-      false,
-    ],
-    [
-      "its first member is offline",
-      { placement: both, offline: ["Address"] },
-      ["current", "newest"],
-      [],
-      false,
-    ],
-    [
-      "beta failed while the synchronisation was offline (L3)",
-      { placement: both, offline: ["Web-Sync"] },
-      ["unknown", "unknown"],
-      ["alpha", "beta"],
-      false,
-    ],
-    [
-      "alpha was barred while the synchronisation was offline",
-      { placement: alone, offline: ["Web-Sync", "Web"] },
-      ["behind", "newest"],
-      ["alpha"],
-      false,
-    ],
-    [
-      "beta's copy was chosen, and the reported placement still bars it (L3)",
-      { placement: { active: "alpha", current: [], behind: [] }, round: {} },
-      ["unknown", "newest"],
-      ["alpha"],
-      false,
-    ],
-    ["an older agent keeps them equal", { round: {} }, ["current", "newest"], [], false],
-    [
-      "an older agent cannot reach alpha",
-      { round: { behindSeconds: 900 } },
-      ["behind", "newest"],
-      ["alpha"],
-      false,
-    ],
-  ])("%s", (_, scene, standings, gaps, needsChoice) =>
-    expect(conclude(scene)).toMatchObject({ standings, gaps, needsChoice }),
+  it.each<[string, Scene]>([
+    ["both are equal", { placement: both, round: {} }],
+    ["beta is off", { placement: both }],
+    ["the group is offline", { placement: both, offline: ["Web"] }],
+    ["its first member is offline", { placement: both, offline: ["Address"] }],
+    ["an older agent keeps them equal", { round: {} }],
+  ])("alpha can take over if %s", (_, scene) =>
+    expect(conclude(scene)).toMatchObject({ standings: ["current", "newest"], gaps: [], needsChoice: false }),
   );
+
+  const alphaIs = (standing: string) => ({ standings: [standing, "newest"], gaps: ["alpha"] });
+  const beforeChoice: Placement = { active: "alpha", current: [], behind: [] };
+
+  it.each<[string, string, Scene]>([
+    ["absent", "it lacks a disk (L8)", { placement: both, round: {}, mounts: unmounted }],
+    [
+      "behind",
+      "its lease has ended before the placement says so",
+      { placement: both, round: { isExpired: true } },
+    ],
+    ["behind", "it missed rounds", { placement: alone, round: {} }],
+    [
+      "behind",
+      "it was barred while the synchronisation was offline",
+      { placement: alone, offline: allOffline },
+    ],
+    ["behind", "an older agent cannot reach it", { round: { behindSeconds: 900 } }],
+    ["copying", "it is new", { placement: { ...alone, behind: [] }, round: {} }],
+    ["unknown", "only the synchronisation is stopped (L3)", { placement: both, round: {}, syncs: false }],
+    [
+      "unknown",
+      "the reported placement still bars the chosen beta (L3)",
+      { placement: beforeChoice, round: {} },
+    ],
+  ])("alpha's copy is %s, and needs no choice, if %s", (standing, _, scene) =>
+    expect(conclude(scene)).toMatchObject({ ...alphaIs(standing), needsChoice: false }),
+  );
+
+  it.each<[string, string, Scene]>([
+    ["behind", "beta is off and alpha has a new disk", { placement: both, mounts: accepted }],
+    ["behind", "beta is off and alpha is stale", { placement: alone }],
+    ["behind", "beta runs only Corosync", { placement: alone, isPending: true }],
+    ["absent", "beta is off and alpha is empty", { placement: alone, hasFiles: false }],
+  ])("alpha's copy is %s, and a person must choose, if %s", (standing, _, scene) =>
+    expect(conclude(scene)).toMatchObject({ ...alphaIs(standing), needsChoice: true }),
+  );
+
+  const unknown = { standings: ["unknown", "unknown"], needsChoice: false };
+
+  it.each([
+    ["the group went offline after its synchronisation", allOffline],
+    ["the group went offline after a member that the synchronisation follows", ["Cron", "Web"]],
+    ["beta failed while the synchronisation was offline", ["Web-Sync"]],
+  ])("both are unknown and barred if %s (L3)", (_, offline) =>
+    expect(conclude({ placement: both, offline })).toMatchObject({ ...unknown, gaps: ["alpha", "beta"] }),
+  );
+
+  it("both are unknown while alpha is alone with an old CIB (L3)", () =>
+    expect(conclude({ placement: both, isQuorate: false })).toMatchObject({ ...unknown, gaps: [] }));
 
   it.each<[string, (view: Pacemaker) => unknown]>([
     ["is in standby", ({ nodes }) => Object.assign(nodes[1] ?? {}, { standby: true })],
@@ -260,9 +213,7 @@ it("still needs it when that round has failed (L3)", () => {
 
 it("still needs it when the group goes offline before a round has fetched its files (L1)", () => {
   const scene = { placement: { ...both, unfetched: ["alpha"] }, round: {}, syncs: false };
-  const { copies } = conclude(scene, (view) => {
-    view.resources = [];
-  });
+  const { copies } = conclude(scene, nothingRuns);
   expect(copies.map(({ isNeeded }) => isNeeded)).toEqual([true, true]);
 });
 
@@ -278,9 +229,7 @@ it("does not need a node whose files were fetched, although a database in the fo
 });
 
 it("needs the last active node while the group is offline", () => {
-  const { copies } = conclude({ placement: both, round: {}, syncs: false }, (view) => {
-    view.resources = [];
-  });
+  const { copies } = conclude({ placement: both, round: {}, syncs: false }, nothingRuns);
   expect(copies.map(({ isNeeded }) => isNeeded)).toEqual([undefined, true]);
 });
 
@@ -305,10 +254,8 @@ it("needs the other node while the group has started and its synchronisation has
   expect(copies.map(({ isNeeded }) => isNeeded)).toEqual([true, undefined]);
 });
 
-const nothingRuns = (view: Pacemaker) => Object.assign(view, { resources: [] });
-
 it("needs every node on which the group may have run without its synchronisation (L1)", () => {
-  const scene = { placement: both, round: {}, syncs: false, offline: ["Web-Sync", "Web"] };
+  const scene = { placement: both, round: {}, syncs: false, offline: allOffline };
   expect(conclude(scene, nothingRuns).copies.map(({ isNeeded }) => isNeeded)).toEqual([true, true]);
 });
 

@@ -1,23 +1,16 @@
 import { expect, it } from "vitest";
 import { folderSettingsSchema } from "@/features/storage/synced-folders/protocol";
 import { requireEqualCopies } from "@/features/storage/synced-folders/server/require-equal-copies";
-import type { AgentHub } from "@/server/agents/agent-hub";
-import { ALPHA, sampleDefinition } from "@/server/clusters/sample-reports";
+import { runWith } from "@/features/storage/testing/operation";
+import { sampleDefinition } from "@/server/clusters/sample-reports";
 import { participantsOf } from "@/server/operations/engine/commander";
-import { OperationRun } from "@/server/operations/engine/operation-run";
 
 function compareWith(
   onBeta: { count: number; buckets: string[]; changedAt?: number },
   serving: string | null = null,
 ) {
-  const hub = {
-    isConnected: () => true,
-
-    runTask: async (server: string) =>
-      server === ALPHA ? { count: 3, buckets: ["new"], changedAt: 20 } : onBeta,
-  } as unknown as AgentHub;
   return requireEqualCopies(
-    new OperationRun(ALPHA, "root", hub, () => {}),
+    runWith((node) => (node === "alpha" ? { count: 3, buckets: ["new"], changedAt: 20 } : onBeta)),
     participantsOf(sampleDefinition),
     folderSettingsSchema.parse({ directory: "/srv/web" }),
     serving,
