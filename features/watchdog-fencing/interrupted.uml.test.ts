@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
-import { printEngineLogs, waitArmed } from "@/features/watchdog-fencing/testing/node-facts";
+import { ownerAndOther, printEngineLogs, waitArmed } from "@/features/watchdog-fencing/testing/node-facts";
 import { changeDefinition } from "@/lab/stand/cluster-commands";
 import { addConsoleMachine, bootIdOf } from "@/lab/stand/console-machine";
 import { diskNodes, diskTiming } from "@/lab/stand/disk-cluster";
@@ -85,8 +85,7 @@ describe("watchdog fencing of a new pair", { timeout: 600_000 }, () => {
     await changeDefinition(client, clusterId, [{ type: "set-witness", witness }], LONG);
     await waitArmed(stand, clusterId);
     const address = groupAddress(stand.lab);
-    const [node, other] =
-      (await fetchPage(address)) === "served by alpha" ? ["alpha", "bravo"] : ["bravo", "alpha"];
+    const [node, other] = await ownerAndOther(address);
     const [crashed, kept] = await Promise.all([node, other].map(host).map(bootIdOf));
     const probes = [{ group: "Web", address, port: 80 }];
     const done = await stand.client.operate(

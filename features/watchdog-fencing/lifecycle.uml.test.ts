@@ -3,6 +3,7 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import {
   isSbdActive,
+  ownerAndOther,
   printEngineLogs,
   waitArmed,
   watchdogFilesOf,
@@ -13,7 +14,7 @@ import { diskNodes, diskTiming, waitSettled } from "@/lab/stand/disk-cluster";
 import { joinServer, joinServers } from "@/lab/stand/join-servers";
 import { startAsNewMachine } from "@/lab/stand/new-machine";
 import { makeWebCluster, openStand, type Stand } from "@/lab/stand/stand";
-import { fetchPage, servedBy } from "@/lab/stand/web-page";
+import { servedBy } from "@/lab/stand/web-page";
 import { SwitchControl } from "@/lab/switch-control";
 
 const LONG = { seconds: 480 };
@@ -43,8 +44,7 @@ describe("watchdog fencing behind a power switch", { timeout: 600_000 }, () => {
   afterAll(() => stand?.close());
 
   it("takes over when the switch hangs, and arms the server that replaces the lost one", async () => {
-    const [node, other] =
-      (await fetchPage(address)) === "served by alpha" ? ["alpha", "bravo"] : ["bravo", "alpha"];
+    const [node, other] = await ownerAndOther(address);
     const power = new SwitchControl(stand.lab);
     // The agent then waits until Pacemaker ends it.
     await host(other).run(["sed", "--in-place", "s/timeout=timeout/timeout=None/", "/usr/sbin/fence_lab"]);

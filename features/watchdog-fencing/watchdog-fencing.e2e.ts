@@ -6,6 +6,7 @@ import { seen } from "@/e2e/seen";
 import { commitDangerous, expect, test } from "@/e2e/stand";
 import {
   isSbdActive,
+  ownerAndOther,
   printEngineLogs,
   watchdogFilesOf,
 } from "@/features/watchdog-fencing/testing/node-facts";
@@ -15,7 +16,7 @@ import { joinServers } from "@/lab/stand/join-servers";
 import { nginxPid } from "@/lab/stand/nginx";
 import { makeWebCluster } from "@/lab/stand/stand";
 import { priorityOf } from "@/lab/stand/unit-priority";
-import { fetchPage, servedBy } from "@/lab/stand/web-page";
+import { servedBy } from "@/lab/stand/web-page";
 
 test.use({ standName: "watchdog", labOptions: { servers: 2, kernel: "uml", memoryMiB: 1024 } });
 
@@ -111,8 +112,7 @@ test("two servers without a fence device fail over with the console's machine as
   });
 
   await test.step("a fenced owner resets itself, and returns with its watchdog", async () => {
-    const [node, other] =
-      (await fetchPage(address)) === "served by alpha" ? ["alpha", "bravo"] : ["bravo", "alpha"];
+    const [node, other] = await ownerAndOther(address);
     const boot = await bootIdOf(lab.host(node));
     await client.operate(
       { type: "node.fence", clusterId, node, action: "reboot", confirmName: node, reason: "test" },
@@ -126,8 +126,7 @@ test("two servers without a fence device fail over with the console's machine as
   });
 
   await test.step("a watchdog is never tested until it has reset its idle node, and one that fails is not used", async () => {
-    const [owner, node] =
-      (await fetchPage(address)) === "served by alpha" ? ["alpha", "bravo"] : ["bravo", "alpha"];
+    const [owner, node] = await ownerAndOther(address);
     const host = lab.host(node);
     const line = page.locator("main [data-watchdog]");
     const testOf = (name: string) =>
@@ -161,8 +160,7 @@ test("two servers without a fence device fail over with the console's machine as
   });
 
   await test.step("an owner that is cut off while its controller hangs resets before the other takes over", async () => {
-    const [node, other] =
-      (await fetchPage(address)) === "served by alpha" ? ["alpha", "bravo"] : ["bravo", "alpha"];
+    const [node, other] = await ownerAndOther(address);
     const boot = await bootIdOf(lab.host(node));
     await lab.host(node).run(["pkill", "-STOP", "--full", "/pacemaker-controld$"]);
     await lab.partition([node]);

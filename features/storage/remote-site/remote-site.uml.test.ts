@@ -69,6 +69,11 @@ const choose = async (site: string, screenshot: string) => {
   await screen.shows(/^I accept the loss/, screenshot);
   await screen.commit(`Use the Copy of ${site}`);
 };
+const switchToFar = (force: boolean, seconds?: number) =>
+  stand.client.operate(
+    { type: "remote-site.switch", clusterId: farId, resource, force, reason: "Test" },
+    { seconds },
+  );
 const keysOn = (host: LabHost) =>
   host.run(["sh", "-c", "cat /root/.ssh/authorized_keys 2>/dev/null || true"]);
 const termOn = (host: LabHost) =>
@@ -164,15 +169,7 @@ it("a switch can be cancelled during its transfer, and the active site keeps ser
 });
 
 it("a switch over a slow link survives restarts of agent and console, loses nothing, and the copies then go the other way", async () => {
-  await expect(
-    stand.client.operate({
-      type: "remote-site.switch",
-      clusterId: farId,
-      resource,
-      force: true,
-      reason: "Test",
-    }),
-  ).rejects.toThrow(/still serves/);
+  await expect(switchToFar(true)).rejects.toThrow(/still serves/);
   await (await near()).writeFile(file, "3");
   const sender = await near();
   const speedUp = await changeBehindSlowLink(sender);
@@ -207,10 +204,7 @@ it("after a start of its cluster, the active site serves once the other has conf
   await setSsh("stop");
   await restart();
   await waitsForOther();
-  await stand.client.operate(
-    { type: "remote-site.switch", clusterId: farId, resource, force: true, reason: "Test" },
-    { seconds: 300 },
-  );
+  await switchToFar(true, 300);
   expect(await serves(far)).toBe(true);
   await setSsh("start");
 });
@@ -260,9 +254,7 @@ it("the lost site does not serve when it returns, and becomes the standby", asyn
     Object.values(operations).every(({ state }) => state !== "accepted" && state !== "running"),
   );
   await screen.shows(/Both sites of .* count as active/, "both-sites-active");
-  await expect(
-    stand.client.operate({ type: "remote-site.switch", clusterId: farId, resource, reason: "Planned" }),
-  ).rejects.toThrow(/became active after far/);
+  await expect(switchToFar(false)).rejects.toThrow(/became active after far/);
   expect(await serves(await near())).toBe(true);
   const { lastChanged } = await stand.client.call("readNewestSiteFiles", {
     params: { id: farId, name: resource },

@@ -1,6 +1,6 @@
 // Runs alone: three hosts with their own kernel time out beside another such lab.
 
-import { expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import { setDiskScene } from "@/e2e/disk-scene";
 import type { StorageScreen } from "@/e2e/storage-screen";
 import type { LabHost } from "@/lab/lab";
@@ -17,7 +17,6 @@ let clusterId: string;
 
 const mountPoint = "/srv/data";
 const device = "/dev/lab/data";
-const LONG_MS = 600_000;
 
 setDiskScene("lifecycle", {}, async (scene) => {
   ({ stand, screen, clusterId } = scene);
@@ -79,9 +78,17 @@ async function giveDisk({ name }: LabHost): Promise<void> {
   await screen.commit("Replace Disk");
 }
 
-it(
-  "a resync that breaks off is shown as incomplete until it continues (L3)",
-  async () => {
+const readNodes = async () => Object.values((await stand.client.state()).clusters[clusterId]?.nodes ?? {});
+const readHosts = async () => (await readNodes()).map(({ name }) => stand.lab.host(name));
+const waitMoreProtected = () =>
+  stand.client.waitForState("the second disk is protected", 120, ({ clusters }) =>
+    clusters[clusterId]?.replicatedDisks.some(
+      ({ name, state }) => name === "More-Copy" && state === "protected",
+    ),
+  );
+
+describe("the life of a replicated disk", { timeout: 600_000 }, () => {
+  it("a resync that breaks off is shown as incomplete until it continues (L3)", async () => {
     const { standby } = await findOwner(stand, mountPoint);
     await open("/groups/Data");
     await standby.run(["drbdsetup", "disk-options", "0", "--c-max-rate=250k"]);
@@ -96,16 +103,12 @@ it(
     await standby.run(["drbdadm", "adjust", "Data"]);
     await waitProtected(stand, clusterId);
     await waitUnbarred(standby);
-  },
-  LONG_MS,
-);
+  });
 
-let newest: LabHost;
-let stale: LabHost;
+  let newest: LabHost;
+  let stale: LabHost;
 
-it(
-  "the node that was behind returns alone: the console waits for the other one, and uses the old data only on request (L2, L4)",
-  async () => {
+  it("the node that was behind returns alone: the console waits for the other one, and uses the old data only on request (L2, L4)", async () => {
     ({ owner: newest, standby: stale } = await findOwner(stand, mountPoint));
     await write(newest, "both");
     await stale.unplug("private");
@@ -142,13 +145,9 @@ it(
     expect(await filesOn(stale)).toEqual(["both"]);
     await write(stale, "stray");
     await waitStandings({ [newest.name]: "behind", [stale.name]: "newest" });
-  },
-  LONG_MS,
-);
+  });
 
-it(
-  "after a split brain the copy that is not in use is kept, without taking anything offline first (L4)",
-  async () => {
+  it("after a split brain the copy that is not in use is kept, without taking anything offline first (L4)", async () => {
     await newest.start();
     await waitStandings({ alpha: "unknown", bravo: "unknown" });
     await open("");
@@ -159,13 +158,9 @@ it(
     expect(await filesOn((await findOwner(stand, mountPoint)).owner)).toEqual(["both", "newest"]);
     expect(await stale.run(["lvs"])).toContain("split-brain");
     await waitUnbarred(stale);
-  },
-  LONG_MS,
-);
+  });
 
-it(
-  "a dead node is replaced, and its disk is protected again from the screen (L5)",
-  async () => {
+  it("a dead node is replaced, and its disk is protected again from the screen (L5)", async () => {
     const { owner: dead, standby: survivor } = await findOwner(stand, mountPoint);
     const secretLine = ["grep", "shared-secret", "/etc/drbd.d/Data.res"];
     const oldSecret = await dead.run(secretLine);
@@ -183,13 +178,9 @@ it(
     const file = ["cat", "/etc/drbd.d/Data.res"];
     expect(await dead.run(file)).toBe(await survivor.run(file));
     expect(await dead.run(secretLine)).not.toBe(oldSecret);
-  },
-  LONG_MS,
-);
+  });
 
-it(
-  "a third node gets no instance, and takes the place of an evicted node (L5)",
-  async () => {
+  it("a third node gets no instance, and takes the place of an evicted node (L5)", async () => {
     const { owner, standby } = await findOwner(stand, mountPoint);
     const third = await stand.lab.addHost();
     await join(third);
@@ -205,13 +196,9 @@ it(
     await standby.crash();
     await giveDisk(third);
     await waitStandings({ [owner.name]: "newest", [third.name]: "current" });
-  },
-  LONG_MS,
-);
+  });
 
-it(
-  "a disk that is deleted while a copy is behind leaves one ordinary disk, and the old copy does not mount (L4)",
-  async () => {
+  it("a disk that is deleted while a copy is behind leaves one ordinary disk, and the old copy does not mount (L4)", async () => {
     const third = stand.lab.host("charlie");
     const { owner } = await findOwner(stand, mountPoint);
     // As after an interrupted Grow Disk.
@@ -230,22 +217,9 @@ it(
     await owner.run(["mount", "-o", "ro", device, "/mnt"]);
     expect(await filesOn(owner, "/mnt")).toEqual(expect.arrayContaining(["last", "survived"]));
     expect((await third.exec(["mount", "-o", "ro", "/dev/lab/fresh", "/mnt"])).code).not.toBe(0);
-  },
-  LONG_MS,
-);
+  });
 
-const readNodes = async () => Object.values((await stand.client.state()).clusters[clusterId]?.nodes ?? {});
-const readHosts = async () => (await readNodes()).map(({ name }) => stand.lab.host(name));
-const waitMoreProtected = () =>
-  stand.client.waitForState("the second disk is protected", 120, ({ clusters }) =>
-    clusters[clusterId]?.replicatedDisks.some(
-      ({ name, state }) => name === "More-Copy" && state === "protected",
-    ),
-  );
-
-it(
-  "the replication follows its network to other addresses (L5)",
-  async () => {
+  it("the replication follows its network to other addresses (L5)", async () => {
     const [nodes, hosts] = [await readNodes(), await readHosts()];
     await stand.lab.addSpareNetwork();
     for (const host of hosts) {
@@ -292,13 +266,9 @@ it(
       );
       await waitUnbarred(host);
     }
-  },
-  LONG_MS,
-);
+  });
 
-it(
-  "a destroyed cluster leaves ordinary disks with the last write, and none of DRBD's files (L5)",
-  async () => {
+  it("a destroyed cluster leaves ordinary disks with the last write, and none of DRBD's files (L5)", async () => {
     const hosts = await readHosts();
     await waitMoreProtected();
     const owner = await until("the second disk is mounted", 60, () =>
@@ -317,6 +287,5 @@ it(
     const written = await filesOn(owner, "/media");
     expect(written).toContain("1");
     for (const host of hosts) expect(await filesOn(host, "/media")).toEqual(written);
-  },
-  LONG_MS,
-);
+  });
+});

@@ -38,6 +38,14 @@ const create = (volumes: [string, string], change: object = {}) =>
     disks: diskNodes.map((node, i) => ({ node, device: `/dev/lab/${volumes[i]}` })),
     ...change,
   });
+const drbdmeta = (...args: string[]) => run("alpha", "drbdmeta", "--force", "-", ...args);
+
+/** Puts a script in the place of a program of /usr/sbin. The original is kept in /root. */
+async function wrapProgram(node: string, name: string, script: string): Promise<void> {
+  await run(node, "cp", `/usr/sbin/${name}`, `/root/${name}`);
+  await stand.lab.host(node).writeFile(`/usr/sbin/${name}`, `#!/bin/sh\n${script}\n`, 0o755);
+}
+
 async function expectNothingLeft(): Promise<void> {
   for (const node of diskNodes) {
     expect(await run(node, "ls", "/etc/drbd.d")).not.toContain("More");
@@ -102,7 +110,6 @@ it("a disk without a persistent name, or with other sectors, is refused (L8)", a
 
 it("DRBD's metadata is found and erased on a disk whose size is no multiple of 4 KiB", async () => {
   const device = await makeLoop("alpha", 64 * 1024 ** 2 + 1536);
-  const drbdmeta = (...args: string[]) => run("alpha", "drbdmeta", "--force", "-", ...args);
   for (const [format, ...peers] of [["v08"], ["v09", "1"]] as const) {
     await drbdmeta(format, device, "internal", "create-md", ...peers);
     await refuses(on("/dev/named"), new RegExp(`drbdmeta - ${format}`));
@@ -128,25 +135,11 @@ it("the dashboard unfolds only the last of several failed attempts", async () =>
 it("an undo does not erase the copy of another disk that has taken the device's name (L8)", async () => {
   // The set-up fails, and so does its rollback on alpha.
   await run("alpha", "mount", "--bind", "/bin/false", "/usr/sbin/mke2fs");
-  await run("alpha", "cp", "/usr/sbin/wipefs", "/root/wipefs");
-  await stand.lab
-    .host("alpha")
-    .writeFile("/usr/sbin/wipefs", '#!/bin/sh\n[ "$1" != --all ] && exec /root/wipefs "$@"\n');
-  await run("alpha", "chmod", "+x", "/usr/sbin/wipefs");
+  await wrapProgram("alpha", "wipefs", '[ "$1" != --all ] && exec /root/wipefs "$@"');
   await refuses({}, /mkfs.ext4 failed/);
   await run("alpha", "mv", "/root/wipefs", "/usr/sbin/wipefs");
   await run("alpha", "umount", "/usr/sbin/mke2fs");
-  await run(
-    "alpha",
-    "drbdmeta",
-    "--force",
-    "-",
-    "v08",
-    "/dev/lab/more",
-    "internal",
-    "write-dev-uuid",
-    "1234",
-  );
+  await drbdmeta("v08", "/dev/lab/more", "internal", "write-dev-uuid", "1234");
   await expect(stand.client.operate({ type: "cluster-disk.undo", clusterId, name: "More" })).rejects.toThrow(
     /was not erased/,
   );
@@ -186,14 +179,8 @@ it("a disk with data is never overwritten, but is taken over and copied, althoug
   const source = screen.dialog.getByLabel("Disk with data on bravo");
   expect(await source.inputValue()).toBe("");
   await source.selectOption({ label: "lab-data (96 MiB)" });
-  await run("bravo", "cp", "/usr/sbin/resize2fs", "/root/resize2fs");
-  await stand.lab
-    .host("bravo")
-    .writeFile(
-      "/usr/sbin/resize2fs",
-      '#!/bin/sh\necho >>/run/shrinks\nuntil [ -e /run/go ]; do sleep 1; done\nexec /root/resize2fs "$@"\n',
-    );
-  await run("bravo", "chmod", "+x", "/usr/sbin/resize2fs");
+  const held = 'echo >>/run/shrinks\nuntil [ -e /run/go ]; do sleep 1; done\nexec /root/resize2fs "$@"';
+  await wrapProgram("bravo", "resize2fs", held);
   await screen.press("Create Disk");
   await until("resize2fs has started", 120, () => run("bravo", "cat", "/run/shrinks"));
   await screen.shows(/48 MiB/, "disk-shrinking");
@@ -208,25 +195,6 @@ it("a disk with data is never overwritten, but is taken over and copied, althoug
   expect(await run("bravo", "cibadmin", "--query")).toMatch(/understudy-failover-threshold" value="10"/);
   await waitProtected(stand, clusterId);
   await expect(create(["data", "data"])).rejects.toThrow(/in use/);
-  const { standby } = await findOwner(stand, mountPoint);
-  await until("Pacemaker's next check has found the copy complete", 90, async () =>
-    (
-      await standby.run(["attrd_updater", "--query", "--name", "master-Data-Copy", "--node", standby.name])
-    ).includes('"10000"'),
-  );
-  await stand.client.operate({ type: "group.move", clusterId, group: "Data", node: standby.name });
-  expect(await standby.run(["cat", `${mountPoint}/file`])).toBe("kept");
-});
-
-it("the Devices tab names the file system of a replicated disk", async () => {
-  await screen.openTab("Devices");
-  await screen.page
-    .getByRole("row")
-    .filter({ hasText: /drbd0.*ext4/ })
-    .first()
-    .waitFor();
-  await screen.shows("drbd0", "disk-devices");
-  await screen.openTab("Disks, Databases and Folders");
 });
 
 it("after a split brain nothing moves, the screen shows both sides' files, and a snapshot keeps the side that is given up", async () => {

@@ -1,7 +1,5 @@
-import { chromium } from "@playwright/test";
-import { afterAll, beforeAll, expect, it } from "vitest";
-import config from "@/e2e/playwright.config";
-import { enterPasswordIfAsked, signIn } from "@/e2e/stand";
+import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
+import { openStorageScreen } from "@/e2e/storage-screen";
 import type { Protection } from "@/features/storage/replicated-disks/protocol";
 import { makeWebCluster, openStand, type Stand, type WebCluster } from "@/lab/stand/stand";
 import { until } from "@/lab/stand/until";
@@ -145,22 +143,12 @@ it("after both nodes wrote and the owner crashes, the old data is not used, also
 it("the data to keep is chosen on the screen", async () => {
   const { owner } = await findNodes();
   expect(await isShown("both-changed")).toMatchObject({ node: owner });
-  const browser = await chromium.launch(config.use?.launchOptions);
-  try {
-    const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
-    await signIn(page, stand);
-    await page.goto(`${stand.console.url}/clusters/${cluster.id}`);
-    await page.getByRole("button", { name: "Choose Data to Keep…" }).first().click();
-    const dialog = page.getByRole("dialog");
-    await dialog.getByLabel("Why (kept with the operation)").fill("It is the newest");
-    await dialog.getByRole("radio", { name: owner }).check();
-    await dialog.getByLabel(/I accept the loss/).check();
-    await page.screenshot({ path: "test-results/choose-data.png" });
-    await dialog.getByRole("button", { name: `Use the Copy of ${owner}` }).click();
-    await enterPasswordIfAsked(dialog, stand);
-    expect(await isShown("protected")).toMatchObject(well);
-    await page.screenshot({ path: "test-results/data-chosen.png" });
-  } finally {
-    await browser.close();
-  }
+  const screen = await openStorageScreen(stand, cluster.id);
+  onTestFinished(screen.close);
+  await screen.page.goto(`${stand.console.url}/clusters/${cluster.id}`);
+  await screen.press("Choose Data to Keep…");
+  await screen.dialog.getByRole("radio", { name: owner }).check();
+  await screen.dialog.getByLabel(/I accept the loss/).check();
+  await screen.commit(`Use the Copy of ${owner}`);
+  expect(await isShown("protected")).toMatchObject(well);
 }, 300_000);

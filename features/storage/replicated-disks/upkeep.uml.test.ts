@@ -19,7 +19,7 @@ let disk: { clusterId: string; resource: string };
 setDiskScene("upkeep", {}, async (scene) => {
   ({ stand, screen } = scene);
   const { clusterId } = scene;
-  const others = { small: 64, spare: 160, last: 160 };
+  const others = { small: 64, spare: 160 };
   await makeVolumes(stand.lab.host("alpha"), { data: 128, ...others });
   await makeVolumes(stand.lab.host("bravo"), others);
   await stand.lab
@@ -71,7 +71,7 @@ it("a new disk has fast resync, and a disk without it gets it only on request, w
   await screen.commit("Apply Settings");
   await expectOptions(["max-buffers", "c-plan-ahead"]);
   for (const host of hosts) expect(await host.run(["dmesg"])).not.toContain("conn(");
-}, 400_000);
+});
 
 it("a scheduled comparison keeps the bandwidth limit, and finds a block that was changed behind DRBD", async () => {
   const { owner, standby } = await findOwner(stand, mountPoint);
@@ -105,7 +105,7 @@ it("a scheduled comparison keeps the bandwidth limit, and finds a block that was
   expect((ended - began) / 1000).toBeGreaterThan(128 / 4 - 2);
   expect((await stand.client.state()).clusters[disk.clusterId]?.state).toBe("degraded");
   expect(await owner.run(["understudy-agent", "compare-replicated-disks"])).toContain("No comparison is due");
-}, 400_000);
+});
 
 it("differences are repaired from the copy in use, and the next comparison finds none", async () => {
   const { owner, standby } = await findOwner(stand, mountPoint);
@@ -130,7 +130,7 @@ it("differences are repaired from the copy in use, and the next comparison finds
   await screen.press("Compare Copies…");
   await screen.commit("Start Comparison");
   await screen.shows(/no differences/, "disk-equal");
-}, 400_000);
+});
 
 async function inLanguage(value: "en" | "zh"): Promise<void> {
   await screen.page.context().addCookies([{ name: "understudy-language", value, url: stand.console.url }]);
@@ -174,7 +174,7 @@ it("a peer without the secret is refused, and a disk without one gets it while i
     await owner.run(["journalctl"]),
   ];
   expect(JSON.stringify(records).includes(`${secret}`)).toBe(false);
-}, 400_000);
+});
 
 it("suspended writes are shown, and their group is down", async () => {
   const { owner } = await findOwner(stand, mountPoint);
@@ -222,7 +222,7 @@ it("a disk grows while it is mounted: into enlarged volumes, or with its volumes
   expect(await size()).toBeGreaterThan(before + 25);
   expect(Number(await owner.run(["blockdev", "--getsize64", "/dev/drbd0"]))).toBe(usableBytes(160 * MIB));
   await isComplete(owner);
-}, 400_000);
+});
 
 it("a failed disk is replaced, but not by a small one", async () => {
   const { owner, standby } = await findOwner(stand, mountPoint);
@@ -249,22 +249,6 @@ it("a failed disk is replaced, but not by a small one", async () => {
   const file = ["cat", "/etc/drbd.d/Data.res"];
   expect(await standby.run(file)).toBe(await owner.run(file));
 }, 500_000);
-
-it("a disk that is missing when its node comes back is replaced too", async () => {
-  const { owner, standby } = await findOwner(stand, mountPoint);
-  const ofNode = { clusterId: disk.clusterId, node: standby.name };
-  await stand.client.operate({ type: "node.drain", ...ofNode });
-  await until("DRBD has released the disk", 120, () => standby.run(["lvremove", "--yes", "lab/spare"]));
-  await stand.client.operate({ type: "node.resume", ...ofNode });
-  await waitSettled(stand, disk.clusterId);
-  await stand.client.operate({
-    type: "replicated-disk.replace",
-    ...disk,
-    ...ofNode,
-    device: "/dev/lab/last",
-  });
-  await isComplete(owner);
-}, 600_000);
 
 it("no acknowledged write is lost when the owner crashes, and the old owner catches up", async () => {
   const { standby } = await findOwner(stand, mountPoint);

@@ -61,8 +61,8 @@ const nameInitiator = async (node: string, name: string) => {
     .writeFile("/etc/iscsi/initiatorname.iscsi", `InitiatorName=iqn.2026-01.example.lab:${name}\n`);
   await stand.lab.host(node).run(["systemctl", "try-restart", "iscsid"]);
 };
-const expectNoLogin = async () => {
-  for (const host of nodes())
+const expectNoLogin = async (hosts = nodes()) => {
+  for (const host of hosts)
     for (const mode of ["session", "node"])
       expect((await host.exec(["iscsiadm", "--mode", mode])).stdout).toBe("");
 };
@@ -79,7 +79,7 @@ it("a login that cannot work on every node names the cause and leaves nothing be
   );
   await expect(connect()).rejects.toThrow(/lab:bravo/);
   await expectNoLogin();
-}, 400_000);
+});
 
 it("two different disks with the same path are refused, and are empty afterwards", async () => {
   await expect(create("/dev/ubdb", "plain")).rejects.toThrow(/Use \/dev\/disk\/by-id/);
@@ -103,11 +103,8 @@ it.each([
     // The set-up fails, because each node has its own disk. This makes its rollback fail too.
     const name = layout === "lvm" ? "vgremove" : "wipefs";
     await alpha.run(["mv", `/usr/sbin/${name}`, "/root"]);
-    await alpha.writeFile(
-      `/usr/sbin/${name}`,
-      `#!/bin/sh\n[ "$1" = --noheadings ] && exec /root/${name} "$@"\n`,
-    );
-    await alpha.run(["chmod", "+x", `/usr/sbin/${name}`]);
+    const onlyLists = `#!/bin/sh\n[ "$1" = --noheadings ] && exec /root/${name} "$@"\n`;
+    await alpha.writeFile(`/usr/sbin/${name}`, onlyLists, 0o755);
     await expect(create("/dev/own0", layout, fileSystem)).rejects.toThrow(/not the same disk/);
     await alpha.run(["mv", `/root/${name}`, "/usr/sbin"]);
     const volume = layout === "lvm" ? "/dev/More/data" : "/dev/own0";
@@ -214,8 +211,7 @@ it.each(["on", "off"])(
         async () => (await host.exec(["iscsiadm", "--mode", "node"])).stdout === "",
       );
     }
-    for (const mode of ["session", "node"])
-      expect((await host.exec(["iscsiadm", "--mode", mode])).stdout).toBe("");
+    await expectNoLogin([host]);
     await host.run(["sed", "--in-place", "/system_id_source/d", "/etc/lvm/lvm.conf"]);
     await addNode(stand.client, clusterId, host, { seconds: 300 });
     await waitSettled(stand, clusterId);

@@ -4,14 +4,10 @@ import { setDiskScene } from "@/e2e/disk-scene";
 import type { StorageScreen } from "@/e2e/storage-screen";
 import { resyncBytesIn } from "@/features/storage/snapshots/agent/resync-size";
 import { unfinishedRollback } from "@/features/storage/snapshots/model/rollback";
+import { noSettings } from "@/features/storage/snapshots/protocol";
+import { ensureDisk } from "@/features/storage/snapshots/testing/ensure-disk";
 import type { LabHost } from "@/lab/lab";
-import {
-  findOwner,
-  makeReplicatedDisk,
-  makeVolumes,
-  waitProtected,
-  waitSettled,
-} from "@/lab/stand/disk-cluster";
+import { findOwner, makeVolumes, waitProtected, waitSettled } from "@/lab/stand/disk-cluster";
 import {
   configureJobs,
   restartAgentAndConsole,
@@ -31,27 +27,16 @@ setDiskScene("rollback", { sharedDisks: 2, sharedDiskMiB: 256 }, async (scene) =
   await Promise.all(stand.lab.hosts.map((host) => makeVolumes(host, { data: 64 })));
 });
 
-const noSchedule = { hourly: 0, daily: 0, weekly: 0, sizeMib: null, hook: null };
 const layouts = {
-  Mirror: null,
+  Mirror: { device: "/dev/lab/data", fileSystem: "ext4" },
   Thin: { device: "/dev/shared0", layout: "thin", fileSystem: "ext4", reservePercent: 50 },
   Bare: { device: "/dev/shared1", layout: "plain", fileSystem: "btrfs", reservePercent: 0 },
 } as const;
 const operate: Stand["client"]["operate"] = (request) => stand.client.operate(request, { seconds: 360 });
 
-/** Creates the disk when a test first needs it. */
 async function openDisk(name: keyof typeof layouts) {
-  const [mountPoint, layout] = [`/srv/${name.toLowerCase()}`, layouts[name]];
-  const place = { clusterId, name, mountPoint };
-  if (!(await stand.client.state()).clusters[clusterId]?.groups[name])
-    await (layout
-      ? operate({ type: "shared-disk.create", ...place, ...layout })
-      : makeReplicatedDisk(stand, { ...place, device: "/dev/lab/data" }));
-  return {
-    ...(await findOwner(stand, mountPoint)),
-    file: `${mountPoint}/image`,
-    disk: { clusterId, resource: `${name}-Files` },
-  };
+  const opened = await ensureDisk(stand, clusterId, name, layouts[name]);
+  return { ...opened, file: `${opened.mountPoint}/image` };
 }
 
 const fill = (host: LabHost, file: string, mib = 16) =>
@@ -137,7 +122,7 @@ it.each([
 
 it("a rollback whose node crashes is finished after the resync, which its small snapshot survives", async () => {
   const { disk } = await openDisk("Mirror");
-  await operate({ type: "snapshot.configure", ...disk, settings: { ...noSchedule, sizeMib: 20 } });
+  await operate({ type: "snapshot.configure", ...disk, settings: { ...noSettings, sizeMib: 20 } });
   const { owner, file, checksum, ended } = await startSlowRollback("Mirror", "/dev/drbd0");
   await configureJobs(owner, "");
   await owner.run(["sync", "--file-system", "/"]);
@@ -150,7 +135,7 @@ it("a rollback whose node crashes is finished after the resync, which its small 
   await screen.press("Finish Rollback…");
   await screen.commit("Finish Rollback");
   await screen.page.goto(storage);
-  await operate({ type: "snapshot.configure", ...disk, settings: noSchedule });
+  await operate({ type: "snapshot.configure", ...disk, settings: noSettings });
   expect(await owner.run(["sha256sum", file])).toBe(checksum);
 });
 
@@ -218,7 +203,7 @@ it("a snapshot that is too small for a resync is named in the settings, and its 
 
 it("a rollback without room for a resync asks for consent", async () => {
   const { owner, file, disk } = await openDisk("Mirror");
-  await operate({ type: "snapshot.configure", ...disk, settings: { ...noSchedule, sizeMib: 8 } });
+  await operate({ type: "snapshot.configure", ...disk, settings: { ...noSettings, sizeMib: 8 } });
   await owner.writeFile(file, "first");
   await takeSnapshot(disk);
   await owner.writeFile(file, "second");
@@ -241,11 +226,11 @@ crm_resource --clear --resource Bare
 dmesg --clear
 `;
   for (const host of stand.lab.hosts) await host.writeFile(hook, program, 0o755);
-  await operate({ type: "snapshot.configure", ...disk, settings: { ...noSchedule, hook } });
+  await operate({ type: "snapshot.configure", ...disk, settings: { ...noSettings, hook } });
   await expect(operate({ type: "snapshot.take", ...disk })).rejects.toThrow(/not (mounted|online)/);
   expect(await owner.run(["dmesg"])).not.toMatch(/BTRFS/);
   expect(await owner.run(["ls", "-A", "/srv/bare"])).toBe("");
-  await operate({ type: "snapshot.configure", ...disk, settings: noSchedule });
+  await operate({ type: "snapshot.configure", ...disk, settings: noSettings });
 });
 
 it("a LUN is not rolled back under its initiator, and keeps its serial number in a new target", async () => {

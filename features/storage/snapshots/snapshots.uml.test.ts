@@ -2,8 +2,10 @@ import { readFile } from "node:fs/promises";
 import { describe, expect, it } from "vitest";
 import { setDiskScene } from "@/e2e/disk-scene";
 import type { StorageScreen } from "@/e2e/storage-screen";
+import { noSettings } from "@/features/storage/snapshots/protocol";
+import { ensureDisk } from "@/features/storage/snapshots/testing/ensure-disk";
 import type { LabHost } from "@/lab/lab";
-import { findOwner, makeReplicatedDisk, makeVolumes, waitSettled } from "@/lab/stand/disk-cluster";
+import { makeVolumes, waitSettled } from "@/lab/stand/disk-cluster";
 import type { Stand } from "@/lab/stand/stand";
 import { until } from "@/lab/stand/until";
 
@@ -16,44 +18,20 @@ setDiskScene("snapshots", { sharedDisks: 2, sharedDiskMiB: 512 }, async (scene) 
   await Promise.all(stand.lab.hosts.map((host) => makeVolumes(host, { data: 64, tree: 256 })));
 });
 
-const placeOf = (group: string) => `/srv/${group.toLowerCase()}`;
-const ofDisk = (group: string) => ({ clusterId, resource: `${group}-Files` });
-const replicated = (name: string, device: string, fileSystem: "ext4" | "btrfs") =>
-  makeReplicatedDisk(stand, { clusterId, name, device, mountPoint: placeOf(name), fileSystem });
-const shared = (name: string, device: string, layout: "lvm" | "thin", fileSystem: "ext4" | "xfs") =>
-  stand.client.operate(
-    {
-      type: "shared-disk.create",
-      clusterId,
-      name,
-      device,
-      mountPoint: placeOf(name),
-      layout,
-      fileSystem,
-      reservePercent: 30,
-    },
-    { seconds: 300 },
-  );
 const snapshotsOn = async (host: LabHost, volumeGroup: string) =>
   (await host.run(["lvs", "--noheadings", "--options", "lv_name", volumeGroup])).match(/data-\S+/g) ?? [];
 const hasWarning = (code: string) =>
   stand.client.waitForState(code, 60, ({ clusters }) =>
     clusters[clusterId]?.attention.some(({ phrase }) => phrase.code === code),
   );
-const noSchedule = { hourly: 0, daily: 0, weekly: 0, sizeMib: null, hook: null };
 
 const disks = {
-  Classic: () => shared("Classic", "/dev/shared0", "lvm", "xfs"),
-  Thin: () => shared("Thin", "/dev/shared1", "thin", "ext4"),
-  Mirror: () => replicated("Mirror", "/dev/lab/data", "ext4"),
-  Tree: () => replicated("Tree", "/dev/lab/tree", "btrfs"),
-};
-
-/** Creates the disk when a test first needs it, and returns its nodes. */
-async function openDisk(group: keyof typeof disks) {
-  if (!(await stand.client.state()).clusters[clusterId]?.groups[group]) await disks[group]();
-  return findOwner(stand, placeOf(group));
-}
+  Classic: { device: "/dev/shared0", layout: "lvm", fileSystem: "xfs", reservePercent: 30 },
+  Thin: { device: "/dev/shared1", layout: "thin", fileSystem: "ext4", reservePercent: 30 },
+  Mirror: { device: "/dev/lab/data", fileSystem: "ext4" },
+  Tree: { device: "/dev/lab/tree", fileSystem: "btrfs" },
+} as const;
+const openDisk = (name: keyof typeof disks) => ensureDisk(stand, clusterId, name, disks[name]);
 
 describe.each([
   { group: "Classic", kind: "LVM" },
@@ -62,18 +40,18 @@ describe.each([
   { group: "Tree", kind: "btrfs on DRBD" },
 ] as const)("with $kind", ({ group }) => {
   it("a snapshot shows the old files read-only, and a rollback reaches the other node", async () => {
-    const file = `${placeOf(group)}/letter`;
     const act = async (action: string) => {
       await screen.press(`${action}…`, `Snapshots of ${group}`);
       await screen.commit(action);
     };
-    const { owner, standby } = await openDisk(group);
+    const { owner, standby, mountPoint } = await openDisk(group);
+    const file = `${mountPoint}/letter`;
     await owner.writeFile(file, "first");
     await act("Take Snapshot");
     await owner.writeFile(file, "second");
     await act("Mount");
-    await screen.shows(`Mounted at ${placeOf(group)}`, `snapshot-${group}`);
-    const old = (await owner.run(["find", `${placeOf(group)}/.snapshots`, "-name", "letter"])).trim();
+    await screen.shows(`Mounted at ${mountPoint}`, `snapshot-${group}`);
+    const old = (await owner.run(["find", `${mountPoint}/.snapshots`, "-name", "letter"])).trim();
     expect(await owner.run(["cat", old])).toBe("first");
     await expect(owner.run(["touch", old])).rejects.toThrow(/Read-only/);
     await screen.press("Get Files…", `Snapshots of ${group}`);
@@ -97,7 +75,7 @@ describe.each([
 });
 
 it("a snapshot of the former owner is not rolled back to", async () => {
-  const { owner, standby } = await openDisk("Mirror");
+  const { owner, standby, mountPoint, disk } = await openDisk("Mirror");
   const [snapshot = ""] = await snapshotsOn(standby, "lab");
   await screen.page
     .getByRole("region", { name: "Snapshots of Mirror" })
@@ -109,36 +87,32 @@ it("a snapshot of the former owner is not rolled back to", async () => {
   await expect(
     stand.client.operate({
       type: "snapshot.roll-back",
-      ...ofDisk("Mirror"),
+      ...disk,
       node: standby.name,
       snapshot,
       reason: "Test",
     }),
   ).rejects.toThrow(/Move the group there/);
-  await owner.run(["findmnt", placeOf("Mirror")]);
+  await owner.run(["findmnt", mountPoint]);
 });
 
 it("a full snapshot is reported and never rolled back to, and the disk keeps working", async () => {
-  const { owner } = await openDisk("Classic");
+  const { owner, disk } = await openDisk("Classic");
   await until(
     "the rollback has merged",
     90,
     async () => !(await owner.run(["lvs", "--all", "Classic"])).includes("manual"),
   );
-  const named = { ...ofDisk("Classic"), node: owner.name };
+  const named = { ...disk, node: owner.name };
   const configure = (change: object) =>
-    stand.client.operate({
-      type: "snapshot.configure",
-      ...ofDisk("Classic"),
-      settings: { ...noSchedule, ...change },
-    });
+    stand.client.operate({ type: "snapshot.configure", ...disk, settings: { ...noSettings, ...change } });
   await expect(configure({ daily: 1, sizeMib: 500 })).rejects.toThrow(/needs 1,?000 MiB/);
   await expect(configure({ hook: "/etc/hostname" })).rejects.toThrow(/must be a program/);
   await configure({ sizeMib: 4 });
   await expect(stand.client.operate({ type: "snapshot.delete", ...named, snapshot: "data" })).rejects.toThrow(
     /no snapshot data/,
   );
-  await stand.client.operate({ type: "snapshot.take", ...ofDisk("Classic") });
+  await stand.client.operate({ type: "snapshot.take", ...disk });
   await owner.run(["dd", "if=/dev/urandom", "of=/srv/classic/large", "bs=1M", "count=8", "conv=fsync"]);
   await hasWarning("attention.snapshot-full");
   const [snapshot = ""] = await snapshotsOn(owner, "Classic");
@@ -151,8 +125,8 @@ it("a full snapshot is reported and never rolled back to, and the disk keeps wor
 });
 
 it("a thin pool that is nearly full takes no more snapshots", async () => {
-  const { owner } = await openDisk("Thin");
-  const take = () => stand.client.operate({ type: "snapshot.take", ...ofDisk("Thin") });
+  const { owner, disk } = await openDisk("Thin");
+  const take = () => stand.client.operate({ type: "snapshot.take", ...disk });
   const fill = () =>
     owner.run(
       [
@@ -176,7 +150,7 @@ it("a thin pool that is nearly full takes no more snapshots", async () => {
 });
 
 it("an export to a server names the missing key, links unchanged files, keeps the newest copies and notices a damaged one", async () => {
-  const { owner, standby: server } = await openDisk("Tree");
+  const { owner, standby: server, disk } = await openDisk("Tree");
   await owner.writeFile("/srv/tree/letter", "unchanged");
   await server.run(["systemctl", "start", "ssh"]);
   await server.run(["mkdir", "-p", "/srv/backup", "/root/.ssh"]);
@@ -187,7 +161,7 @@ it("an export to a server names the missing key, links unchanged files, keeps th
     everyMinutes: null,
   };
   const advice = await stand.client
-    .operate({ type: "snapshot.configure-export", ...ofDisk("Tree"), settings, reason: "Test" })
+    .operate({ type: "snapshot.configure-export", ...disk, settings, reason: "Test" })
     .catch(String);
   const options = `command="rrsync ${settings.directory}"`;
   expect(advice).toContain(
@@ -217,14 +191,12 @@ it("an export to a server names the missing key, links unchanged files, keeps th
   await server.run(["cp", "--archive", letter, "/run/letter"]);
   await server.run(["dd", `of=${letter}`, "conv=notrunc"], { input: "X" });
   await server.run(["touch", "--reference=/run/letter", letter]);
-  await expect(stand.client.operate({ type: "snapshot.export", ...ofDisk("Tree") })).rejects.toThrow(
-    /letter differs/,
-  );
+  await expect(stand.client.operate({ type: "snapshot.export", ...disk })).rejects.toThrow(/letter differs/);
   await hasWarning("attention.export-missed");
 });
 
 it("schedules run without the agent, call the hook and keep the newest snapshot", async () => {
-  const { owner } = await openDisk("Mirror");
+  const { owner, disk } = await openDisk("Mirror");
   const hook = "/usr/local/sbin/quiesce";
   for (const host of stand.lab.hosts) await host.writeFile(hook, '#!/bin/sh\necho "$1" >"$2/state"\n', 0o755);
   await screen.press("Snapshot Settings…", "Snapshots of Mirror");
@@ -232,12 +204,7 @@ it("schedules run without the agent, call the hook and keep the newest snapshot"
   await screen.dialog.getByLabel("Quiesce program").fill(hook);
   await screen.commit("Save Settings");
   const settings = { server: null, directory: "/var/backups", keep: 1, everyMinutes: 1440 };
-  await stand.client.operate({
-    type: "snapshot.configure-export",
-    ...ofDisk("Mirror"),
-    settings,
-    reason: "Test",
-  });
+  await stand.client.operate({ type: "snapshot.configure-export", ...disk, settings, reason: "Test" });
   await owner.run(["systemctl", "stop", "understudy-agent"]);
   await owner.run(["systemctl", "start", "understudy-job@take-snapshots"]);
   const scheduled = async () =>

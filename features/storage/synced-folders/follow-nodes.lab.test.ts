@@ -45,6 +45,8 @@ const standings = async () =>
   );
 const operate = (request: object) =>
   scene.stand.client.operate({ clusterId: scene.clusterId, ...request } as never, { seconds: 300 });
+const change = async (request: object) =>
+  operate({ ...request, expectedRevision: (await cluster())?.revision });
 const named = (node: string) => ({ node, confirmName: node, reason: "Test" });
 const LOCATE = "crm_resource --resource Web-Sync --locate";
 
@@ -55,6 +57,8 @@ async function findActive(): Promise<void> {
   });
   [active, standby] = [lab.host(name), lab.host(name === "alpha" ? "bravo" : "alpha")];
 }
+const needsChoice = () =>
+  expect.poll(async () => (await cluster())?.applications.Web?.dataSets[0]?.needsChoice, slow).toBe(true);
 const isProtected = () =>
   expect.poll(standings, slow).toMatchObject({ [active.name]: "newest", [standby.name]: "current" });
 
@@ -70,10 +74,9 @@ describe("a synchronised folder", { timeout: 480_000 }, () => {
   });
 
   it("catches up over the other network before its group leaves a node that loses the clients' cable", async () => {
-    const watch = async (networks: string[]) =>
-      operate({
+    const watch = (networks: string[]) =>
+      change({
         type: "configuration.change",
-        expectedRevision: (await cluster())?.revision,
         edits: [{ type: "set-network-watch", group: "Web", networks }],
       });
     const [old, next] = [active, standby];
@@ -172,9 +175,7 @@ describe("a synchronised folder", { timeout: 480_000 }, () => {
     await operate({ type: "resource.take-offline", resource: "Web-Sync" });
     await eventually(active, `touch .; ${PLACEMENT}`).toContain(`behind=${standby.name}`);
     await sh(active, "systemctl stop pacemaker corosync");
-    await expect
-      .poll(async () => (await cluster())?.applications.Web?.dataSets[0]?.needsChoice, slow)
-      .toBe(true);
+    await needsChoice();
     await operate({ type: "folder.choose-copy", resource: "Web-Sync", node: standby.name, reason: "Test" });
     expect(await sh(standby, "crm_resource --resource Web --locate")).toContain(
       `running on: ${standby.name}`,
@@ -200,9 +201,7 @@ describe("a synchronised folder", { timeout: 480_000 }, () => {
 
   it("is not taken from its waiting group unless a person gives up the current files (L1, L4)", async () => {
     const { page, dialog, press, shows } = scene.screen;
-    await expect
-      .poll(async () => (await cluster())?.applications.Web?.dataSets[0]?.needsChoice, slow)
-      .toBe(true);
+    await needsChoice();
     const refusal = `Web could start without its current files, which are on ${active.name}`;
     await expect(operate({ type: "resource.delete", resource: "Web-Sync" })).rejects.toThrow(refusal);
     await page.goto(`${scene.stand.console.url}/clusters/${scene.clusterId}/storage`);
@@ -307,7 +306,7 @@ describe("a synchronised folder", { timeout: 480_000 }, () => {
     const key = await sh(charlie, "cat /var/lib/understudy/folders/*/key.pub");
     await operate({ type: "node.evict", ...named("charlie") });
     await operate({ type: "folder.watch", group: "Web", paths: ["/etc/hostname"] });
-    await operate({ type: "configuration.revert", revision, expectedRevision: (await cluster())?.revision });
+    await change({ type: "configuration.revert", revision });
     for (const host of [active, standby]) expect(await sh(host, KEYS)).not.toContain(key);
     expect(await sh(charlie, `${KEYS}; ls /var/lib/understudy/folders; cat page`)).toBe("old");
     await eventually(active, "cibadmin --query --scope configuration").not.toContain("charlie");
@@ -331,8 +330,6 @@ describe("a synchronised folder", { timeout: 480_000 }, () => {
   });
 
   it("starts where it last ran when an import restores it and takes its group offline (L7)", async () => {
-    const change = async (request: object) =>
-      operate({ ...request, expectedRevision: (await cluster())?.revision });
     const params = { id: scene.clusterId };
     const { text: fileText } = await scene.stand.client.call("exportDefinition", { params });
     await findActive();

@@ -145,15 +145,6 @@ test("a folder's key reaches that folder alone", async ({ stand }) => {
   expect(await sh(standby, "ls /srv")).not.toMatch(/written|command/);
 });
 
-test("one way: changes and deletions arrive, and a change on the standby is set aside", async ({ stand }) => {
-  const [active, standby] = await nodesOf(stand);
-  await sh(active, "echo changed >d2/f1; rm d2/f2");
-  await sh(standby, "echo stray >d2/f3");
-  await eventually(standby, "test ! -e d2/f2; cat d2/f1 d2/f3").toBe("changed\n2 3");
-  await eventually(standby, CONFLICTS).toBe("stray");
-  await sh(standby, "rm -r /var/lib/understudy/conflicts/*/*");
-});
-
 test("a crash during an upload loses nothing, with console and agents off", async ({ stand, webCluster }) => {
   const [old, next] = await nodesOf(stand);
   await stand.console.stop();

@@ -1,6 +1,7 @@
 import type { LabHost } from "@/lab/lab";
 import { waitSettled } from "@/lab/stand/disk-cluster";
 import type { Stand } from "@/lab/stand/stand";
+import { fetchPage } from "@/lab/stand/web-page";
 
 export const isSbdActive = async (host: LabHost): Promise<boolean> =>
   (await host.exec(["systemctl", "is-active", "sbd"])).code === 0;
@@ -9,6 +10,10 @@ export const isSbdActive = async (host: LabHost): Promise<boolean> =>
 export const watchdogFilesOf = async (host: LabHost): Promise<string> =>
   (await host.exec(["grep", "-rl", "Understudy.*watchdog fencing", "/etc/systemd/system", "/etc/default"]))
     .stdout;
+
+/** The node of the pair that serves this address, and the other one. */
+export const ownerAndOther = async (address: string): Promise<[string, string]> =>
+  (await fetchPage(address)) === "served by alpha" ? ["alpha", "bravo"] : ["bravo", "alpha"];
 
 export async function printEngineLogs(hosts: LabHost[]): Promise<void> {
   const units = ["sbd", "corosync", "corosync-qdevice", "corosync-qnetd", "pacemaker"].map(
