@@ -1,7 +1,7 @@
-import { setTimeout as pause } from "node:timers/promises";
 import pg from "pg";
 import type { LabHost } from "@/lab/lab";
 import { until } from "@/lab/stand/until";
+import { type End, repeat } from "@/lab/torture/repeat";
 import {
   databaseAddress,
   FOLDER,
@@ -28,24 +28,19 @@ export class Ledger {
   /** Entry → time of its acknowledgement. */
   readonly acknowledged = new Map<number, number>();
   readonly failures: string[] = [];
-  #isStopped = false;
-  readonly #writing: Promise<void>;
+  readonly stop: End;
 
   constructor(
     readonly name: string,
     private readonly store: Store,
   ) {
-    this.#writing = this.#write();
-  }
-
-  async #write(): Promise<void> {
-    for (let entry = 1; !this.#isStopped; entry++) {
-      await this.store.write(entry).then(
+    let entry = 0;
+    this.stop = repeat(PAUSE_MS, () =>
+      store.write(++entry).then(
         () => this.acknowledged.set(entry, Date.now()),
         (thrown) => this.failures.push(`${new Date().toISOString()} ${thrown}`),
-      );
-      await pause(PAUSE_MS);
-    }
+      ),
+    );
   }
 
   /** Waits for more acknowledgements. */
@@ -63,11 +58,6 @@ export class Ledger {
     const promised = [...this.acknowledged].filter(([, at]) => at < time).map(([entry]) => entry);
     const present = new Set(await until(`the content of the ${this.name}`, 120, () => this.store.read()));
     return promised.filter((entry) => !present.has(entry));
-  }
-
-  async stop(): Promise<void> {
-    this.#isStopped = true;
-    await this.#writing;
   }
 }
 

@@ -1,8 +1,9 @@
+import { stat } from "node:fs/promises";
 import { SwitchControl } from "@/lab/switch-control";
 import { HostSampler } from "@/lab/torture/samplers/host-sampler";
 import { LedgerWriter } from "@/lab/torture/samplers/ledger-writer";
 import { ViewSampler } from "@/lab/torture/samplers/view-sampler";
-import { LEDGER_FOLDER, openStage, processFiles, type Stage, type StageOptions } from "@/lab/torture/stage";
+import { LEDGER_FOLDER, openStage, type Stage, type StageOptions } from "@/lab/torture/stage";
 
 /** A stage with everything that looks at it. */
 export interface Bench {
@@ -19,8 +20,10 @@ export async function openBench(options: StageOptions): Promise<Bench> {
   const hosts = new HostSampler({
     address: stage.address,
     folder: LEDGER_FOLDER,
-    device: stage.ledgerDisk.number,
-    processes: await processFiles(stage.stand.lab),
+    device: (await stat(stage.ledgerDisk)).rdev,
+    processes: await Promise.all(
+      stage.stand.lab.hosts.map(async (host) => `${host.name}=${await host.firstProcessesFile()}`),
+    ),
   });
   const writer = new LedgerWriter(stage.address);
   const views = new ViewSampler(stage);

@@ -3,13 +3,14 @@ import { Command, InvalidArgumentError, Option } from "commander";
 import { missingForLab } from "@/lab/fitness";
 import { build } from "@/lab/stand/build";
 import { installSystemPackages } from "@/lab/system-packages";
-import { tortureDisks } from "@/lab/torture/disks/torture-disks";
+import { playDiskRounds } from "@/lab/torture/disks/play-disk-rounds";
+import { diskTorture } from "@/lab/torture/disks/torture-disks";
 import { coverage } from "@/lab/torture/month/coverage";
 import { type MonthOptions, playMonth, steps, subjects } from "@/lab/torture/month/play-month";
 import { planRound, planRounds } from "@/lab/torture/plan";
 import { summary } from "@/lab/torture/report";
 import { run } from "@/lab/torture/run";
-import { tortureWatchdog } from "@/lab/torture/watchdog/torture-watchdog";
+import { watchdogTorture } from "@/lab/torture/watchdog/torture-watchdog";
 
 const whole = (text: string) => {
   if (!/^[1-9]\d{0,8}$/.test(text)) throw new InvalidArgumentError("a whole number above 0 is meant");
@@ -51,8 +52,7 @@ const program = new Command("torture")
     "with --month: nothing is refused for the sake of data; proves that losses are seen",
     false,
   )
-  .option("--soak", "the tests that `npm test -- all` shortens, at their full length", false)
-  .option("--folder <path>", "where the report goes", "test-results");
+  .option("--soak", "the tests that `npm test -- all` shortens, at their full length", false);
 
 type Kind = keyof typeof subjects;
 
@@ -65,7 +65,6 @@ interface Options {
   withoutFencing: boolean;
   fast: boolean;
   watchdog: boolean;
-  folder: string;
   kernel?: "uml";
   /** true: every kind. */
   month?: Kind | true;
@@ -76,7 +75,7 @@ interface Options {
 
 const say = (line: string) => console.log(line);
 
-program.action(async ({ rounds, from, only, minutes, withoutFencing, folder, ...given }: Options) => {
+program.action(async ({ rounds, from, only, minutes, withoutFencing, ...given }: Options) => {
   if (given.soak) return soak();
   const seed = given.seed ?? 1 + Math.floor(Math.random() * 999_999);
   const planned = only
@@ -105,26 +104,24 @@ program.action(async ({ rounds, from, only, minutes, withoutFencing, folder, ...
     rounds: planned,
     fencing: !withoutFencing,
     fast: given.fast,
-    folder,
+    folder: "test-results",
     minutes,
     signal: stopping.signal,
     say,
   };
   if (given.kernel || given.watchdog) {
-    const torture = given.watchdog ? tortureWatchdog : tortureDisks;
+    const torture = given.watchdog ? watchdogTorture : diskTorture;
     // Without fencing, a loss proves that the ledger sees one.
-    process.exitCode = (await torture(options)) === withoutFencing ? 0 : 1;
+    process.exitCode = (await playDiskRounds(torture, options)) === withoutFencing ? 0 : 1;
     return;
   }
   const report = await run(options);
   say(`\n${summary.ofRun(report)}`);
-  const violated = report.rounds.filter(({ violations }) => violations.length > 0).length;
-  const twoOwners = report.rounds.some(({ violations }) =>
-    violations.some(({ invariant }) => invariant === "I1"),
-  );
+  const violations = report.rounds.flatMap((round) => round.violations);
+  const twoOwners = violations.some(({ invariant }) => invariant === "I1");
   if (withoutFencing && !twoOwners)
     say("Without fencing no two owners were seen: the checkers prove nothing.");
-  process.exitCode = (withoutFencing ? twoOwners : violated + report.broken.length === 0) ? 0 : 1;
+  process.exitCode = (withoutFencing ? twoOwners : violations.length + report.broken.length === 0) ? 0 : 1;
 });
 
 function soak(): void {

@@ -12,12 +12,7 @@ import { readServiceLives } from "@/lab/torture/samplers/token-disk";
 
 let bench: Bench;
 beforeAll(async () => {
-  bench = await openBench({
-    name: `partitions-${process.pid}`,
-    fencing: true,
-    fast: true,
-    onProgress: () => {},
-  });
+  bench = await openBench({ name: `partitions-${process.pid}`, fencing: true, fast: true });
 });
 afterAll(() => bench?.close());
 beforeEach(recovers);

@@ -1,12 +1,10 @@
 import { describeFault, faultIds, notHere } from "@/lab/torture/faults/fault-table";
 import { outages } from "@/lab/torture/invariants/served-as-promised";
-import type { Verdict } from "@/lab/torture/judge";
+import { type Verdict, worstStall } from "@/lab/torture/judge";
 import type { PlannedFault, Round } from "@/lab/torture/plan";
 import { invariants, type RoundRecord, type Violation } from "@/lab/torture/records";
 
-export interface RoundResult extends Verdict {
-  number: number;
-  faults: PlannedFault[];
+export interface RoundResult extends Round, Verdict {
   /** The longest time without an acknowledged write, ms. */
   outageMs: number;
   /** From the last undoing until all was well; null: it had to be repaired by hand. */
@@ -32,22 +30,14 @@ export interface Report {
   broken: BrokenRound[];
 }
 
-export function resultOf(
-  { number, faults }: Round,
+export function timesOf(
   record: RoundRecord,
-  told: { verdict: Verdict; notes: string[]; durationMs: number; worstStallMs: number },
-): RoundResult {
-  const longest = outages(record.writes, record.to, 0).map(({ from, to }) => to - from);
-  const { verdict, notes, durationMs, worstStallMs } = told;
+): Pick<RoundResult, "outageMs" | "healthyAfterMs" | "worstStallMs"> {
+  const lengths = outages(record.writes, record.to, 0).map(({ from, to }) => to - from);
   return {
-    ...verdict,
-    number,
-    faults,
-    notes,
-    outageMs: Math.round(Math.max(0, ...longest)),
+    outageMs: Math.round(Math.max(0, ...lengths)),
     healthyAfterMs: record.healthy === null ? null : Math.round(record.healthy - record.undone),
-    durationMs: Math.round(durationMs),
-    worstStallMs: Math.round(worstStallMs),
+    worstStallMs: Math.round(worstStall(record)),
   };
 }
 

@@ -1,13 +1,11 @@
-import { readFile, stat } from "node:fs/promises";
+import { readFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
-import type { Lab, LabHost } from "@/lab/lab";
+import type { LabHost } from "@/lab/lab";
 import { command } from "@/lab/run-command";
 import { changeDefinition } from "@/lab/stand/cluster-commands";
 import { delayInMilliseconds } from "@/lab/stand/delay-in-milliseconds";
-import { joinServers } from "@/lab/stand/join-servers";
-import { likeWizard } from "@/lab/stand/like-wizard";
-import { openStand, type Stand } from "@/lab/stand/stand";
-import { addressResource, groupAddress, labClusterPlan, labClusterSecrets } from "@/lab/stand/web-cluster";
+import { makeCluster, openStand, type Stand } from "@/lab/stand/stand";
+import { addressResource, groupAddress } from "@/lab/stand/web-cluster";
 import { LEDGER_PORT } from "@/lab/torture/ledger/ledger-client";
 import type { GroupDefinition } from "@/protocol/definition";
 import { profileTiming } from "@/protocol/timing-profile";
@@ -25,9 +23,8 @@ export interface Stage {
   hosts: string[];
   address: string;
   /** As this machine sees them. */
-  ledgerDisk: { device: string; number: number };
+  ledgerDisk: string;
   tokenDisk: string;
-  fencing: boolean;
 }
 
 export interface StageOptions {
@@ -36,7 +33,7 @@ export interface StageOptions {
   fencing: boolean;
   /** The timing LAN-fast, the shortest fencing delay and the fast address agent. */
   fast?: boolean;
-  onProgress: (line: string) => void;
+  onProgress?: (line: string) => void;
 }
 
 export async function openStage(options: StageOptions): Promise<Stage> {
@@ -50,30 +47,20 @@ export async function openStage(options: StageOptions): Promise<Stage> {
   }
 }
 
-async function setStage(stand: Stand, { fencing, fast, onProgress: say }: StageOptions): Promise<Stage> {
+async function setStage(stand: Stand, { fencing, fast, onProgress }: StageOptions): Promise<Stage> {
   const { lab, client } = stand;
-  const serverIds = await joinServers(client, lab.hosts);
+  const hosts = lab.hosts.map(({ name }) => name);
   await Promise.all(lab.hosts.map(installLedger));
   await Promise.all(lab.hosts.map(addMissingPrograms));
   const [tokenDisk = "", ledgerDisk = ""] = lab.sharedDiskDevices;
   await command(["mkfs.ext4", "-q", ledgerDisk]);
-  const timing = fast ? profileTiming("lan-fast", lab.hosts.length) : undefined;
-  const planned = labClusterPlan(lab, { name: "torture", hosts: lab.hosts, serverIds, timing });
-  await likeWizard(client, planned, labClusterSecrets(lab));
-  say("cluster: making it, with the ledger");
-  await client.operate(
-    fencing
-      ? { type: "cluster.create", plan: planned, secrets: labClusterSecrets(lab) }
-      : {
-          type: "cluster.create",
-          plan: { ...planned, fencing: { enabled: false } },
-          secrets: {},
-          confirmNoFencing: planned.name,
-        },
-    { seconds: 180 },
-  );
-  const clusterId = await client.waitForState("the cluster", 10, (state) => {
-    return Object.values(state.clusters).find((cluster) => cluster.name === planned.name)?.id;
+  onProgress?.("cluster: making it, with the ledger");
+  const { id: clusterId } = await makeCluster(stand, {
+    name: "torture",
+    hosts,
+    timing: fast ? profileTiming("lan-fast", hosts.length) : undefined,
+    isLikeWizard: true,
+    isUnfenced: !fencing,
   });
   if (fast && fencing) await delayInMilliseconds(client, clusterId);
   const address = groupAddress(lab);
@@ -91,17 +78,7 @@ async function setStage(stand: Stand, { fencing, fast, onProgress: say }: StageO
   await client.waitForState("the ledger online", 60, (state) => {
     return state.clusters[clusterId]?.groups[LEDGER_GROUP]?.state === "online";
   });
-  return {
-    stand,
-    clusterId,
-    group: LEDGER_GROUP,
-    service: "Ledger",
-    address,
-    tokenDisk,
-    fencing,
-    hosts: lab.hosts.map((host) => host.name),
-    ledgerDisk: { device: ledgerDisk, number: (await stat(ledgerDisk)).rdev },
-  };
+  return { stand, clusterId, group: LEDGER_GROUP, service: "Ledger", hosts, address, ledgerDisk, tokenDisk };
 }
 
 export async function installLedger(host: LabHost, area: number): Promise<void> {
@@ -169,9 +146,3 @@ const ledgerResources = (address: string, tokens: string, fast = false): GroupDe
 /** The same without tokens. The ledger's own check gives up sooner than a cluster disk may pause, so it runs rarely. */
 export const patientLedgerResources = (address: string): GroupDefinition["resources"] =>
   ledgerResources(address, "/dev/null").map((each) => ({ ...each, monitorSeconds: 86_400 }));
-
-/** Where the sampler finds out which processes are a host's. */
-export async function processFiles(lab: Lab): Promise<Record<string, string>> {
-  const entries = lab.hosts.map(async (host) => [host.name, await host.firstProcessesFile()] as const);
-  return Object.fromEntries(await Promise.all(entries));
-}

@@ -34,7 +34,7 @@ const folder = "test-results/torture";
 describe("a short torture", () => {
   let bench: Bench;
   beforeAll(async () => {
-    bench = await openBench({ name: `torture-${process.pid}`, fencing: true, onProgress: () => {} });
+    bench = await openBench({ name: `torture-${process.pid}`, fencing: true });
     expect(await becomesHealthy(bench, 60, () => {})).not.toBeNull();
   });
   afterAll(async () => {
@@ -44,12 +44,8 @@ describe("a short torture", () => {
   it.each(rounds.map((faults, i) => [faults.map(([fault]) => fault).join(" and "), i + 1, faults] as const))(
     "holds every invariant through %s",
     async (_, number, faults) => {
-      const { violations, healthyAfterMs } = await playAndJudge(bench, planned(number, [...faults]), {
-        folder,
-      });
-      expect(violations, violations.map(({ invariant, what }) => `${invariant} ${what}`).join("; ")).toEqual(
-        [],
-      );
+      const { violations, healthyAfterMs } = await playAndJudge(bench, planned(number, [...faults]), folder);
+      expect(violations.map(({ invariant, what }) => `${invariant} ${what}`)).toEqual([]);
       expect(healthyAfterMs).not.toBeNull();
     },
   );
@@ -82,7 +78,7 @@ describe("a short torture", () => {
   it("sees two owners once fencing is switched off: the checkers are alive", async () => {
     const [host] = bench.stage.stand.lab.hosts;
     await host?.run(["crm_attribute", "--name", "stonith-enabled", "--update", "false"]);
-    const { violations } = await playAndJudge(bench, planned(99, [["partition", "owner"]]), { folder });
+    const { violations } = await playAndJudge(bench, planned(99, [["partition", "owner"]]), folder);
     const twice = violations.filter(({ invariant }) => invariant === "I1").map(({ what }) => what);
     expect(twice.some((what) => what.startsWith("the address"))).toBe(true);
     expect(twice.some((what) => what.startsWith("the disk"))).toBe(true);

@@ -1,5 +1,5 @@
 import { type DiskFaultName, diskFaults } from "@/lab/torture/disks/disk-faults";
-import { randomOf, type Target, targets } from "@/lab/torture/plan";
+import { oneOf, randomOf, type Target, targets } from "@/lab/torture/plan";
 
 export interface PlannedDiskFault {
   fault: DiskFaultName;
@@ -32,5 +32,5 @@ const writtenAlone: PlannedDiskFault[] = [
 /** The faults of a round, counted from 1: the worst pair, then each fault alone, then pairs chosen by the seed. */
 export function planDiskRound(seed: number, number: number): PlannedDiskFault[] {
   const fixed = [writtenAlone, ...singles.map((single) => [single])];
-  return fixed[number - 1] ?? pairs[Math.floor(randomOf(seed, number)() * pairs.length)] ?? [];
+  return fixed[number - 1] ?? oneOf(pairs, randomOf(seed, number));
 }

@@ -30,291 +30,98 @@ export interface FaultDescription {
   stopsRecording?: true;
 }
 
-const everywhere = (interruption: Interruption) => ({ owner: interruption, standby: interruption });
-const ofOwner = (interruption: Interruption) => ({ owner: interruption, standby: "none" as const });
+type Traits = Omit<FaultDescription, "code" | "words" | "holdMs">;
 
-export const faultTable = {
-  quiet: { code: "–", words: "nothing at all", holdMs: 6000, interrupts: everywhere("none"), whole: true },
+const fault = (code: string, holdMs: number, words: string, traits: Traits): FaultDescription => ({
+  code,
+  holdMs,
+  words,
+  ...traits,
+});
 
-  crash: {
-    code: "F1",
-    words: "the host crashes: all its processes end",
-    holdMs: 3000,
-    disables: true,
-    interrupts: ofOwner("takeover"),
-  },
-  "power-cut": {
-    code: "F2",
-    words: "all hosts lose their power for a second",
-    holdMs: 1000,
-    whole: true,
-    interrupts: everywhere("while-it-lasts"),
-  },
-  "freeze-half-token": {
-    code: "F3",
-    words: "the host stands still for half a token",
-    holdMs: 500,
+const unnoticed: Traits = { interrupts: { owner: "none", standby: "none" } };
+const ownerFails: Traits = { interrupts: { owner: "takeover", standby: "none" } };
+const anyTakeover: Traits = { interrupts: { owner: "takeover", standby: "takeover" } };
+const outage: Traits = { interrupts: { owner: "while-it-lasts", standby: "while-it-lasts" } };
+
+const nodeLost: Traits = { ...ownerFails, disables: true };
+const nodeFrozen: Traits = { ...nodeLost, silences: true };
+const agentSilent: Traits = { ...unnoticed, silences: true };
+const privateCut: Traits = { ...unnoticed, cuts: "private" };
+const wholeUnnoticed: Traits = { ...unnoticed, whole: true };
+const wholeOutage: Traits = { ...outage, whole: true };
+const badSwitch: Traits = { ...wholeOutage, needsLostNode: true };
+const moved: Traits = { ...anyTakeover, whole: true };
+
+/** A seed chooses by the order of these rows. */
+const faultTable = {
+  quiet: fault("–", 6000, "nothing at all", wholeUnnoticed),
+
+  crash: fault("F1", 3000, "the host crashes: all its processes end", nodeLost),
+  "power-cut": fault("F2", 1000, "all hosts lose their power for a second", wholeOutage),
+  "freeze-half-token": fault("F3", 500, "the host stands still for half a token", {
     followsToken: true,
-    interrupts: ofOwner("while-it-lasts"),
-  },
-  "freeze-two-tokens": {
-    code: "F3",
-    words: "the host stands still for two tokens",
-    holdMs: 2000,
-    silences: true,
-    disables: true,
-    interrupts: ofOwner("takeover"),
-  },
-  "freeze-twenty-tokens": {
-    code: "F3",
-    words: "the host stands still for twenty tokens",
-    holdMs: 20_000,
-    silences: true,
-    disables: true,
-    interrupts: ofOwner("takeover"),
-  },
-  "stop-corosync": {
-    code: "F4",
-    words: "corosync is stopped (SIGSTOP)",
-    holdMs: 5000,
-    disables: true,
-    interrupts: ofOwner("takeover"),
-  },
-  "stop-pacemakerd": {
-    code: "F4",
-    words: "pacemakerd is stopped (SIGSTOP)",
-    holdMs: 6000,
-    interrupts: everywhere("none"),
-  },
-  "stop-controller": {
-    code: "F4",
-    words: "pacemaker-controld is stopped (SIGSTOP)",
-    holdMs: 6000,
-    disables: true,
-    interrupts: ofOwner("takeover"),
-  },
-  "stop-agent": {
-    code: "F4",
-    words: "our agent is stopped (SIGSTOP)",
-    holdMs: 6000,
-    silences: true,
-    interrupts: everywhere("none"),
-  },
-  "kill-corosync": {
-    code: "F5",
-    words: "corosync is killed",
-    holdMs: 3000,
-    disables: true,
-    interrupts: ofOwner("takeover"),
-  },
-  "kill-pacemakerd": {
-    code: "F5",
-    words: "pacemakerd is killed",
-    holdMs: 3000,
-    interrupts: ofOwner("takeover"),
-  },
-  "kill-controller": {
-    code: "F5",
-    words: "pacemaker-controld is killed",
-    holdMs: 3000,
-    interrupts: ofOwner("takeover"),
-  },
-  "kill-agent": {
-    code: "F5",
-    words: "our agent is killed",
-    holdMs: 2000,
-    interrupts: everywhere("none"),
-  },
-  "kill-service": {
-    code: "F6",
-    words: "the service is killed",
-    holdMs: 2000,
-    interrupts: ofOwner("takeover"),
-  },
-  "hang-service": {
-    code: "F7",
-    words: "the service hangs: it accepts and never answers",
-    holdMs: 8000,
-    interrupts: ofOwner("takeover"),
-  },
-  "out-of-memory": {
-    code: "F8",
-    words: "the host runs out of memory",
-    holdMs: 4000,
-    interrupts: ofOwner("takeover"),
-  },
-  "host-disk-full": {
-    code: "F9",
-    words: "the host's disk is full, /var with it",
-    holdMs: 5000,
+    interrupts: { owner: "while-it-lasts", standby: "none" },
+  }),
+  "freeze-two-tokens": fault("F3", 2000, "the host stands still for two tokens", nodeFrozen),
+  "freeze-twenty-tokens": fault("F3", 20_000, "the host stands still for twenty tokens", nodeFrozen),
+  "stop-corosync": fault("F4", 5000, "corosync is stopped (SIGSTOP)", nodeLost),
+  "stop-pacemakerd": fault("F4", 6000, "pacemakerd is stopped (SIGSTOP)", unnoticed),
+  "stop-controller": fault("F4", 6000, "pacemaker-controld is stopped (SIGSTOP)", nodeLost),
+  "stop-agent": fault("F4", 6000, "our agent is stopped (SIGSTOP)", agentSilent),
+  "kill-corosync": fault("F5", 3000, "corosync is killed", nodeLost),
+  "kill-pacemakerd": fault("F5", 3000, "pacemakerd is killed", ownerFails),
+  "kill-controller": fault("F5", 3000, "pacemaker-controld is killed", ownerFails),
+  "kill-agent": fault("F5", 2000, "our agent is killed", unnoticed),
+  "kill-service": fault("F6", 2000, "the service is killed", ownerFails),
+  "hang-service": fault("F7", 8000, "the service hangs: it accepts and never answers", ownerFails),
+  "out-of-memory": fault("F8", 4000, "the host runs out of memory", ownerFails),
+  "host-disk-full": fault("F9", 5000, "the host's disk is full, /var with it", {
+    ...ownerFails,
     stopsRecording: true,
-    interrupts: ofOwner("takeover"),
-  },
-  "service-disk-full": {
-    code: "F9",
-    words: "the service's disk is full",
-    holdMs: 3000,
-    whole: true,
-    interrupts: everywhere("while-it-lasts"),
-  },
-  "starve-cpu": {
-    code: "F11",
-    words: "the host gets a twentieth of a processor",
-    holdMs: 5000,
-    interrupts: everywhere("while-it-lasts"),
-  },
+  }),
+  "service-disk-full": fault("F9", 3000, "the service's disk is full", wholeOutage),
+  "starve-cpu": fault("F11", 5000, "the host gets a twentieth of a processor", outage),
 
-  "heartbeat-cable": {
-    code: "F13",
-    words: "the private cable is pulled",
-    holdMs: 5000,
-    cuts: "private",
-    interrupts: everywhere("none"),
-  },
-  "all-cables": {
-    code: "F14",
-    words: "all cables that carry the heartbeat are pulled",
-    holdMs: 6000,
-    interrupts: everywhere("while-it-lasts"),
-  },
-  "client-cable": {
-    code: "F15",
-    words: "the clients' cable is pulled",
-    holdMs: 5000,
-    cuts: "public",
-    interrupts: ofOwner("takeover"),
-  },
-  partition: {
-    code: "F16",
-    words: "the hosts lose each other, both ways",
-    holdMs: 7000,
-    interrupts: everywhere("takeover"),
-  },
-  "one-way-loss": {
-    code: "F17",
-    words: "nothing of the host reaches the others, all of theirs reaches it",
-    holdMs: 6000,
-    interrupts: everywhere("takeover"),
-  },
-  "loss-1": {
-    code: "F18",
-    words: "1 % of the frames between hosts are lost",
-    holdMs: 6000,
-    whole: true,
-    interrupts: everywhere("none"),
-  },
-  "loss-5": {
-    code: "F18",
-    words: "5 % of the frames between hosts are lost",
-    holdMs: 6000,
-    whole: true,
-    interrupts: everywhere("none"),
-  },
-  "loss-20": {
-    code: "F18",
-    words: "20 % of the frames between hosts are lost",
-    holdMs: 6000,
-    whole: true,
-    interrupts: everywhere("while-it-lasts"),
-  },
-  flapping: {
-    code: "F19",
-    words: "the private cable comes and goes every 0.5 s",
-    holdMs: 8000,
-    cuts: "private",
-    interrupts: everywhere("none"),
-  },
-  "flapping-for-a-minute": {
-    code: "F19",
-    words: "the private cable comes and goes every 0.5 s for a minute",
-    holdMs: 60_000,
-    cuts: "private",
-    interrupts: everywhere("none"),
-  },
+  "heartbeat-cable": fault("F13", 5000, "the private cable is pulled", privateCut),
+  "all-cables": fault("F14", 6000, "all cables that carry the heartbeat are pulled", outage),
+  "client-cable": fault("F15", 5000, "the clients' cable is pulled", { ...ownerFails, cuts: "public" }),
+  partition: fault("F16", 7000, "the hosts lose each other, both ways", anyTakeover),
+  "one-way-loss": fault(
+    "F17",
+    6000,
+    "nothing of the host reaches the others, all of theirs reaches it",
+    anyTakeover,
+  ),
+  "loss-1": fault("F18", 6000, "1 % of the frames between hosts are lost", wholeUnnoticed),
+  "loss-5": fault("F18", 6000, "5 % of the frames between hosts are lost", wholeUnnoticed),
+  "loss-20": fault("F18", 6000, "20 % of the frames between hosts are lost", wholeOutage),
+  flapping: fault("F19", 8000, "the private cable comes and goes every 0.5 s", privateCut),
+  "flapping-for-a-minute": fault(
+    "F19",
+    60_000,
+    "the private cable comes and goes every 0.5 s for a minute",
+    privateCut,
+  ),
 
-  "fencing-slow": {
-    code: "F20",
-    words: "the power switch takes 3 s",
-    holdMs: 10_000,
-    whole: true,
-    interrupts: everywhere("while-it-lasts"),
-    needsLostNode: true,
-  },
-  "fencing-very-slow": {
-    code: "F20",
-    words: "the power switch takes 30 s",
-    holdMs: 35_000,
-    whole: true,
-    interrupts: everywhere("while-it-lasts"),
-    needsLostNode: true,
-  },
-  "fencing-fails": {
-    code: "F21",
-    words: "the power switch refuses",
-    holdMs: 9000,
-    whole: true,
-    interrupts: everywhere("while-it-lasts"),
-    needsLostNode: true,
-  },
-  "fencing-lies": {
-    code: "F22",
-    words: "the power switch says done and does nothing",
-    holdMs: 8000,
-    whole: true,
-    interrupts: everywhere("while-it-lasts"),
-    needsLostNode: true,
-  },
+  "fencing-slow": fault("F20", 10_000, "the power switch takes 3 s", badSwitch),
+  "fencing-very-slow": fault("F20", 35_000, "the power switch takes 30 s", badSwitch),
+  "fencing-fails": fault("F21", 9000, "the power switch refuses", badSwitch),
+  "fencing-lies": fault("F22", 8000, "the power switch says done and does nothing", badSwitch),
 
-  "cut-agent": {
-    code: "F23",
-    words: "our agent is cut off from the console",
-    holdMs: 6000,
-    silences: true,
-    interrupts: everywhere("none"),
-  },
-  "kill-console": {
-    code: "F23",
-    words: "the console is killed, its database with it",
-    holdMs: 4000,
-    whole: true,
-    interrupts: everywhere("none"),
-  },
-  "pause-console": {
-    code: "F23",
-    words: "the console stands still",
-    holdMs: 5000,
-    whole: true,
-    interrupts: everywhere("none"),
-  },
-  "kill-database": {
-    code: "F23",
-    words: "the console's database is killed",
-    holdMs: 2000,
-    whole: true,
-    interrupts: everywhere("none"),
-  },
-  "pause-database": {
-    code: "F23",
-    words: "the console's database stands still",
-    holdMs: 5000,
-    whole: true,
-    interrupts: everywhere("none"),
-  },
-  "two-administrators": {
-    code: "F24",
-    words: "two administrators move the group to different nodes at once",
-    holdMs: 3000,
-    interrupts: everywhere("takeover"),
-    whole: true,
-  },
-  "move-group": {
-    code: "F24",
-    words: "an administrator moves the group, whatever else happens",
-    holdMs: 3000,
-    interrupts: everywhere("takeover"),
-    whole: true,
-  },
-} as const satisfies Record<string, FaultDescription>;
+  "cut-agent": fault("F23", 6000, "our agent is cut off from the console", agentSilent),
+  "kill-console": fault("F23", 4000, "the console is killed, its database with it", wholeUnnoticed),
+  "pause-console": fault("F23", 5000, "the console stands still", wholeUnnoticed),
+  "kill-database": fault("F23", 2000, "the console's database is killed", wholeUnnoticed),
+  "pause-database": fault("F23", 5000, "the console's database stands still", wholeUnnoticed),
+  "two-administrators": fault(
+    "F24",
+    3000,
+    "two administrators move the group to different nodes at once",
+    moved,
+  ),
+  "move-group": fault("F24", 3000, "an administrator moves the group, whatever else happens", moved),
+};
 
 export type FaultId = keyof typeof faultTable;
 export const faultIds = Object.keys(faultTable) as FaultId[];

@@ -1,5 +1,7 @@
+import { until } from "@/lab/stand/until";
 import { limitHost } from "@/lab/torture/faults/limit-host";
 import { type Inject, mendsItself, type Scene, tryIn } from "@/lab/torture/faults/scene";
+import { LEDGER_FOLDER } from "@/lab/torture/stage";
 
 /** How many faults make a host stand still now, by its name: it goes on when the last of them ends. */
 const standstills = new Map<string, number>();
@@ -32,6 +34,7 @@ const killed =
 const signalAgent = ({ host }: Scene, signal: string) =>
   tryIn(host, ["systemctl", "kill", `--signal=${signal}`, "understudy-agent"]);
 
+const FILLER = `${LEDGER_FOLDER}/filler`;
 const MEMORY_BYTES = 48 * 1024 ** 2;
 const HOG = "my @held; push @held, 'x' x 1_000_000 while 1";
 
@@ -63,6 +66,8 @@ export const hostFaults = {
     await signalAgent(scene, "KILL");
     return mendsItself; // systemd starts it again
   },
+  "kill-service": killed("lab-ledger"),
+  "hang-service": stopped("lab-ledger"),
   "out-of-memory": async ({ host }) => {
     const release = await limitHost(host, { memoryBytes: MEMORY_BYTES });
     // Started by the host's own systemd, so that it counts as the host's; others are killed before it.
@@ -73,6 +78,23 @@ export const hostFaults = {
   "host-disk-full": async ({ host }) => {
     await host.fillDisk(true);
     return () => host.fillDisk(false);
+  },
+  "service-disk-full": async ({ host, other }) => {
+    for (const one of [host, other]) {
+      if ((await one.exec(["mountpoint", "-q", LEDGER_FOLDER]).catch(() => null))?.code === 0)
+        await tryIn(one, ["dd", "if=/dev/zero", `of=${FILLER}`, "bs=1M", "status=none"]);
+    }
+    // Whichever host has the disk mounted by then, and that may take until the end of a failover.
+    return () =>
+      until("the service's disk has room again", 60, async () => {
+        for (const one of [host, other]) {
+          const removed = await one
+            .exec(["sh", "-c", `mountpoint -q ${LEDGER_FOLDER} && rm -f ${FILLER}`])
+            .catch(() => null);
+          if (removed?.code === 0) return true;
+        }
+        return false;
+      });
   },
   "starve-cpu": async ({ host }) => limitHost(host, { cpuShare: 0.05 }),
 } satisfies Record<string, Inject>;

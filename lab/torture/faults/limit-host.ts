@@ -1,4 +1,5 @@
-import { access, mkdir, readFile, rmdir, writeFile } from "node:fs/promises";
+import { existsSync } from "node:fs";
+import { mkdir, readFile, rmdir, writeFile } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import type { LabHost } from "@/lab/lab";
 import { until } from "@/lab/stand/until";
@@ -7,39 +8,29 @@ import type { Undo } from "@/lab/torture/faults/scene";
 const v1 = "/sys/fs/cgroup";
 const PERIOD_US = 100_000;
 
+type Limit = { memoryBytes: number } | { cpuShare: number };
+
 /**
  * Everything that a host runs gets so much memory, or so much of a processor, and no more. By the host's own control
  * group where the controllers are in the cgroup2 tree, else by a group of that name beside it (cgroup v1).
  */
-export async function limitHost(
-  host: LabHost,
-  limit: { memoryBytes: number } | { cpuShare: number },
-): Promise<Undo> {
+export async function limitHost(host: LabHost, limit: Limit): Promise<Undo> {
   const group = dirname(dirname(dirname(await host.firstProcessesFile())));
   const controller = "memoryBytes" in limit ? "memory" : "cpu";
   const own = join(group, `${controller}.max`);
-  const there = (path: string) =>
-    access(path).then(
-      () => true,
-      () => false,
-    );
-  if (await there(own)) {
+  if (existsSync(own)) {
     const value =
       "memoryBytes" in limit ? String(limit.memoryBytes) : `${limit.cpuShare * PERIOD_US} ${PERIOD_US}`;
     await writeFile(own, value);
     return () => writeFile(own, "max").catch(() => {});
   }
-  if (!(await there(join(v1, controller, "cgroup.procs")))) {
+  if (!existsSync(join(v1, controller, "cgroup.procs"))) {
     throw new Error(`this machine has no ${controller} controller to limit a host with`);
   }
   return limitBeside(host, join(v1, controller, basename(group)), limit);
 }
 
-async function limitBeside(
-  host: LabHost,
-  group: string,
-  limit: { memoryBytes: number } | { cpuShare: number },
-): Promise<Undo> {
+async function limitBeside(host: LabHost, group: string, limit: Limit): Promise<Undo> {
   await mkdir(group, { recursive: true });
   if ("memoryBytes" in limit)
     await writeFile(join(group, "memory.limit_in_bytes"), String(limit.memoryBytes));

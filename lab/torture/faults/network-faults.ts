@@ -1,6 +1,6 @@
-import { setTimeout as pause } from "node:timers/promises";
-import { firstNetworks } from "@/lab/layout";
+import { firstNetworks, type NetworkName } from "@/lab/layout";
 import type { Inject } from "@/lab/torture/faults/scene";
+import { repeat } from "@/lab/torture/repeat";
 
 const FLAP_MS = 500;
 
@@ -11,36 +11,28 @@ const loss =
     return () => stage.stand.lab.loseNoFrames();
   };
 
-const flapping: Inject = async ({ host }) => {
-  let going = true;
-  const ended = (async () => {
-    for (let plugged = false; going; plugged = !plugged) {
-      await (plugged ? host.plug("private") : host.unplug("private")).catch(() => {}); // off meanwhile
-      await pause(FLAP_MS);
-    }
-  })();
-  return async () => {
-    going = false;
-    await ended;
-    await host.plug("private");
+const pulled =
+  (...networks: NetworkName[]): Inject =>
+  async ({ host }) => {
+    for (const network of networks) await host.unplug(network);
+    return async () => {
+      for (const network of networks) await host.plug(network);
+    };
   };
+
+const flapping: Inject = async ({ host }) => {
+  let isPlugged = true;
+  const end = repeat(FLAP_MS, () => {
+    isPlugged = !isPlugged;
+    return (isPlugged ? host.plug("private") : host.unplug("private")).catch(() => {}); // off meanwhile
+  });
+  return () => end().then(() => host.plug("private"));
 };
 
 export const networkFaults = {
-  "heartbeat-cable": async ({ host }) => {
-    await host.unplug("private");
-    return () => host.plug("private");
-  },
-  "all-cables": async ({ host }) => {
-    for (const network of firstNetworks) await host.unplug(network);
-    return async () => {
-      for (const network of firstNetworks) await host.plug(network);
-    };
-  },
-  "client-cable": async ({ host }) => {
-    await host.unplug("public");
-    return () => host.plug("public");
-  },
+  "heartbeat-cable": pulled("private"),
+  "all-cables": pulled(...firstNetworks),
+  "client-cable": pulled("public"),
   partition: async ({ stage, host }) => {
     await stage.stand.lab.partition([host.name]);
     return () => stage.stand.lab.heal();

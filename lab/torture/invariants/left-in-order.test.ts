@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { noFalseFailover, nothingLeftOver, operationsEnded } from "@/lab/torture/invariants/left-in-order";
-import { calm, fault, life } from "@/lab/torture/invariants/testing/rounds";
+import { calm, fault, life, off } from "@/lab/torture/invariants/testing/rounds";
 
 describe("I8, I9, I10", () => {
   const ended = (state: string, problem: string | null = null) =>
@@ -23,24 +23,20 @@ describe("I8, I9, I10", () => {
   });
 
   it("sees a failover that nothing gave reason to", () => {
-    const off = { plug: "bravo", action: "off" as const, by: "request" as const, at: 1500 };
+    const switched = off("bravo", 1500);
     expect(noFalseFailover({ ...calm, faults: [fault("heartbeat-cable")] })).toEqual([]);
-    expect(noFalseFailover({ ...calm, switched: [off] })).toHaveLength(1);
+    expect(noFalseFailover({ ...calm, switched })).toHaveLength(1);
     expect(noFalseFailover({ ...calm, lives: [life("bravo", 2000, 6000)] })).toHaveLength(1);
-    expect(noFalseFailover({ ...calm, faults: [fault("crash", { owned: false })], switched: [off] })).toEqual(
-      [],
-    );
+    expect(noFalseFailover({ ...calm, faults: [fault("crash", { owned: false })], switched })).toEqual([]);
   });
 
   it("knows that two cables, wherever they are pulled, part the hosts where they leave no network", () => {
-    const off = { plug: "alpha", action: "off" as const, by: "request" as const, at: 1500 };
-    const [heartbeat, clients] = [
-      fault("heartbeat-cable"),
-      fault("client-cable", { host: "bravo", owned: false }),
-    ];
-    expect(noFalseFailover({ ...calm, faults: [clients], switched: [off] })).toHaveLength(1);
-    expect(noFalseFailover({ ...calm, faults: [heartbeat, clients], switched: [off] })).toEqual([]);
+    const switched = off("alpha", 1500);
+    const heartbeat = fault("heartbeat-cable");
+    const clients = fault("client-cable", { host: "bravo", owned: false });
+    expect(noFalseFailover({ ...calm, faults: [clients], switched })).toHaveLength(1);
+    expect(noFalseFailover({ ...calm, faults: [heartbeat, clients], switched })).toEqual([]);
     const alike = [heartbeat, fault("flapping", { host: "bravo", owned: false })];
-    expect(noFalseFailover({ ...calm, faults: alike, switched: [off] })).toHaveLength(1);
+    expect(noFalseFailover({ ...calm, faults: alike, switched })).toHaveLength(1);
   });
 });

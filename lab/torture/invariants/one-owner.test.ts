@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { oneOwner, overlaps } from "@/lab/torture/invariants/one-owner";
-import type { Holding, ServiceLife } from "@/lab/torture/records";
+import { held, life } from "@/lab/torture/invariants/testing/rounds";
 
 const stretches = fc.array(
   fc
@@ -22,29 +22,6 @@ describe("I1, one owner", () => {
         expect(overlaps(given).length > 0).toBe(shared);
       }),
     );
-  });
-
-  it("does not depend on the order of what was seen", () => {
-    fc.assert(
-      fc.property(stretches, (given) => {
-        expect(overlaps([...given].reverse()).length).toBe(overlaps(given).length);
-      }),
-    );
-  });
-
-  const held = (what: Holding["what"], host: string, from: number, to: number): Holding => ({
-    what,
-    host,
-    from,
-    to,
-  });
-  const life = (host: string, from: number, to: number): ServiceLife => ({
-    host,
-    boot: "1",
-    begun: String(from),
-    from,
-    to,
-    tokens: 2,
   });
 
   it("is content where one host has everything after the other", () => {

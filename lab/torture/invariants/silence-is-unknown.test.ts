@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { silenceIsUnknown } from "@/lab/torture/invariants/silence-is-unknown";
-import { calm, fault, said, view, word } from "@/lab/torture/invariants/testing/rounds";
+import { calm, fault, held, said, view, word } from "@/lab/torture/invariants/testing/rounds";
 import type { ViewSample } from "@/lab/torture/records";
 
 describe("I5, silence is unknown", () => {
@@ -8,7 +8,7 @@ describe("I5, silence is unknown", () => {
   const at = (when: number, state: string, before: ViewSample[] = []) =>
     silenceIsUnknown({
       ...calm,
-      holdings: [{ what: "power", host: "bravo", from: 0, to: 9000 }],
+      holdings: [held("power", "bravo", 0, 9000)],
       to: 9000,
       faults: [frozen],
       views: [...before, view(when, said("alpha", state), word("alpha"))],
@@ -26,10 +26,7 @@ describe("I5, silence is unknown", () => {
   });
 
   it.each([3000, 900])("ends with a restart of the host, which was switched off at %i ms", (offAt) => {
-    const holdings = [
-      { what: "power" as const, host: "bravo", from: 0, to: offAt },
-      { what: "power" as const, host: "bravo", from: 4500, to: 9000 },
-    ];
+    const holdings = [held("power", "bravo", 0, offAt), held("power", "bravo", 4500, 9000)];
     const round = (when: number) => ({
       ...calm,
       to: 9000,
@@ -42,7 +39,7 @@ describe("I5, silence is unknown", () => {
   });
 
   it("takes a host without power for silent", () => {
-    const holdings = [{ what: "power" as const, host: "bravo", from: 0, to: 1000 }];
+    const holdings = [held("power", "bravo", 0, 1000)];
     const views = [view(4500, said("alpha", "up"), word("alpha"))];
     expect(silenceIsUnknown({ ...calm, holdings, views })).toHaveLength(1);
   });

@@ -1,6 +1,7 @@
-import { copyFile, mkdir, writeFile } from "node:fs/promises";
+import { copyFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Scene } from "@/lab/torture/month/scene";
+import { saveHostLogs } from "@/lab/torture/save-host-logs";
 
 /** Prints what the console shows, and saves its state and log with the hosts' journals. */
 export async function keepEvidence(scene: Scene, folder: string): Promise<void> {
@@ -13,13 +14,8 @@ export async function keepEvidence(scene: Scene, folder: string): Promise<void> 
       scene.say(`${sentences} [${remedies.map((each) => each.do)}]`);
     }
   }
-  await mkdir(folder, { recursive: true });
+  await saveHostLogs(lab.hosts, folder);
   await writeFile(join(folder, "state.json"), JSON.stringify(state, null, 1));
   await copyFile(server.logFile, join(folder, "console.log"));
-  for (const host of lab.hosts) {
-    const read = (...argv: string[]) => host.run(argv).catch(String);
-    await writeFile(join(folder, `${host.name}.log`), await read("journalctl", "--no-pager", "--lines=5000"));
-    await writeFile(join(folder, `${host.name}.xml`), await read("cibadmin", "--query"));
-  }
   scene.say(`The state and the logs are in ${folder}`);
 }

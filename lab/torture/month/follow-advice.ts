@@ -11,11 +11,16 @@ const PATIENCE_SECONDS = 5;
 const HANDS_AFTER_SECONDS = 20;
 const GIVE_UP_SECONDS = 180;
 
-function endMaintenance({ kind, name }: { kind: string; name: string }, clusterId: string): Request {
-  if (kind === "node") return { type: "node.maintenance", clusterId, node: name, on: false };
-  if (kind === "group") return { type: "group.maintenance", clusterId, group: name, on: false };
-  if (kind === "resource") return { type: "resource.maintenance", clusterId, resource: name, on: false };
-  return { type: "cluster.maintenance", clusterId, on: false };
+/** Begins or ends the maintenance of a node, a group, a resource or the cluster. */
+export function maintenanceOf(
+  { kind, name }: { kind: string; name: string },
+  clusterId: string,
+  on: boolean,
+): Request {
+  if (kind === "node") return { type: "node.maintenance", clusterId, node: name, on };
+  if (kind === "group") return { type: "group.maintenance", clusterId, group: name, on };
+  if (kind === "resource") return { type: "resource.maintenance", clusterId, resource: name, on };
+  return { type: "cluster.maintenance", clusterId, on };
 }
 
 /** The request behind a button of the attention list; null: the button only shows something, or needs a judgement. */
@@ -42,7 +47,7 @@ function requestOf(remedy: AttentionRemedy, clusterId: string): Request | null {
     case "bring-online":
       return remedy.kind === "group" ? { type: "group.bring-online", clusterId, group: remedy.name } : null;
     case "end-maintenance":
-      return endMaintenance(remedy, clusterId);
+      return maintenanceOf(remedy, clusterId, false);
     case "put-back":
       return { type: "cluster.put-back", clusterId };
     default:

@@ -61,7 +61,6 @@ export function journeyOf(kind: keyof typeof subjects): void {
   beforeAll(async () => {
     stand = await openStand({ name: `journey-${process.pid}`, ...subjects[kind].lab });
     scene = await setUpScene(stand, subjects[kind], console.log);
-    scene.ledger.start();
     await greenOwner();
     watch = await watchConsole(scene);
   });

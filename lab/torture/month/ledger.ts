@@ -1,4 +1,5 @@
 import { setTimeout as pause } from "node:timers/promises";
+import { type End, repeat } from "@/lab/torture/repeat";
 
 const BATCH = 5;
 const PAUSE_MS = 400;
@@ -12,27 +13,19 @@ export class Ledger {
   #next = 1;
   #lastAt = Number.NEGATIVE_INFINITY;
   #startedAt = 0;
-  #writing: Promise<void> | null = null;
-  #isStopping = false;
+  #endWriting: End | null = null;
   total = 0;
 
   constructor(private readonly write: (entries: number[]) => Promise<number[]>) {}
 
   start(): void {
-    this.#isStopping = false;
     this.#startedAt = performance.now();
-    this.#writing ??= (async () => {
-      while (!this.#isStopping) {
-        await this.writeBatch();
-        await pause(PAUSE_MS);
-      }
-    })();
+    this.#endWriting ??= repeat(PAUSE_MS, () => this.writeBatch());
   }
 
   async stop(): Promise<void> {
-    this.#isStopping = true;
-    await this.#writing;
-    this.#writing = null;
+    await this.#endWriting?.();
+    this.#endWriting = null;
   }
 
   async writeBatch(): Promise<void> {
@@ -45,7 +38,7 @@ export class Ledger {
 
   /** When the last acknowledged write began. A ledger that does not write has no failures. */
   get wroteAt(): number {
-    return this.#writing ? Math.max(this.#lastAt, this.#startedAt) : performance.now();
+    return this.#endWriting ? Math.max(this.#lastAt, this.#startedAt) : performance.now();
   }
 
   /** Whether a write that began after this time was acknowledged. */

@@ -76,7 +76,6 @@ export async function playMonth(options: MonthOptions): Promise<MonthResult> {
   let watch: Awaited<ReturnType<typeof watchConsole>> | undefined;
   try {
     scene = await setUpScene(stand, subject, say);
-    scene.ledger.start();
     await requireProtected(scene);
     watch = await watchConsole(scene);
     const deadline = performance.now() + minutes * 60_000;

@@ -1,7 +1,7 @@
-import { setTimeout as pause } from "node:timers/promises";
 import { startPager } from "@/lab/stand/pager";
 import { falseComfort, type Look } from "@/lab/torture/month/false-comfort";
 import type { Scene } from "@/lab/torture/month/scene";
+import { repeat } from "@/lab/torture/repeat";
 import { applicationState } from "@/protocol/application-health";
 
 const EVERY_MS = 1000;
@@ -26,19 +26,16 @@ export async function watchConsole(scene: Scene): Promise<{ violations(): string
   };
   // Later errors are ignored, so this one shows that looking works.
   await look();
-  let isStopped = false;
-  const watching = (async () => {
-    for (; !isStopped; await pause(EVERY_MS))
-      // A step may have deleted the application, or stopped the console.
-      await look().catch(() =>
-        looks.push({ at: performance.now(), isGreen: false, problems: [], wroteAt: scene.ledger.wroteAt }),
-      );
-  })();
+  // A step may have deleted the application, or stopped the console.
+  const endWatching = repeat(EVERY_MS, () =>
+    look().catch(() =>
+      looks.push({ at: performance.now(), isGreen: false, problems: [], wroteAt: scene.ledger.wroteAt }),
+    ),
+  );
   return {
     violations: () => falseComfort(looks, pager.pages),
     async stop() {
-      isStopped = true;
-      await watching;
+      await endWatching();
       await pager.close();
       scene.say(
         `Compared ${looks.length} looks (${looks.filter(({ isGreen }) => isGreen).length} green) and ${pager.pages.length} messages with the client.`,

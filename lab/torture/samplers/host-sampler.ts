@@ -7,14 +7,14 @@ import { type Holding, type HoldingKind, holdings, type Stall } from "@/lab/tort
 
 const program = fileURLToPath(new URL("look-at-hosts.pl", import.meta.url));
 
-export interface Sampled {
+interface Sampled {
   address: string;
   /** Where the shared disk is mounted, inside a host. */
   folder: string;
   /** The disk's device number, as `stat` gives it of what is on it. */
   device: number;
-  /** Host name → the file that names the processes of its first control group. */
-  processes: Record<string, string>;
+  /** `HOST=FILE` for each host. The file names the processes of its first control group. */
+  processes: string[];
 }
 
 /** Which hosts run, have the address and have the disk mounted, looked at every 10 ms from outside. */
@@ -25,10 +25,8 @@ export class HostSampler {
   readonly #child: ChildProcess;
   #reportedUpTo = 0;
 
-  constructor(sampled: Sampled) {
-    const hosts = Object.entries(sampled.processes).map(([name, file]) => `${name}=${file}`);
-    const { address, folder, device } = sampled;
-    this.#child = spawn("/usr/bin/perl", [program, address, folder, String(device), ...hosts], {
+  constructor({ address, folder, device, processes }: Sampled) {
+    this.#child = spawn("/usr/bin/perl", [program, address, folder, String(device), ...processes], {
       stdio: ["pipe", "pipe", "inherit"],
     });
     if (this.#child.stdout) createInterface(this.#child.stdout).on("line", (line) => this.#take(line));

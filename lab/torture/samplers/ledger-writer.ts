@@ -1,7 +1,7 @@
-import { setTimeout as pause } from "node:timers/promises";
 import { askLedger } from "@/lab/torture/ledger/ledger-client";
 import { monotonicMs } from "@/lab/torture/monotonic";
 import type { Write } from "@/lab/torture/records";
+import { type End, repeat } from "@/lab/torture/repeat";
 
 /** A write is asked for this often, whatever became of those before. */
 const WRITE_EVERY_MS = 20;
@@ -9,12 +9,15 @@ const WRITE_EVERY_MS = 20;
 /** A client outside that writes number after number into the ledger and remembers what was acknowledged. */
 export class LedgerWriter {
   readonly #writes: Write[] = [];
+  readonly #unanswered = new Set<Promise<void>>();
   #next = 1;
-  #running = true;
-  readonly #ended: Promise<void>;
+  readonly #end: End;
 
-  constructor(private readonly address: string) {
-    this.#ended = this.#run();
+  constructor(readonly address: string) {
+    this.#end = repeat(WRITE_EVERY_MS, () => {
+      const asked: Promise<void> = this.#write().finally(() => this.#unanswered.delete(asked));
+      this.#unanswered.add(asked);
+    });
   }
 
   since(from: number): Write[] {
@@ -31,19 +34,8 @@ export class LedgerWriter {
   }
 
   async end(): Promise<void> {
-    this.#running = false;
-    await this.#ended;
-  }
-
-  async #run(): Promise<void> {
-    const open = new Set<Promise<void>>();
-    while (this.#running) {
-      const asked = this.#write();
-      open.add(asked);
-      void asked.finally(() => open.delete(asked));
-      await pause(WRITE_EVERY_MS);
-    }
-    await Promise.all(open);
+    await this.#end();
+    await Promise.all(this.#unanswered);
   }
 
   async #write(): Promise<void> {

@@ -5,14 +5,6 @@ import type { ServiceLife } from "@/lab/torture/records";
 export const TOKEN_BYTES = 64;
 export const TOKENS_OF_A_HOST = 32_768;
 
-interface Token {
-  host: string;
-  boot: string;
-  begun: string;
-  sequence: number;
-  at: number;
-}
-
 /** The lives of the service that wrote tokens since then onto the disk that all hosts share. */
 export async function readServiceLives(device: string, hosts: number, since: number): Promise<ServiceLife[]> {
   const disk = await open(device, "r");
@@ -29,13 +21,11 @@ export async function readServiceLives(device: string, hosts: number, since: num
 export function livesIn(disk: string, since: number): ServiceLife[] {
   const tokens = disk
     .split("\n")
-    .map(tokenIn)
-    .filter((token) => token !== null && token.at >= since)
-    .sort((a, b) => (a?.at ?? 0) - (b?.at ?? 0));
+    .flatMap(tokenIn)
+    .filter(({ at }) => at >= since)
+    .sort((a, b) => a.at - b.at);
   const lives = new Map<string, ServiceLife>();
-  for (const token of tokens) {
-    if (!token) continue;
-    const { host, boot, begun, at } = token;
+  for (const { host, boot, begun, at } of tokens) {
     const key = `${host} ${boot} ${begun}`;
     const life = lives.get(key) ?? { host, boot, begun, from: Number(begun) / 1000, to: at, tokens: 0 };
     lives.set(key, { ...life, to: at, tokens: life.tokens + 1 });
@@ -43,8 +33,7 @@ export function livesIn(disk: string, since: number): ServiceLife[] {
   return [...lives.values()];
 }
 
-function tokenIn(line: string): Token | null {
-  const [host, boot, begun, sequence, at] = line.replaceAll("\0", "").trim().split(" ");
-  if (!host || !boot || !begun || !sequence || !at) return null;
-  return { host, boot, begun, sequence: Number(sequence), at: Number(at) / 1000 };
+function tokenIn(line: string) {
+  const [host, boot, begun, _sequence, at] = line.replaceAll("\0", "").trim().split(" ");
+  return host && boot && begun && at ? [{ host, boot, begun, at: Number(at) / 1000 }] : [];
 }

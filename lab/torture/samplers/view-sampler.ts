@@ -1,6 +1,7 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { monotonicMs } from "@/lab/torture/monotonic";
 import type { ClusterWord, ConsoleWord, ViewSample } from "@/lab/torture/records";
+import { type End, repeat } from "@/lab/torture/repeat";
 import { readClusterWord } from "@/lab/torture/samplers/cluster-word";
 import type { Stage } from "@/lab/torture/stage";
 
@@ -11,12 +12,11 @@ const DEADLINE_MS = 1500;
 /** Asks the console and each node's Pacemaker, again and again, what they say. */
 export class ViewSampler {
   #samples: ViewSample[] = [];
-  #running = true;
-  readonly #ended: Promise<void>;
+  /** Throws if an answer could not be read. */
+  readonly end: End;
 
   constructor(private readonly stage: Stage) {
-    this.#ended = this.#run();
-    this.#ended.catch(() => {}); // told by end()
+    this.end = repeat(LOOK_EVERY_MS, () => this.#look());
   }
 
   since(from: number): ViewSample[] {
@@ -27,22 +27,13 @@ export class ViewSampler {
     this.#samples = this.since(before);
   }
 
-  /** Throws what an answer was that could not be read. */
-  async end(): Promise<void> {
-    this.#running = false;
-    await this.#ended;
-  }
-
-  async #run(): Promise<void> {
-    while (this.#running) {
-      const console = await this.#askConsole();
-      const at = monotonicMs();
-      const words = await Promise.all(
-        this.stage.hosts.map(async (host) => [host, await this.#askHost(host)] as const),
-      );
-      this.#samples.push({ at, console, cluster: Object.fromEntries(words) });
-      await pause(LOOK_EVERY_MS);
-    }
+  async #look(): Promise<void> {
+    const console = await this.#askConsole();
+    const at = monotonicMs();
+    const words = await Promise.all(
+      this.stage.hosts.map(async (host) => [host, await this.#askHost(host)] as const),
+    );
+    this.#samples.push({ at, console, cluster: Object.fromEntries(words) });
   }
 
   async #askConsole(): Promise<ConsoleWord | null> {

@@ -1,7 +1,7 @@
-import { setTimeout as pause } from "node:timers/promises";
 import type { LabHost } from "@/lab/lab";
 import { monotonicMs } from "@/lab/torture/monotonic";
 import type { Holding } from "@/lab/torture/records";
+import { type End, repeat } from "@/lab/torture/repeat";
 import { LEDGER_FOLDER } from "@/lab/torture/stage";
 
 const EVERY_MS = 200;
@@ -9,30 +9,28 @@ const EVERY_MS = 200;
 /** Reads from each host's kernel whether it has the address and the mount. Works during a partition. */
 export class OwnerSampler {
   readonly holdings: Holding[] = [];
-  #running = true;
-  readonly #ended: Promise<unknown>;
+  readonly #ends: End[];
 
   constructor(hosts: LabHost[], address: string) {
-    this.#ended = Promise.all(hosts.map((host) => this.#watch(host, address)));
+    this.#ends = hosts.map((host) => this.#watch(host, address));
   }
 
   async end(): Promise<void> {
-    this.#running = false;
-    await this.#ended;
+    await Promise.all(this.#ends.map((end) => end()));
   }
 
-  async #watch(host: LabHost, address: string): Promise<void> {
+  #watch(host: LabHost, address: string): End {
     const signs = [
       ["address", `-- ${address}\n`],
       ["mount", ` ${LEDGER_FOLDER} `],
     ] as const;
     const open = new Map<string, Holding>();
-    for (; this.#running; await pause(EVERY_MS)) {
+    return repeat(EVERY_MS, async () => {
       const asked = monotonicMs();
       const text = await host
         .run(["cat", "/proc/net/fib_trie", "/proc/mounts"], { timeoutMs: 3000 })
         .catch(() => null);
-      if (text === null) continue;
+      if (text === null) return;
       for (const [what, sign] of signs) {
         const holding = open.get(what);
         if (!text.includes(sign)) open.delete(what);
@@ -43,6 +41,6 @@ export class OwnerSampler {
           this.holdings.push(begun);
         }
       }
-    }
+    });
   }
 }

@@ -1,8 +1,8 @@
 import type { Lab, LabHost } from "@/lab/lab";
 import { until } from "@/lab/stand/until";
-import { randomOf, type Target, targets } from "@/lab/torture/plan";
+import { oneOf, randomOf, type Target, targets } from "@/lab/torture/plan";
 
-export interface Scene {
+interface Scene {
   lab: Lab;
   host: LabHost;
   other: LabHost;
@@ -33,58 +33,45 @@ async function loseWitness({ witness, host, other }: Scene): Promise<void> {
     await until(`${node.name} misses the witness`, 60, () => hasVotes(node, 2));
 }
 
+const hangCorosync = ({ host }: Scene) => signal(host, "corosync", "STOP");
+const partition = ({ lab, host }: Scene) => lab.partition([host.name]);
+const andPartition = (first: WatchdogFault["make"]) => (scene: Scene) =>
+  first(scene).then(() => partition(scene));
+
 const watchdogFaults = {
-  "hung-corosync": { make: ({ host }) => signal(host, "corosync", "STOP"), resets: 1 },
-  partition: { make: ({ lab, host }) => lab.partition([host.name]), resets: 1 },
+  "hung-corosync": { make: hangCorosync, resets: 1 },
+  partition: { make: partition, resets: 1 },
   "killed-corosync": { make: ({ host }) => signal(host, "corosync", "KILL"), resets: 1 },
   "lost-witness": { make: loseWitness, resets: 0 },
   "short-partition": {
     async make(scene) {
-      await scene.lab.partition([scene.host.name]);
+      await partition(scene);
       await noticed(scene);
       await scene.lab.heal();
     },
   },
   "short-hang": {
     async make(scene) {
-      await signal(scene.host, "corosync", "STOP");
+      await hangCorosync(scene);
       await noticed(scene);
       // The watchdog may have been faster.
       await signal(scene.host, "corosync", "CONT").catch(() => undefined);
     },
   },
   "cut-link": { make: ({ lab, host, other }) => lab.partition([host.name], [other.name]), resets: 1 },
-  "lost-witness-and-partition": {
-    async make(scene) {
-      await loseWitness(scene);
-      await scene.lab.partition([scene.host.name]);
-    },
-    resets: 2,
-  },
+  "lost-witness-and-partition": { make: andPartition(loseWitness), resets: 2 },
   "killed-pacemaker": { make: ({ host }) => signal(host, "pacemaker", "KILL"), resets: 1 },
   "fast-reboot": { make: ({ host }) => host.crash().then(() => host.start()), resets: 1 },
   // Only the watchdog ends this owner. With a link, DRBD would refuse a second one; with Corosync, it would miss its quorum.
-  "hang-and-partition": {
-    async make({ lab, host }) {
-      await signal(host, "corosync", "STOP");
-      await lab.partition([host.name]);
-    },
-    resets: 1,
-  },
+  "hang-and-partition": { make: andPartition(hangCorosync), resets: 1 },
   // SBD reads the quorum from the CIB, which the controller writes.
   "hung-controller-and-partition": {
-    async make({ lab, host }) {
-      await host.run(["pkill", "-STOP", "--full", "/pacemaker-controld$"]);
-      await lab.partition([host.name]);
-    },
+    make: andPartition(({ host }) => host.run(["pkill", "-STOP", "--full", "/pacemaker-controld$"])),
     resets: 1,
   },
   // A living SBD resets its node itself, so only this shows that the device does.
   "hung-sbd-and-partition": {
-    async make({ lab, host }) {
-      await host.run(["systemctl", "kill", "--signal=STOP", "sbd", "pacemaker"]);
-      await lab.partition([host.name]);
-    },
+    make: andPartition(({ host }) => host.run(["systemctl", "kill", "--signal=STOP", "sbd", "pacemaker"])),
     resets: 1,
   },
 } satisfies Record<string, WatchdogFault>;
@@ -99,11 +86,7 @@ export const roundWithoutWatchdog: Round = {
 
 /** The fault of a round, counted from 1: first each one on the owner, then as the seed chooses. */
 export function planWatchdogRound(seed: number, number: number): Round {
-  const random = randomOf(seed, number);
   const planned = (on: Target) =>
     Object.entries<WatchdogFault>(watchdogFaults).map(([name, fault]) => ({ ...fault, name, on }));
-  const all = targets.flatMap(planned);
-  const round = planned("owner")[number - 1] ?? all[Math.floor(random() * all.length)];
-  if (!round) throw new Error("there are no faults");
-  return round;
+  return planned("owner")[number - 1] ?? oneOf(targets.flatMap(planned), randomOf(seed, number));
 }

@@ -1,6 +1,8 @@
+import type { SwitchLog } from "@/lab/power-outlets";
 import type {
   ClusterWord,
   ConsoleWord,
+  Holding,
   MadeFault,
   RoundRecord,
   ServiceLife,
@@ -24,6 +26,14 @@ export const life = (host: string, from: number, to: number): ServiceLife => ({
   to,
   tokens: 2,
 });
+export const held = (what: Holding["what"], host: string, from: number, to: number): Holding => ({
+  what,
+  host,
+  from,
+  to,
+});
+/** A log in which the cluster asks the switch to turn one host off. */
+export const off = (plug: string, at: number): SwitchLog => [{ plug, action: "off", by: "request", at }];
 /** One write per 100 ms; those sent within `gap` get no answer. */
 export const writes = (to: number, gap: [number, number] = [0, 0]): Write[] =>
   Array.from({ length: to / 100 }, (_, i) => {
@@ -69,9 +79,9 @@ export const calm: RoundRecord = {
   remains: [],
   fencing: { condemned: [], failed: [] },
   holdings: [
-    { what: "power", host: "alpha", from: 0, to: 6000 },
-    { what: "power", host: "bravo", from: 0, to: 6000 },
-    { what: "address", host: "alpha", from: 0, to: 6000 },
+    held("power", "alpha", 0, 6000),
+    held("power", "bravo", 0, 6000),
+    held("address", "alpha", 0, 6000),
   ],
   lives: [life("alpha", -5000, 6000)],
   writes: writes(6000),

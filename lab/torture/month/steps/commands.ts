@@ -1,7 +1,26 @@
+import { maintenanceOf } from "@/lab/torture/month/follow-advice";
 import type { Step, Turn } from "@/lab/torture/month/steps/step";
 
 const cloneOf = ({ cluster, application }: Turn): string | undefined =>
   application.groups.find((name) => cluster.groups[name]?.kind === "promotable");
+
+const onNode = (
+  type: "node.drain" | "node.stop-service" | "node.restart-server" | "node.pause",
+  weight: number,
+): Step => ({
+  weight,
+  play: ({ scene, clusterId, node }) => scene.ask({ type, clusterId, node }),
+});
+
+const maintenance = (kind: "cluster" | "node" | "group" | "resource", nameIn = (_: Turn) => ""): Step => ({
+  weight: 1,
+  async play(turn) {
+    const { scene, clusterId } = turn;
+    const target = { kind, name: nameIn(turn) };
+    if (await scene.ask(maintenanceOf(target, clusterId, true)))
+      await scene.ask(maintenanceOf(target, clusterId, false));
+  },
+});
 
 /** Ordinary commands, also those that the console must refuse. */
 export const commands = {
@@ -26,18 +45,9 @@ export const commands = {
         node: turn.node,
       }),
   },
-  drain: {
-    weight: 2,
-    play: ({ scene, clusterId, node }) => scene.ask({ type: "node.drain", clusterId, node }),
-  },
-  "stop-service": {
-    weight: 2,
-    play: ({ scene, clusterId, node }) => scene.ask({ type: "node.stop-service", clusterId, node }),
-  },
-  "restart-server": {
-    weight: 1,
-    play: ({ scene, clusterId, node }) => scene.ask({ type: "node.restart-server", clusterId, node }),
-  },
+  drain: onNode("node.drain", 2),
+  "stop-service": onNode("node.stop-service", 2),
+  "restart-server": onNode("node.restart-server", 1),
   offline: {
     weight: 1,
     async play({ scene, clusterId, application, pick }) {
@@ -56,39 +66,11 @@ export const commands = {
       await scene.ask({ type: "resource.bring-online", clusterId, resource });
     },
   },
-  "resource-maintenance": {
-    weight: 1,
-    async play({ scene, clusterId, dataSet: { resource } }) {
-      if (await scene.ask({ type: "resource.maintenance", clusterId, resource, on: true }))
-        await scene.ask({ type: "resource.maintenance", clusterId, resource, on: false });
-    },
-  },
-  maintenance: {
-    weight: 1,
-    async play({ scene, clusterId }) {
-      if (await scene.ask({ type: "cluster.maintenance", clusterId, on: true }))
-        await scene.ask({ type: "cluster.maintenance", clusterId, on: false });
-    },
-  },
-  "node-maintenance": {
-    weight: 1,
-    async play({ scene, clusterId, node }) {
-      if (await scene.ask({ type: "node.maintenance", clusterId, node, on: true }))
-        await scene.ask({ type: "node.maintenance", clusterId, node, on: false });
-    },
-  },
-  "group-maintenance": {
-    weight: 1,
-    async play({ scene, clusterId, application, pick }) {
-      const group = pick(application.groups);
-      if (await scene.ask({ type: "group.maintenance", clusterId, group, on: true }))
-        await scene.ask({ type: "group.maintenance", clusterId, group, on: false });
-    },
-  },
-  pause: {
-    weight: 1,
-    play: ({ scene, clusterId, node }) => scene.ask({ type: "node.pause", clusterId, node }),
-  },
+  "resource-maintenance": maintenance("resource", ({ dataSet }) => dataSet.resource),
+  maintenance: maintenance("cluster"),
+  "node-maintenance": maintenance("node", ({ node }) => node),
+  "group-maintenance": maintenance("group", ({ application, pick }) => pick(application.groups)),
+  pause: onNode("node.pause", 1),
   "stop-cluster": {
     weight: 1,
     play: ({ scene, clusterId, cluster }) =>

@@ -26,6 +26,9 @@ async function crash(turn: Turn): Promise<void> {
   ).catch(() => null);
 }
 
+export const switchOff = ({ scene, clusterId, node }: Turn): Promise<boolean> =>
+  scene.ask({ type: "node.fence", clusterId, node, action: "off", confirmName: node, reason: "broken" });
+
 /** A green verdict is a promise about the owner's death (L9). */
 export const crashOwner: Step = {
   weight: 1,
@@ -43,12 +46,7 @@ const isDamaged = ({ scene, cluster, dataSet }: Turn): boolean =>
 /** Faults stay until the step `repair`, or until the service needs their repair. So commands meet a damaged cluster. */
 export const faults = {
   crash: { weight: 3, mayFailOver: true, play: crash },
-  "switch-off": {
-    weight: 2,
-    mayFailOver: true,
-    play: ({ scene, clusterId, node }) =>
-      scene.ask({ type: "node.fence", clusterId, node, action: "off", confirmName: node, reason: "broken" }),
-  },
+  "switch-off": { weight: 2, mayFailOver: true, play: switchOff },
   "power-cut": {
     weight: 1,
     mayFailOver: true,

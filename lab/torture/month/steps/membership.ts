@@ -4,6 +4,7 @@ import { startAsNewMachine } from "@/lab/stand/new-machine";
 import { until } from "@/lab/stand/until";
 import { cableOf, networkOn } from "@/lab/torture/month/cables";
 import type { Scene } from "@/lab/torture/month/scene";
+import { switchOff } from "@/lab/torture/month/steps/faults";
 import { isShownProtected, nodeCount, type Step } from "@/lab/torture/month/steps/step";
 
 /** A connected server of this name that is in no cluster, and has none configured. */
@@ -57,18 +58,9 @@ export const membership = {
     weight: 1,
     mayFailOver: true,
     isPossible: isShownProtected,
-    async play({ scene, clusterId, node }) {
-      if (
-        !(await scene.ask({
-          type: "node.fence",
-          clusterId,
-          node,
-          action: "off",
-          confirmName: node,
-          reason: "dead",
-        }))
-      )
-        return;
+    async play(turn) {
+      const { scene, clusterId, node } = turn;
+      if (!(await switchOff(turn))) return;
       if (!(await scene.serves(90)))
         return scene.violated(`the application was shown as protected, but needs ${node}`);
       const host = scene.host(node);

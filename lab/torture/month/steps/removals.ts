@@ -1,6 +1,6 @@
-import { makeCluster } from "@/lab/stand/stand";
 import { requireProtected } from "@/lab/torture/month/follow-advice";
 import type { Scene } from "@/lab/torture/month/scene";
+import { makePair } from "@/lab/torture/month/set-up-scene";
 import { nodeCount, type Step, type Turn } from "@/lab/torture/month/steps/step";
 import { newestCopyOf } from "@/protocol/application";
 
@@ -18,15 +18,8 @@ async function removeAndSetUpAgain(scene: Scene, remove: () => Promise<boolean>)
   const hosts = Object.keys(cluster.nodes);
   for (const name of hosts) await scene.requireNoLeftovers(name, "application");
   const { stand } = scene.place;
-  if (!(await stand.client.state()).clusters[cluster.id]) {
-    const { id } = await makeCluster(stand, {
-      name: cluster.name,
-      hosts,
-      timing: scene.subject.timing,
-      isLikeWizard: true,
-    });
-    scene.place = { ...scene.place, clusterId: id };
-  }
+  if (!(await stand.client.state()).clusters[cluster.id])
+    scene.place = { ...scene.place, clusterId: await makePair(stand, scene.subject, hosts) };
   await scene.subject.create(scene.place, scene.host(newest.place), false);
   scene.ledger.start();
 }

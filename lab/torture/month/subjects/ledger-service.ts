@@ -2,7 +2,7 @@ import type { LabHost } from "@/lab/lab";
 import { diskTiming } from "@/lab/stand/disk-cluster";
 import { askLedger, readLedger } from "@/lab/torture/ledger/ledger-client";
 import { APPLICATION, type Place, type Subject } from "@/lab/torture/month/subjects/subject";
-import { installLedger, patientLedgerResources } from "@/lab/torture/stage";
+import { installLedger, LEDGER_FOLDER, patientLedgerResources } from "@/lab/torture/stage";
 
 const WRITE_MS = 4000;
 
@@ -24,6 +24,15 @@ export const ledgerService = {
     return entries;
   },
 } satisfies Partial<Subject>;
+
+export async function makeSharedDisk(
+  { stand, clusterId }: Place,
+  device: string,
+  reservePercent: number,
+): Promise<void> {
+  const disk = { name: APPLICATION, failoverLimit: null, device, mountPoint: LEDGER_FOLDER, reservePercent };
+  await stand.client.operate({ type: "shared-disk.create", clusterId, ...disk }, { seconds: 400 });
+}
 
 /** Adds the address and the service to the disk's group. */
 export async function addLedgerService({ stand, clusterId, address }: Place): Promise<void> {

@@ -1,24 +1,12 @@
 import { makeCluster } from "@/lab/stand/stand";
 import { groupAddress } from "@/lab/stand/web-cluster";
-import { addLedgerService, ledgerService } from "@/lab/torture/month/subjects/ledger-service";
-import { APPLICATION, findingsOf, type Place, type Subject } from "@/lab/torture/month/subjects/subject";
-import { LEDGER_FOLDER } from "@/lab/torture/stage";
+import { addLedgerService, ledgerService, makeSharedDisk } from "@/lab/torture/month/subjects/ledger-service";
+import { findingsOf, type Place, type Subject } from "@/lab/torture/month/subjects/subject";
 
 const FAR_SERVER = "charlie";
 
 async function createOn(place: Place, device: string): Promise<void> {
-  await place.stand.client.operate(
-    {
-      type: "shared-disk.create",
-      clusterId: place.clusterId,
-      name: APPLICATION,
-      failoverLimit: null,
-      device,
-      mountPoint: LEDGER_FOLDER,
-      reservePercent: 50,
-    },
-    { seconds: 400 },
-  );
+  await makeSharedDisk(place, device, 50);
   await addLedgerService(place);
 }
 

@@ -1,6 +1,6 @@
 import type { LabHost } from "@/lab/lab";
 import { findOwner } from "@/lab/stand/disk-cluster";
-import { addLedgerService, ledgerService } from "@/lab/torture/month/subjects/ledger-service";
+import { addLedgerService, ledgerService, makeSharedDisk } from "@/lab/torture/month/subjects/ledger-service";
 import { APPLICATION, findingsOf, type Subject } from "@/lab/torture/month/subjects/subject";
 import { LEDGER_FOLDER } from "@/lab/torture/stage";
 
@@ -49,18 +49,7 @@ export const sharedDiskSubject: Subject = {
     if (isFirst)
       await stand.client.operate({ type: "iscsi.connect", clusterId, address, port: 3260, target: null });
     const ledger = isFirst ? "" : await emptyLun(source);
-    await stand.client.operate(
-      {
-        type: "shared-disk.create",
-        clusterId,
-        name: APPLICATION,
-        failoverLimit: null,
-        device,
-        mountPoint: LEDGER_FOLDER,
-        reservePercent: 0,
-      },
-      { seconds: 400 },
-    );
+    await makeSharedDisk(place, device, 0);
     const { owner } = await findOwner(stand, LEDGER_FOLDER);
     await owner.run(["dd", `of=${LEDGER_FOLDER}/ledger`, "conv=fsync"], { input: ledger });
     await addLedgerService(place);
