@@ -1,6 +1,7 @@
 import { installOffered } from "@/lab/install-offered";
 import type { Lab, LabHost } from "@/lab/lab";
 import { diskNodes, makeReplicatedDisk, makeVolumes } from "@/lab/stand/disk-cluster";
+import { sqlDialects } from "@/lab/stand/sql-dialects";
 import type { Stand } from "@/lab/stand/stand";
 import { until } from "@/lab/stand/until";
 import { groupAddress, webGroup } from "@/lab/stand/web-cluster";
@@ -19,9 +20,6 @@ export const webAddress = (lab: Lab): string => groupAddress(lab, 0);
 export const databaseAddress = (lab: Lab): string => groupAddress(lab, 1);
 
 const slow = { timeoutMs: 180_000 };
-const SEED = `create user shop password 'shop'; create database shop owner shop;
-\\c shop
-set role shop; create table orders (id int primary key);`;
 
 export const onNodes = <T>(lab: Lab, work: (host: LabHost) => Promise<T>): Promise<T[]> =>
   Promise.all(diskNodes.map((node) => work(lab.host(node))));
@@ -36,7 +34,8 @@ export async function prepareServers(lab: Lab, morePackages: string[] = []): Pro
   });
   const alpha = lab.host("alpha");
   await alpha.run(["systemctl", "start", "postgresql"], slow);
-  await alpha.run(["runuser", "-u", "postgres", "--", "psql", "-Xq", "-vON_ERROR_STOP=1"], { input: SEED });
+  const { local, seed } = sqlDialects.postgresql;
+  await alpha.run(local, { input: `${seed} create table orders (id int primary key);` });
 }
 
 /** A group with only an address, and with the defaults of its release. */

@@ -1,10 +1,10 @@
-import { existsSync } from "node:fs";
-import { chmod, mkdir, mkdtemp, readFile, rename, rm, symlink } from "node:fs/promises";
+import { chmod, mkdir, readFile, rm, symlink } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { join, resolve } from "node:path";
 import { build } from "esbuild";
 import { cacheFolder } from "@/lab/debian-root";
 import { command, tryCommand } from "@/lab/run-command";
+import { stage } from "@/lab/stage";
 import type { ConsoleClient } from "@/lab/stand/console-client";
 
 const CLIENT = "dist/console-client.cjs";
@@ -22,23 +22,8 @@ export interface BuiltRelease {
  * @throws Error if this clone lacks the commit
  */
 export async function buildRelease(commit: string): Promise<BuiltRelease> {
-  const folder = join(cacheFolder(), `release-${commit}`);
-  if (!existsSync(folder)) {
-    await requireCommit(commit);
-    console.log(`release ${commit}: building it (once)`);
-    await mkdir(cacheFolder(), { recursive: true });
-    const unfinished = await mkdtemp(`${folder}.`);
-    try {
-      await chmod(unfinished, 0o755); // Postgres runs as another user, possibly from its node_modules.
-      await buildIn(unfinished, commit);
-      // Another process may have been faster.
-      await rename(unfinished, folder).catch((thrown) => {
-        if (!existsSync(folder)) throw thrown;
-      });
-    } finally {
-      await rm(unfinished, { recursive: true, force: true });
-    }
-  }
+  await mkdir(cacheFolder(), { recursive: true });
+  const folder = await stage(`release-${commit}`, [1], console.log, (empty) => buildIn(empty, commit));
   const { ConsoleClient: Client } = createRequire(import.meta.url)(join(folder, CLIENT));
   return { program: join(folder, "dist/server.mjs"), Client };
 }
@@ -53,7 +38,6 @@ async function requireCommit(commit: string): Promise<void> {
 
 /** Builds only the agent of a commit, with today's node_modules, in an empty folder. Returns the folder of its packages. */
 export async function buildReleasedAgent(folder: string, commit: string): Promise<string> {
-  await requireCommit(commit);
   await extractTo(folder, commit);
   await symlink(resolve("node_modules"), join(folder, "node_modules"));
   await command(["env", `--chdir=${folder}`, process.execPath, "--import", "tsx", "agent/build.ts"], slow);
@@ -61,6 +45,7 @@ export async function buildReleasedAgent(folder: string, commit: string): Promis
 }
 
 async function extractTo(folder: string, commit: string): Promise<void> {
+  await requireCommit(commit);
   const archive = join(folder, "source.tar");
   await command(["git", "archive", `--output=${archive}`, commit], slow);
   await command(["tar", "--extract", `--file=${archive}`, `--directory=${folder}`], slow);
@@ -68,6 +53,7 @@ async function extractTo(folder: string, commit: string): Promise<void> {
 }
 
 async function buildIn(folder: string, commit: string): Promise<void> {
+  await chmod(folder, 0o755); // Postgres runs as another user, possibly from its node_modules.
   await extractTo(folder, commit);
   const npm = (...args: string[]) =>
     command(["env", `--chdir=${folder}`, "--unset=NODE_ENV", "UNDERSTUDY_SET_UP=1", "npm", ...args], slow);

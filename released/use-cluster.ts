@@ -1,3 +1,4 @@
+import { addNode } from "@/lab/stand/cluster-commands";
 import type { ConsoleClient } from "@/lab/stand/console-client";
 import { diskNodes, waitSettled } from "@/lab/stand/disk-cluster";
 import { joinServers } from "@/lab/stand/join-servers";
@@ -10,15 +11,15 @@ import { moveDrill } from "@/released/use-console";
 
 type Request = Parameters<ConsoleClient["operate"]>[0];
 const reason = "recorded";
+const wait = { seconds: 240 };
 
 /** A refusal is worth recording too, so it does not end the run. */
-async function attempt({ client }: Scene, request: Request): Promise<void> {
-  const outcome = await client.operate(request, { seconds: 240 }).then(
-    () => "succeeded",
-    (thrown: Error) => `refused: ${thrown.message}`,
+const tell = (type: Request["type"], operation: Promise<unknown>): Promise<void> =>
+  operation.then(
+    () => console.log(`${type} succeeded`),
+    (thrown: Error) => console.log(`${type} refused: ${thrown.message}`),
   );
-  console.log(`${request.type} ${outcome}`);
-}
+const attempt = ({ client }: Scene, request: Request) => tell(request.type, client.operate(request, wait));
 
 export const standbyOf = async (scene: Scene, group: string): Promise<string> =>
   (await ownerOf(scene, group)) === "alpha" ? "bravo" : "alpha";
@@ -43,16 +44,7 @@ export async function useThirdServer(scene: Scene): Promise<void> {
   const { lab, client, clusterId } = scene;
   const charlie = lab.host("charlie");
   const serverId = (await joinServers(client, [charlie])).get("charlie") ?? "";
-  await attempt(scene, {
-    type: "cluster.add-node",
-    clusterId,
-    serverId,
-    plugs: { "power-switch": "charlie" },
-    interfaces: {
-      private: { adapter: "eth1", address: charlie.addresses.private },
-      public: { adapter: "eth0", address: charlie.addresses.public },
-    },
-  });
+  await tell("cluster.add-node", addNode(client, clusterId, charlie, wait));
   await attempt(scene, { type: "node.evict", clusterId, node: "charlie", confirmName: "charlie", reason });
   await client.waitForState("charlie is free", 60, ({ servers }) => {
     return servers[serverId]?.report?.existingCluster.corosyncConf === false;

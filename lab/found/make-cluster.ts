@@ -1,4 +1,5 @@
 import { randomBytes } from "node:crypto";
+import { installOffered } from "@/lab/install-offered";
 import type { LabHost } from "@/lab/lab";
 import { until } from "@/lab/stand/until";
 
@@ -8,16 +9,8 @@ const NAME = "found";
 /** Makes a cluster of two hosts as an administrator would, with another tool. */
 export type MakeCluster = (first: LabHost, second: LabHost) => Promise<void>;
 
-/** Debian's packages are installed from the lab's own repository. */
-async function install(hosts: LabHost[], tool: string): Promise<void> {
-  await Promise.all(
-    hosts.map(async (host) => {
-      await host.run(["apt-get", "update"], { timeoutMs: 60_000 });
-      const argv = ["apt-get", "install", "--yes", "--no-install-recommends", tool];
-      await host.run(["env", "DEBIAN_FRONTEND=noninteractive", ...argv], { timeoutMs: 240_000 });
-    }),
-  );
-}
+const install = (hosts: LabHost[], tool: string) =>
+  Promise.all(hosts.map((host) => installOffered(host, [tool])));
 
 const start = (host: LabHost) =>
   host.run(["systemctl", "enable", "--now", "corosync", "pacemaker"], { timeoutMs: 60_000 });
