@@ -4,7 +4,7 @@ import { repositoryFile, rpmSystems } from "@/lab/stand-ins/rpm-systems";
 
 const SOURCE = "/srv/updates";
 const patiently = { timeoutMs: 120_000 };
-export const ADVISORY = "LAB-SA-1";
+const ADVISORY = "LAB-SA-1";
 
 /**
  * Offers an RPM stand-in the next release of packages, from a repository `updates` on its own disk. The security advisory
