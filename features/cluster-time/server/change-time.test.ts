@@ -64,15 +64,8 @@ describe("the cluster's time", () => {
   it("follows the nodes' addresses, where they are another's source", async () => {
     const { run, settings } = scene();
     await applyTime(run, own, kept);
-    const moved = {
-      ...kept,
-      networks: kept.networks.map((network) => ({
-        ...network,
-        interfaces: network.interfaces.map((each) =>
-          each.node === "alpha" ? { ...each, address: each.address.replace(/\d+$/, "77") } : each,
-        ),
-      })),
-    };
+    const moved = JSON.parse(JSON.stringify(kept).replaceAll("192.0.2.11", "192.0.2.77"));
+    expect(decided(moved)).not.toEqual(decided(kept));
     await applyTime(run, kept, moved);
     expect(settings()).toEqual(decided(moved));
   });

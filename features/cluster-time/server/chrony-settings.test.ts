@@ -41,19 +41,7 @@ describe("settings of chrony on a node", () => {
 
   it("follow the networks: a new address changes the settings of the other nodes only", () => {
     const before = keeping([]);
-    const [first, ...rest] = before.networks;
-    const moved = {
-      ...before,
-      networks: [
-        {
-          ...(first ?? expect.fail()),
-          interfaces: (first?.interfaces ?? []).map((each) =>
-            each.node === "alpha" ? { ...each, address: "198.51.100.77" } : each,
-          ),
-        },
-        ...rest,
-      ],
-    };
+    const moved = JSON.parse(JSON.stringify(before).replaceAll("198.51.100.10", "198.51.100.77"));
     expect(timeDiffers(before, moved, "alpha")).toBe(false);
     expect(timeDiffers(before, moved, "beta")).toBe(true);
     expect(timeDiffers(before, { ...before, name: "Renamed" }, "beta")).toBe(false);

@@ -61,6 +61,12 @@ const otherSite: Definition = JSON.parse(
   JSON.stringify({ ...sampleDefinition, name: "far" }).replaceAll("192.0.2.", "203.0.113."),
 );
 const context = { withGroups, withPlannedFarm, hostOf: withDisk, definitionOf: () => otherSite };
+const planned = (request: object) =>
+  plannedPorts(
+    sampleDefinition,
+    operationRequestSchema.parse({ id: ALPHA, clusterId: ALPHA, ...request }),
+    context,
+  );
 
 describe("the needed ports", () => {
   it("are one for each link, and unknown for a bare address", () => {
@@ -144,13 +150,8 @@ describe("the needed ports", () => {
   });
 
   it("are known before a database or a second disk is made", () => {
-    const planned = (request: object) =>
-      plannedPorts(
-        sampleDefinition,
-        operationRequestSchema.parse({ id: ALPHA, clusterId: ALPHA, network: "Private", ...request }),
-        context,
-      ).map(({ id }) => id);
-    expect(planned({ type: "database.create", source: "alpha", ...wanted })).toEqual([
+    const plannedIds = (request: object) => planned({ network: "Private", ...request }).map(({ id }) => id);
+    expect(plannedIds({ type: "database.create", source: "alpha", ...wanted })).toEqual([
       "database Db TCP 5432",
       "clients-assumed Db 192.0.2.50 TCP 5432",
     ]);
@@ -162,8 +163,8 @@ describe("the needed ports", () => {
       fileSystem: "ext4",
       disks,
     };
-    expect(planned(disk)).toEqual(["disk More TCP 7790"]);
-    expect(planned({ ...disk, network: "Public" })).toEqual(["disk More TCP 7790", "disk More UDP 4500"]);
+    expect(plannedIds(disk)).toEqual(["disk More TCP 7790"]);
+    expect(plannedIds({ ...disk, network: "Public" })).toEqual(["disk More TCP 7790", "disk More UDP 4500"]);
   });
 });
 
@@ -277,13 +278,6 @@ describe("an opened rule", () => {
 });
 
 describe("the preview", () => {
-  const planned = (request: object) =>
-    plannedPorts(
-      sampleDefinition,
-      operationRequestSchema.parse({ id: ALPHA, clusterId: ALPHA, ...request }),
-      context,
-    );
-
   it("of watchdog fencing has the port of its new witness", () => {
     const request = { id: ALPHA, clusterId: ALPHA, type: "watchdog-fencing.enable" } as const;
     const newWitness = { serverId: "witness", address: "192.0.2.9" };

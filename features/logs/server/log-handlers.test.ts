@@ -1,14 +1,11 @@
 import { randomBytes } from "node:crypto";
 import { strFromU8, unzipSync } from "fflate";
-import type { Socket } from "socket.io-client";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { triedDefinition } from "@/compiler/editing/testing/bad-edits";
 import { SecretSearch } from "@/lab/stand/secret-search";
-import { PROTOCOL_VERSION } from "@/protocol/agent-protocol";
-import { sampleHost } from "@/server/clusters/sample-reports";
-import { connect } from "@/server/testing/agent-under-test";
-import { ConsoleUnderTest, eventually } from "@/server/testing/console-under-test";
+import { ConsoleUnderTest } from "@/server/testing/console-under-test";
 import { joinedCluster } from "@/server/testing/joined-cluster";
+import { standInNodes } from "@/server/testing/stand-in-nodes";
 
 const DEVICE = "Power";
 const planted = `planted "${randomBytes(9).toString("base64url")}" & <more>`;
@@ -18,10 +15,9 @@ describe("logs of a cluster of which one node answers", { timeout: 60_000 }, () 
   let tested: ConsoleUnderTest;
   let owner: string;
   let clusterId: string;
-  let socket: Socket;
-  let beat: NodeJS.Timeout;
+  let nodes: Awaited<ReturnType<typeof standInNodes>>;
   const [answering = "", silent = ""] = triedDefinition().nodes.map(({ name }) => name);
-  const asked: { type: string; input: Record<string, unknown> }[] = [];
+  const asked: unknown[] = [];
 
   beforeAll(async () => {
     tested = await ConsoleUnderTest.start();
@@ -37,31 +33,19 @@ describe("logs of a cluster of which one node answers", { timeout: 60_000 }, () 
       expectedRevision: 1,
       creationOperationId: null,
     });
-    const [identity] = joined.identities;
-    if (!identity) throw new Error("a cluster without nodes");
     const line = { source: "pacemaker", level: "error", program: "pacemaker-fenced", resource: null };
     const texts = [`login with ${planted} failed`, `fence_x passwd=${unknown}`, "third"];
-    const { authority } = tested.parts;
-    const greeting = { protocol: PROTOCOL_VERSION };
-    socket = await connect(tested.agentPort, authority.certificatePem, identity, greeting, (made) =>
-      made.on("task", ({ id: taskId, type, input }, ack) => {
-        ack({ accepted: true });
-        asked.push({ type, input });
-        const lines = texts.map((text, index) => ({ ...line, text, key: `j${index}`, at: 10_000 + index }));
-        made.emit("task-end", { taskId, outcome: "succeeded", result: { lines, cut: false } });
-      }),
-    );
-    beat = setInterval(() => socket.emit("pulse", { at: Date.now(), reportSequence: 1 }), 300);
-    const host = { ...sampleHost(1), clock: { offsetMs: 4000, roundTripMs: 1 } };
-    await socket.timeout(5000).emitWithAck("report", { sequence: 1, host, view: null });
-    await eventually("its clock is known", () => {
-      const { report } = tested.parts.clusters;
-      return report(identity.serverId).host?.clock.offsetMs === 4000;
-    });
+    const lines = texts.map((text, index) => ({ ...line, text, key: `j${index}`, at: 10_000 + index }));
+    const readLogs = (input: unknown) => {
+      asked.push(input);
+      return { lines, cut: false };
+    };
+    const first = { clusterId, identities: joined.identities.slice(0, 1) };
+    const clock = { offsetMs: 4000, roundTripMs: 1 };
+    nodes = await standInNodes(tested, first, { clock }, { "logs.read": readLogs });
   }, 60_000);
   afterAll(async () => {
-    clearInterval(beat);
-    socket?.close();
+    nodes?.close();
     await tested?.stop();
   });
 
@@ -84,7 +68,7 @@ describe("logs of a cluster of which one node answers", { timeout: 60_000 }, () 
     );
     expect(missing).toMatchObject({ [answering]: undefined, [silent]: "agent.not-connected" });
     // Asked by the node's own clock, and from a little earlier.
-    expect(asked.at(-1)).toMatchObject({ type: "logs.read", input: { from: 0, to: 11_000 } });
+    expect(asked.at(-1)).toMatchObject({ from: 0, to: 11_000 });
   });
 
   it("are refused with a filter that makes no sense, and to viewers", async () => {

@@ -55,20 +55,16 @@ describe("secrets in logs", () => {
     },
   );
 
-  it("are masked where a private key is printed over many lines", () => {
-    const lines = ["-----BEGIN RSA PRIVATE KEY-----", "MIIEow", "-----END RSA PRIVATE KEY-----", "done"];
-    const masked = maskLines(
-      lines.map((text) => ({ program: "x", text })),
-      mask,
-    );
-    expect(masked.map(({ text }) => text)).toEqual([MASK, MASK, MASK, "done"]);
-  });
-
   const shown = (texts: string[]) =>
     maskLines(
       texts.map((text) => ({ program: "x", text })),
       mask,
     ).map(({ text }) => text);
+
+  it("are masked where a private key is printed over many lines", () => {
+    const lines = ["-----BEGIN RSA PRIVATE KEY-----", "MIIEow", "-----END RSA PRIVATE KEY-----", "done"];
+    expect(shown(lines)).toEqual([MASK, MASK, MASK, "done"]);
+  });
 
   it("are masked in any two or more lines of a private key", () => {
     const { privateKey } = generateKeyPairSync("ec", { namedCurve: "P-384" });

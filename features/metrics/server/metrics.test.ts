@@ -61,6 +61,16 @@ describe("what Prometheus reads", { timeout: 60_000 }, () => {
     expect(items['cluster="Shop",level="down"']).toBeGreaterThan(0);
   });
 
+  it("says which services answer, and which clusters are in a maintenance window", async () => {
+    await eventually("Data answers", async () =>
+      (await seriesAt1("understudy_service_up")).includes('cluster="Shop",group="Data"'),
+    );
+    expect(await seriesAt1("understudy_maintenance_window")).toEqual([]);
+    const windows = `/api/v1/clusters/${scraped.shopId}/maintenance-windows`;
+    await scraped.tested.call("POST", windows, scraped.owner, { minutes: 5 });
+    expect(await seriesAt1("understudy_maintenance_window")).toEqual(['cluster="Shop"']);
+  });
+
   it("escapes texts of users", async () => {
     const escaped = DISK.replaceAll("\\", "\\\\").replaceAll('"', '\\"');
     expect(await seriesAt1("understudy_replicated_disk_state")).toContain(

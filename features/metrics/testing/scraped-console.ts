@@ -18,7 +18,7 @@ export class ScrapedConsole {
   private constructor(
     readonly tested: ConsoleUnderTest,
     readonly owner: string,
-    /** The id of the cluster Silent. */
+    readonly shopId: string,
     readonly silentId: string,
     private readonly disconnect: () => void,
   ) {}
@@ -48,7 +48,7 @@ export class ScrapedConsole {
     };
     await tested.call("PUT", `/api/v1/clusters/${clusterId}/groups/Data/service-check`, owner, check);
     const pulse = setInterval(() => socket.emit("pulse", { at: Date.now(), reportSequence: 1 }), 300);
-    return new ScrapedConsole(tested, owner, silent.clusterId, () => {
+    return new ScrapedConsole(tested, owner, clusterId, silent.clusterId, () => {
       clearInterval(pulse);
       socket.close();
     });

@@ -18,6 +18,8 @@ interface Fate {
   restart?: RestartReason;
   refreshed?: boolean;
   fails?: TaskType;
+  /** Corosync does not start after the restart. */
+  staysDown?: true;
 }
 
 /** A cluster whose nodes do what they are told. `alpha` has the group Web. */
@@ -31,7 +33,7 @@ function scene(fates: Record<string, Fate>, until: number | null = null) {
       if (each) Object.assign(each, { owner: node, nodes: [node] });
   };
   const runTask = async (server: string, type: TaskType, input: unknown) => {
-    const { updates = 1, restart = null, refreshed = true, fails } = fates[server] ?? {};
+    const { updates = 1, restart = null, refreshed = true, fails, staysDown } = fates[server] ?? {};
     if (fails === type)
       throw problemError({ code: "patching.not-installed", params: { said: "No.", repair: "" } });
     if (type === "updates.list") return { refreshed, packages: Array(updates).fill(update), restart: null };
@@ -50,6 +52,7 @@ function scene(fates: Record<string, Fate>, until: number | null = null) {
     }
     done.push(`${type} ${server}`);
     if (type === "server.restart") boots[server] = (boots[server] ?? 0) + 1;
+    if (type === "server.restart" && staysDown) Object.assign(cluster.nodes[server] ?? {}, { state: "down" });
     if (type === "group.move") moveWeb((input as TaskInput<"group.move">).node);
     return { restart };
   };
@@ -102,6 +105,15 @@ test("the first problem ends it: that node stays drained, and the next one is no
   expect(cluster.nodes.alpha?.state).toBe("paused");
   expect(operation.steps.filter(({ node }) => node === "bravo")).toMatchObject([{ state: "skipped" }]);
   expect(operation.steps.at(-1)).toMatchObject({ state: "warning", finding: { code: "patching.result" } });
+});
+
+test("a restarted server that does not join again stays drained, and the next one is not touched", async () => {
+  const { done, update: run } = scene({ alpha: { restart: "kernel", staysDown: true } });
+  let now = 0;
+  const clock = vi.spyOn(performance, "now").mockImplementation(() => (now += 60_000));
+  onTestFinished(() => clock.mockRestore());
+  expect(await run()).toBe("patching.not-joined");
+  expect(done).toEqual(["drain alpha", "updates.install alpha", "server.restart alpha"]);
 });
 
 test("a node whose groups do not come back is drained again", async () => {
