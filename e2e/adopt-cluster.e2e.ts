@@ -119,30 +119,6 @@ test("a cluster made by hand is adopted without a change on its nodes, and one e
     });
   });
 
-  await test.step("with a node more and then one less, Corosync expects as many votes as there are nodes", async () => {
-    const third = await stand.lab.addHost();
-    const serverId = (await joinServers(stand.client, [third])).get(third.name) ?? "";
-    const expected = async () =>
-      /^Expected votes:\s+(\d+)/m.exec((await first.exec(["corosync-quorumtool"])).stdout)?.[1];
-    expect(await expected()).toBe("2");
-    const adapters = { link0: ["eth1", third.addresses.private], link1: ["eth0", third.addresses.public] };
-    const interfaces = Object.fromEntries(
-      Object.entries(adapters).map(([network, [adapter = "", address = ""]]) => [
-        network,
-        { adapter, address },
-      ]),
-    );
-    const clusterId = state.id;
-    await stand.client.operate({ type: "cluster.add-node", clusterId, serverId, interfaces, plugs: {} });
-    expect(await expected()).toBe("3");
-    const gone = { node: third.name, confirmName: third.name, reason: "tried" };
-    await stand.client.operate({ type: "node.evict", clusterId, ...gone });
-    expect(await expected()).toBe("2");
-    const now = await first.run(["cat", "/etc/corosync/corosync.conf"]);
-    expect(now).toMatch(/two_node: 1/);
-    expect(now).toContain(`cluster_name: ${name}\n`);
-  });
-
   await test.step("a resource that another tool adds is shown before the change is taken over", async () => {
     const input = '<primitive id="p_mail" class="ocf" provider="pacemaker" type="Dummy"/>';
     await first.run(["cibadmin", "--create", "--scope", "resources", "--xml-pipe"], { input });

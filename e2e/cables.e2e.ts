@@ -1,5 +1,6 @@
 import { openProperties } from "@/e2e/menus";
 import { commit } from "@/e2e/operation-succeeds";
+import { settled } from "@/e2e/pacemaker";
 import { seen } from "@/e2e/seen";
 import { expect, goBack, locate, revisionOf, test, waitHealthy, webNodes } from "@/e2e/stand";
 import { until } from "@/lab/stand/until";
@@ -47,7 +48,7 @@ test("a group leaves a node that loses the network its clients come by, at once 
     await stand.lab.host(other).run(["crm_resource", "--resource=power-switch", "--ban", `--node=${other}`]);
     await until("the fence device fails there", 90, async () => /INFINITY/.test(await failCount()));
     await stand.lab.host(other).run(["crm_resource", "--resource=power-switch", "--clear"]);
-    await stand.lab.host(other).run(["crm_resource", "--wait", "--timeout=30s"], { timeoutMs: 40_000 });
+    await settled(stand.lab.host(other));
     await expect(row).toContainText(`The network public is down on ${owner}.`, { timeout: 30_000 });
     await expect(row).toContainText("The heartbeat continues on private.");
     await expect(page.getByText("systemctl restart")).toHaveCount(0);
@@ -80,7 +81,7 @@ test("a group leaves a node that loses the network its clients come by, at once 
     await test.step("the cable is back: it stays, nobody was fenced", async () => {
       await stand.lab.host(owner).plug("public");
       await until(`${owner} tells that it has the network`, 20, hasNetwork);
-      await stand.lab.host(other).run(["crm_resource", "--wait", "--timeout=30s"], { timeoutMs: 40_000 });
+      await settled(stand.lab.host(other));
       expect(await locatedOn(other)).toBe(other);
       expect(await stand.lab.host(other).run(["crm_mon", "-1"])).toContain("Online: [ alpha bravo ]");
     });
@@ -92,7 +93,7 @@ test("a group leaves a node that loses the network its clients come by, at once 
         const said = await stand.lab.host(other).run(["crm_mon", "-1", "--show-node-attributes"]);
         return said.split(": lost").length === 3;
       });
-      await stand.lab.host(other).run(["crm_resource", "--wait", "--timeout=30s"], { timeoutMs: 40_000 });
+      await settled(stand.lab.host(other));
       expect([await locatedOn(other), await master()]).toEqual([other, before]);
     });
   } finally {

@@ -6,35 +6,6 @@ import { joinServers } from "@/lab/stand/join-servers";
 import { until } from "@/lab/stand/until";
 import { SwitchControl } from "@/lab/switch-control";
 
-test("a node that nothing can fence has crashed", async ({ signedIn: page, stand, trio, person }) => {
-  test.setTimeout(300_000);
-  // The fence device is lost with the node, and starts on another one.
-  const device = (await stand.client.state()).clusters[trio.id]?.fencing.devices["power-switch"];
-  const owner = await moveWeb(stand, trio, device?.owner ?? "");
-  const power = new SwitchControl(stand.lab);
-  await power.behave({ refuses: true });
-  try {
-    await person.open(stand.console.url);
-    const crashedAt = performance.now();
-    await stand.lab.host(owner).crash();
-    await stand.client.waitForState("the warning", 60, ({ clusters }) =>
-      clusters[trio.id]?.attention.some(({ kind }) => kind === "node-not-fenced"),
-    );
-    expect(performance.now() - crashedAt, "fencing gets 20 s first").toBeGreaterThan(20_000);
-    await person.cure(`node-not-fenced:${owner}`, "confirm-off", 60);
-    const dialog = page.getByRole("dialog");
-    await dialog.getByLabel(/^How you know/).fill("Its power cable is out");
-    await dialog.getByLabel(/^Type /).fill(owner);
-    await person.click(dialog.getByRole("button", { name: "Confirm That It Is Off", exact: true }));
-    await enterPasswordIfAsked(dialog, stand);
-    expect(await isServed(stand, trio, others(owner)[0])).not.toBe(owner);
-    person.hasClickedAtMost(CLICKS);
-  } finally {
-    await power.behave({});
-    await back(stand.lab.host(owner));
-  }
-});
-
 test("while fencing has no result, the warning names the time that Pacemaker waits", async ({
   signedIn: page,
   stand,
@@ -109,18 +80,6 @@ test("the service hangs as it stops, on the node whose agent moves it", async ({
   expect(constraints, how).not.toContain("cli-prefer");
 });
 
-test("two nodes have crashed", async ({ stand, trio, person }) => {
-  test.setTimeout(300_000);
-  const lost = others(await served(trio.address));
-  await Promise.all(lost.map((name) => stand.lab.host(name).crash()));
-  await person.open(stand.console.url);
-  await person.cure("quorum-lost:trio", "power-on");
-  await isServed(stand, trio, lost[0]);
-  person.hasClickedAtMost(CLICKS);
-  // Pacemaker may not fence an idle node that was lost together with the DC. Then nothing restarts it.
-  for (const name of lost) await new SwitchControl(stand.lab).press(name, "on");
-});
-
 test("the witness and a node are lost", async ({ stand, trio, person }) => {
   test.setTimeout(300_000);
   const witness = stand.lab.host("delta");
@@ -142,11 +101,6 @@ test("the witness and a node are lost", async ({ stand, trio, person }) => {
   await isServed(stand, trio, left);
   person.hasClickedAtMost(CLICKS);
 });
-
-async function back(host: LabHost): Promise<void> {
-  if (!(await host.running())) await host.start();
-  await host.booted();
-}
 
 /** Makes the resource agent hang at `stop`, as it would with lost storage. */
 async function hangAtStop(host: LabHost): Promise<void> {

@@ -2,7 +2,7 @@ import { dirname } from "node:path";
 import type { Page } from "@playwright/test";
 import { refuses } from "@/e2e/bad-fields";
 import { chooseFenceAgent } from "@/e2e/choose-fence-agent";
-import { chooseCommand } from "@/e2e/menus";
+import { chooseCommand, openNewCluster } from "@/e2e/menus";
 import { operationSucceeds } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
 import { commitDangerous, expect, test } from "@/e2e/stand";
@@ -17,10 +17,7 @@ const next = (page: Page) => page.getByRole("dialog").getByRole("button", { name
 /** Goes through the wizard as a person does, up to the page that asks what the clocks follow. */
 async function answerUntilTime(page: Page, stand: Stand, name: string): Promise<void> {
   await page.goto(stand.console.url);
-  await page
-    .getByRole("button", { name: /New Cluster/ })
-    .first()
-    .click();
+  await openNewCluster(page);
   const dialog = page.getByRole("dialog");
   await dialog.getByLabel("Cluster name").fill(name);
   await seen(page, "wizard-1-name");
@@ -44,12 +41,6 @@ async function answerUntilTime(page: Page, stand: Stand, name: string): Promise<
     dialog.getByText(/With LAN-safe, the heartbeat uses all networks at the same time/),
   ).toBeVisible();
   await seen(page, "wizard-5-priority");
-  await next(page);
-}
-
-/** The same up to the fencing page; each server keeps its own time. */
-async function answerUntilFencing(page: Page, stand: Stand, name: string): Promise<void> {
-  await answerUntilTime(page, stand, name);
   await next(page);
 }
 
@@ -161,10 +152,7 @@ test("bad answers are refused where they are given, and nothing is half-made", a
   const { lab, client } = stand;
   await joinBoth(stand);
   const dialog = page.getByRole("dialog");
-  await page
-    .getByRole("button", { name: /New Cluster/ })
-    .first()
-    .click();
+  await openNewCluster(page);
   for (const name of ['"><script>', "-rf", "a".repeat(300), "网站"]) {
     await dialog.getByLabel("Cluster name").fill(name);
     await expect(dialog.getByRole("alert").first()).toContainText(/letter first/);
@@ -172,7 +160,8 @@ test("bad answers are refused where they are given, and nothing is half-made", a
   }
   await page.keyboard.press("Escape");
 
-  await answerUntilFencing(page, stand, "doomed");
+  await answerUntilTime(page, stand, "doomed");
+  await next(page);
   await test.step("names of networks are refused at their fields", async () => {
     for (const _ of ["time", "priority", "networks"])
       await dialog.getByRole("button", { name: "Back" }).click();

@@ -1,5 +1,6 @@
 import { openProperties } from "@/e2e/menus";
 import { commit } from "@/e2e/operation-succeeds";
+import { settled, webFailures } from "@/e2e/pacemaker";
 import { seen } from "@/e2e/seen";
 import { expect, goBack, locate, revisionOf, test, waitHealthy } from "@/e2e/stand";
 import { endNginx, nginxRuns } from "@/lab/stand/nginx";
@@ -18,17 +19,7 @@ test("a dead process is noticed at once, counted once, and what is watched only 
   const dialog = page.getByRole("dialog");
   const first = await revisionOf(stand, webCluster);
   const owner = async () => stand.lab.host((await locate(stand, "alpha", "Web-Server"))[0] ?? "");
-  const failures = async () => {
-    const said = await alpha.run([
-      "crm_failcount",
-      "--query",
-      "-r",
-      "Web-Server",
-      "-N",
-      (await owner()).name,
-    ]);
-    return Number(/value=(\d+)/.exec(said)?.[1]);
-  };
+  const failures = async () => webFailures(alpha, (await owner()).name);
   const pidOn = async (node: Awaited<ReturnType<typeof owner>>) =>
     (await node.run(["cat", "/run/nginx.pid"])).trim();
   const watchedPid = async () => {
@@ -52,12 +43,10 @@ test("a dead process is noticed at once, counted once, and what is watched only 
       return page.code === 0 && (await pidOn(node)) !== before;
     });
     const seconds = (performance.now() - at) / 1000;
-    await alpha.run(["crm_resource", "--wait", "--timeout=30s"], { timeoutMs: 40_000 });
+    await settled(alpha);
     return seconds;
   };
-  const openAdvanced = async () => {
-    await openProperties(page, `${webCluster.url}/resources/Web-Server`, "Advanced");
-  };
+  const openAdvanced = () => openProperties(page, `${webCluster.url}/resources/Web-Server`, "Advanced");
 
   await test.step("fast is chosen in the properties; nothing restarts for it, and its process is watched", async () => {
     const node = await owner();
@@ -106,10 +95,8 @@ test("a dead process is noticed at once, counted once, and what is watched only 
     await isWatched();
     await stand.client.operate({ type: "group.move", ...group, node: other === "alpha" ? "bravo" : "alpha" });
     await isWatched();
-    for (const name of ["alpha", "bravo"]) {
-      const said = await alpha.run(["crm_failcount", "--query", "-r", "Web-Server", "-N", name]);
-      expect(said, name).toContain(`value=${name === (await owner()).name ? 1 : 0}`);
-    }
+    for (const name of ["alpha", "bravo"])
+      expect(await webFailures(alpha, name), name).toBe(name === (await owner()).name ? 1 : 0);
   });
 
   await test.step("the console and its database are not needed for it", async () => {
@@ -140,13 +127,13 @@ test("a dead process is noticed at once, counted once, and what is watched only 
       ),
     );
     await maintenance(false);
-    await alpha.run(["crm_resource", "--wait", "--timeout=30s"], { timeoutMs: 40_000 });
+    await settled(alpha);
     expect(await failures()).toBe(2);
     await isWatched();
   });
 
   await test.step("watched only: its failure is shown, counted, and nothing acts on it", async () => {
-    await openProperties(page, `${webCluster.url}/resources/Web-Server`, "Advanced");
+    await openAdvanced();
     await dialog.getByRole("radio", { name: /^Watched only/ }).check();
     await dialog.getByLabel("Interval, seconds").first().fill("2");
     await expect(dialog.getByLabel("Restarts before it moves")).toBeDisabled();
@@ -157,7 +144,7 @@ test("a dead process is noticed at once, counted once, and what is watched only 
     await expect(dialog.getByText("on-fail").first()).toBeVisible();
     await commit(dialog, "Apply");
     await alpha.run(["crm_resource", "--cleanup", "--resource", "Web-Server"]);
-    await alpha.run(["crm_resource", "--wait", "--timeout=30s"], { timeoutMs: 40_000 });
+    await settled(alpha);
     await until("no agent watches its process any more", 20, async () => (await watchedPid()) === null);
     const node = await owner();
     await endNginx(node);
@@ -167,7 +154,7 @@ test("a dead process is noticed at once, counted once, and what is watched only 
     });
     await expect(page.getByRole("row").filter({ hasText: "Web-Server" }).first()).toContainText("Failed");
     await seen(page, "watched-only-failed");
-    await alpha.run(["crm_resource", "--wait", "--timeout=30s"], { timeoutMs: 40_000 });
+    await settled(alpha);
     expect(await failures()).toBeGreaterThan(0);
     expect((await owner()).name).toBe(node.name);
     expect(await nginxRuns(node)).toBe(false);

@@ -4,10 +4,17 @@ import { type TriedDialog, typed } from "@/e2e/tried-dialog";
 import { featureDialogs, featureDialogsElsewhere } from "@/features/testing";
 import type { ConsoleState } from "@/protocol/console-state";
 
-const description = async (dialog: Locator) => {
-  await dialog.getByLabel("Description").fill("Tried");
-  await expect(dialog.getByLabel("Why (kept with the revision)")).toBeVisible();
-};
+const properties = (at: string, fields: number): TriedDialog => ({
+  kind: "properties",
+  at,
+  verb: "Properties",
+  commit: "Apply",
+  fields,
+  async fill(dialog) {
+    await dialog.getByLabel("Description").fill("Tried");
+    await expect(dialog.getByLabel("Why (kept with the revision)")).toBeVisible();
+  },
+});
 /** What is dangerous wants a reason too. */
 const reasoned = (name: string) => async (dialog: Locator) => {
   await dialog.getByLabel("Why (kept with the operation)").fill("Tried");
@@ -85,46 +92,11 @@ export const triedDialogs: Record<string, TriedDialog> = {
     commit: "Delete resource",
     fields: 1,
   },
-  "properties of the cluster": {
-    kind: "properties",
-    at: "",
-    verb: "Properties",
-    commit: "Apply",
-    fields: 29,
-    fill: description,
-  },
-  "properties of a node": {
-    kind: "properties",
-    at: "nodes/alpha",
-    verb: "Properties",
-    commit: "Apply",
-    fields: 2,
-    fill: description,
-  },
-  "properties of a group": {
-    kind: "properties",
-    at: "groups/Web",
-    verb: "Properties",
-    commit: "Apply",
-    fields: 5,
-    fill: description,
-  },
-  "properties of a resource": {
-    kind: "properties",
-    at: "resources/Web-Address",
-    verb: "Properties",
-    commit: "Apply",
-    fields: 20,
-    fill: description,
-  },
-  "properties of a network": {
-    kind: "properties",
-    at: "networks/private",
-    verb: "Properties",
-    commit: "Apply",
-    fields: 7,
-    fill: description,
-  },
+  "properties of the cluster": properties("", 29),
+  "properties of a node": properties("nodes/alpha", 2),
+  "properties of a group": properties("groups/Web", 5),
+  "properties of a resource": properties("resources/Web-Address", 20),
+  "properties of a network": properties("networks/private", 7),
   revisions: { kind: "revisions", at: "", verb: "Revisions", commit: null, fields: 0 },
   "configure quorum": {
     kind: "configure-quorum",
@@ -191,11 +163,7 @@ export const triedDialogs: Record<string, TriedDialog> = {
     },
   },
   "properties of a fence device": {
-    kind: "properties",
-    at: "fence-devices/power-switch",
-    verb: "Properties",
-    commit: "Apply",
-    fields: 6,
+    ...properties("fence-devices/power-switch", 6),
     fill: (dialog) => dialog.getByLabel("Plug of alpha").fill("another"),
   },
   "remove fence device": {

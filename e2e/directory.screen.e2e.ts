@@ -1,5 +1,6 @@
 import { expect, test } from "@/e2e/console-alone";
 import { seen } from "@/e2e/seen";
+import { submitSignIn } from "@/e2e/stand";
 import { BASE, LabLdapServer, SEARCH_ACCOUNT } from "@/lab/stand/ldap-server";
 
 const PASSWORD = "pat's domain password";
@@ -48,9 +49,7 @@ test("an owner sets up and tests a directory, and a member of a group signs in w
 
     await test.step("the person signs in on the usual form and is listed", async () => {
       await pat.goto(url);
-      await pat.getByLabel("User name").fill("EXAMPLE\\pat");
-      await pat.getByLabel("Password").fill(PASSWORD);
-      await pat.getByRole("button", { name: "Sign in", exact: true }).click();
+      await submitSignIn(pat, "EXAMPLE\\pat", PASSWORD);
       await expect(pat.getByRole("menubar")).toBeVisible({ timeout: 30_000 });
       await owner.getByRole("button", { name: "Check Now" }).click();
       await expect(owner.locator('[data-person="pat@example.org"]')).toContainText("Operator");

@@ -1,8 +1,7 @@
-import { closeWhenDone, commit } from "@/e2e/operation-succeeds";
+import { commit } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
 import { expect, locate, test, waitHealthy } from "@/e2e/stand";
 import { until } from "@/lab/stand/until";
-import { toProblem } from "@/protocol/problem";
 
 test("changes made with other tools appear field by field, are kept by emergency commands, and are reverted or taken over", async ({
   signedIn: page,
@@ -13,31 +12,15 @@ test("changes made with other tools appear field by field, are kept by emergency
   const cluster = webCluster.url;
   const dialog = page.getByRole("dialog");
   const notice = page.locator("[data-drift]");
-  const setInterval = (value: string) =>
-    alpha.run([
-      "crm_resource",
-      "--resource",
-      "Web-Server",
-      "--set-parameter",
-      "status10url",
-      "--parameter-value",
-      value,
-    ]);
-  const parameter = async () => {
-    const { stdout } = await alpha.exec([
-      "crm_resource",
-      "--resource",
-      "Web-Server",
-      "--get-parameter",
-      "status10url",
-    ]);
-    return stdout.trim();
-  };
+  const ofWebServer = ["crm_resource", "--resource", "Web-Server"];
+  const setParameter = (value: string) =>
+    alpha.run([...ofWebServer, "--set-parameter", "status10url", "--parameter-value", value]);
+  const parameter = async () =>
+    (await alpha.exec([...ofWebServer, "--get-parameter", "status10url"])).stdout.trim();
   const settle = async (button: string, action: string, preview?: string) => {
     await notice.getByRole("button", { name: button }).click();
     if (preview) await expect(dialog.getByRole("row").filter({ hasText: preview })).toBeVisible();
-    await dialog.getByRole("button", { name: action }).click();
-    await closeWhenDone(dialog);
+    await commit(dialog, action);
     await expect(notice).toHaveCount(0, { timeout: 10_000 });
   };
   await page.goto(cluster);
@@ -45,7 +28,7 @@ test("changes made with other tools appear field by field, are kept by emergency
   await expect(notice).toHaveCount(0);
 
   await test.step("a parameter set on a node is seen as a drift, within a second or two", async () => {
-    await setInterval("http://127.0.0.1/one");
+    await setParameter("http://127.0.0.1/one");
     await expect(notice).toHaveAttribute("data-drift", "1", { timeout: 5000 });
     const row = notice.getByRole("row").filter({ hasText: "Web-Server" });
     await expect(row).toContainText("status10url");
@@ -55,13 +38,8 @@ test("changes made with other tools appear field by field, are kept by emergency
 
   await test.step("while it is open the configuration is not changed, but the group can be taken offline", async () => {
     const group = { name: "Later", description: "", online: true, preferredOwners: [], resources: [] };
-    const refusal = await stand.client
-      .operate({ type: "group.create", clusterId: webCluster.id, group })
-      .then(
-        () => "done",
-        (thrown) => toProblem(thrown).code,
-      );
-    expect(refusal).toBe("cluster.drifted");
+    const created = stand.client.operate({ type: "group.create", clusterId: webCluster.id, group });
+    await expect(created).rejects.toMatchObject({ problem: { code: "cluster.drifted" } });
     await page.goto(`${cluster}/groups/Web`);
     await page.getByRole("toolbar").getByRole("button", { name: "Take Offline" }).click();
     await commit(dialog, "Take group offline");
@@ -84,7 +62,7 @@ test("changes made with other tools appear field by field, are kept by emergency
   });
 
   await test.step("taken over, it is what was decided, and nothing on the nodes changes", async () => {
-    await setInterval("http://127.0.0.1/two");
+    await setParameter("http://127.0.0.1/two");
     await expect(notice).toHaveAttribute("data-drift", "1", { timeout: 5000 });
     const before = await alpha.run(["cibadmin", "--query", "--scope", "resources"]);
     await settle("Take Over…", "Take over changes");
@@ -92,7 +70,7 @@ test("changes made with other tools appear field by field, are kept by emergency
     expect(await parameter()).toBe("http://127.0.0.1/two");
   });
 
-  await alpha.run(["crm_resource", "--resource", "Web-Server", "--delete-parameter", "status10url"]);
+  await alpha.run([...ofWebServer, "--delete-parameter", "status10url"]);
   await expect(notice).toHaveAttribute("data-drift", "1", { timeout: 5000 });
   await settle("Take Over…", "Take over changes");
 });

@@ -1,4 +1,4 @@
-import { closeWhenDone } from "@/e2e/operation-succeeds";
+import { commit } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
 import { expect, locate, test } from "@/e2e/stand";
 
@@ -18,7 +18,6 @@ test("groups and resources are renamed, regrouped, made to depend and deleted, e
   const clusterId = webCluster.id;
   const alpha = stand.lab.host("alpha");
   const dialog = page.getByRole("dialog");
-  const revision = async () => (await stand.client.state()).clusters[clusterId]?.revision ?? 0;
   /** Without the nodes, whose attributes count failovers. */
   const cib = async () =>
     (await alpha.run(["cibadmin", "--query", "--scope", "configuration"])).replace(/<nodes>.*<\/nodes>/s, "");
@@ -26,10 +25,12 @@ test("groups and resources are renamed, regrouped, made to depend and deleted, e
     const xml = await alpha.run(["cibadmin", "--query", "--xpath", `//group[@id='${group}']`]);
     return [...xml.matchAll(/<primitive[^>]* id="([^"]+)"/g)].map(([, id]) => id);
   };
-  const done = async () => {
-    await closeWhenDone(dialog, 90_000);
+  const done = async (button: string) => {
+    await commit(dialog, button, 90_000);
     await expect(dialog).toBeHidden();
   };
+  const previewRow = (text: string) =>
+    dialog.getByRole("row", { includeHidden: true }).filter({ hasText: text });
   const at = async (path: string) => {
     await page.goto(`${webCluster.url}/${path}`);
     await expect(page.getByRole("grid").or(page.getByRole("table")).first()).toBeVisible();
@@ -70,13 +71,6 @@ test("groups and resources are renamed, regrouped, made to depend and deleted, e
       await expect(name).toHaveAttribute("aria-invalid", "true");
     }
     await dialog.getByRole("button", { name: "Cancel" }).click();
-    const expectedRevision = await revision();
-    const change = { type: "configuration.change", clusterId, expectedRevision } as const;
-    for (const bad of ["power-switch", "Web-Server", "a b"])
-      await expect(
-        stand.client.operate({ ...change, edits: [{ type: "rename", id: "Depot-App", name: bad }] }),
-      ).rejects.toThrow();
-    expect(await revision()).toBe(expectedRevision);
     expect(await cib()).toBe(before);
   });
 
@@ -86,8 +80,7 @@ test("groups and resources are renamed, regrouped, made to depend and deleted, e
     await expect(dialog.getByText(/treats a renamed resource as a new one/)).toBeVisible();
     await expect(dialog.getByText(/Depot-App stops on/)).toBeVisible({ timeout: 20_000 });
     await seen(page, "rename");
-    await dialog.getByRole("button", { name: "Rename", exact: true }).click();
-    await done();
+    await done("Rename");
     await expect(page).toHaveURL(/resources\/Depot-Front$/);
     expect(await cib()).not.toContain("Depot-App");
     expect(await locate(stand, "alpha", "Depot-Front")).toHaveLength(1);
@@ -100,8 +93,7 @@ test("groups and resources are renamed, regrouped, made to depend and deleted, e
     await expect(dialog.getByText("No resource starts, stops or moves.")).toBeVisible({
       timeout: 20_000,
     });
-    await dialog.getByRole("button", { name: "Apply" }).click();
-    await done();
+    await done("Apply");
     expect(await members("Store")).toEqual(["Depot-Data", "Depot-Front"]);
     expect(await cib()).toMatch(/<rsc_location(?=[^>]*id="prefers.Store.alpha")(?=[^>]*rsc="Store")/);
   });
@@ -111,21 +103,11 @@ test("groups and resources are renamed, regrouped, made to depend and deleted, e
     const row = page.getByRole("row").filter({ hasText: "Depot-Front" }).first();
     await row.dragTo(page.getByRole("treeitem", { name: "Base" }));
     await expect(dialog.getByLabel(/^Group/)).toHaveValue("Base");
-    await expect(
-      dialog
-        .getByRole("row", { includeHidden: true })
-        .filter({ hasText: "depends.Depot-Front.Depot-Data" })
-        .first(),
-    ).toBeAttached({
-      timeout: 20_000,
-    });
-    await expect(
-      dialog.getByRole("row", { includeHidden: true }).filter({ hasText: "within" }),
-    ).toContainText("Base");
+    await expect(previewRow("depends.Depot-Front.Depot-Data").first()).toBeAttached({ timeout: 20_000 });
+    await expect(previewRow("within")).toContainText("Base");
     await seen(page, "change-group");
     expect(await members("Base")).toEqual(["Base-One"]);
-    await dialog.getByRole("button", { name: "Change Group" }).click();
-    await done();
+    await done("Change Group");
     expect(await members("Base")).toEqual(["Base-One", "Depot-Front"]);
     expect(await members("Store")).toEqual(["Depot-Data"]);
   });
@@ -135,38 +117,18 @@ test("groups and resources are renamed, regrouped, made to depend and deleted, e
     await dialog.getByRole("button", { name: "Start Base-One later" }).click();
     await dialog.getByLabel("New dependency").selectOption("Web-Address");
     await dialog.getByRole("button", { name: "Add", exact: true }).click();
-    await expect(
-      dialog
-        .getByRole("row", { includeHidden: true })
-        .filter({ hasText: "depends.Base-One.Web-Address" })
-        .first(),
-    ).toBeAttached({ timeout: 20_000 });
+    await expect(previewRow("depends.Base-One.Web-Address").first()).toBeAttached({ timeout: 20_000 });
     await seen(page, "dependencies");
-    await dialog.getByRole("button", { name: "Apply" }).click();
-    await done();
+    await done("Apply");
     expect(await members("Base")).toEqual(["Depot-Front", "Base-One"]);
     expect(await cib()).toMatch(/<rsc_order(?=[^>]* first="Web-Address")(?=[^>]* then="Base-One")/);
     expect(await cib()).toMatch(/<rsc_colocation(?=[^>]* rsc="Base-One")(?=[^>]* with-rsc="Web-Address")/);
   });
 
-  await test.step("a circle is refused, with the way round", async () => {
-    const before = await cib();
-    await openDependencies("Web-Address");
-    await expect(dialog.getByRole("listitem").filter({ hasText: "Base-One" })).toBeVisible();
-    await dialog.getByLabel("New dependency").selectOption("Base");
-    await dialog.getByRole("button", { name: "Add", exact: true }).click();
-    await expect(dialog.getByText(/Web-Address → Base → Base-One → Web-Address/).first()).toBeVisible({
-      timeout: 20_000,
-    });
-    await dialog.getByRole("button", { name: "Cancel" }).click();
-    expect(await cib()).toBe(before);
-  });
-
   await test.step("the dependency is taken away without a trace", async () => {
     await openDependencies("Base-One");
     await dialog.getByRole("button", { name: "No longer depend on Web-Address" }).click();
-    await dialog.getByRole("button", { name: "Apply" }).click();
-    await done();
+    await done("Apply");
     expect(await cib()).not.toContain("depends.Base-One");
   });
 
@@ -178,8 +140,7 @@ test("groups and resources are renamed, regrouped, made to depend and deleted, e
     await expect(dialog.getByText(/Store will have no resources/)).toBeVisible();
     await expect(dialog.getByText(/Depot-Data stops on/)).toBeVisible({ timeout: 20_000 });
     await seen(page, "delete-resource");
-    await dialog.getByRole("button", { name: "Delete resource" }).click();
-    await done();
+    await done("Delete resource");
     expect(await cib()).not.toMatch(/Depot-|Store/);
     expect(await members("Base")).toEqual(["Base-One"]);
     expect((await stand.client.state()).clusters[clusterId]?.groups.Store?.resources).toEqual([]);

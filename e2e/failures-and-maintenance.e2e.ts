@@ -1,5 +1,6 @@
 import { chooseCommand, commandIn, openedCommand } from "@/e2e/menus";
 import { commit, operationSucceeds } from "@/e2e/operation-succeeds";
+import { webFailures } from "@/e2e/pacemaker";
 import { seen } from "@/e2e/seen";
 import { expect, locate, test, waitHealthy } from "@/e2e/stand";
 import { endNginx, nginxRuns } from "@/lab/stand/nginx";
@@ -13,10 +14,7 @@ test("a failure is initiated, counted, shown and forgotten again", async ({
   const dialog = page.getByRole("dialog");
   const alpha = stand.lab.host("alpha");
   const node = (await locate(stand, "alpha", "Web-Server"))[0] ?? "";
-  const counted = async () => {
-    const said = await alpha.run(["crm_failcount", "--query", "--resource", "Web-Server", "--node", node]);
-    return Number(/value=(\d+)/.exec(said)?.[1]);
-  };
+  const counted = () => webFailures(alpha, node);
   await page.goto(`${webCluster.url}/resources/Web-Server`);
   const details = page.getByRole("region", { name: "Overview" });
   await expect(details).toContainText("Failuresnone");

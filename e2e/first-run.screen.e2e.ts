@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "@playwright/test";
 import { seen } from "@/e2e/seen";
+import { submitSignIn } from "@/e2e/stand";
 import { ConsoleClient } from "@/lab/stand/console-client";
 import { ConsoleProcess } from "@/lab/stand/console-process";
 
@@ -18,23 +19,18 @@ test("a new console lets nobody in by a default password, shows its own once, an
   const printed = async () => [
     ...(await readFile(fresh.logFile, "utf8")).matchAll(/First sign-in: user admin, password (\S+)/g),
   ];
-  const signIn = async (password: string) => {
-    await page.getByLabel("User name").fill("admin");
-    await page.getByLabel("Password").fill(password);
-    await page.getByRole("button", { name: "Sign in", exact: true }).click();
-  };
   try {
     await test.step("what people try first does not open it", async () => {
       await page.goto(fresh.url);
       for (const guess of ["admin", "understudy", "password"]) {
-        await signIn(guess);
+        await submitSignIn(page, "admin", guess);
         await expect(page.getByRole("main").getByRole("alert")).toContainText(/wrong/);
       }
     });
     const password = (await printed())[0]?.[1] ?? "";
 
     await test.step("what its start printed does; the empty console says what to do next", async () => {
-      await signIn(password);
+      await submitSignIn(page, "admin", password);
       await expect(page.getByRole("menubar")).toBeVisible({ timeout: 30_000 });
       await expect(page.getByText("No server has joined yet")).toBeVisible();
       await expect(page.getByText("You still sign in with the initial password.")).toBeVisible();

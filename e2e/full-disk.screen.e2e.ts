@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { expect, test } from "@playwright/test";
 import { loadPage } from "@/e2e/load-page";
 import { seen } from "@/e2e/seen";
+import { submitSignIn } from "@/e2e/stand";
 import { command } from "@/lab/run-command";
 import { ConsoleProcess } from "@/lab/stand/console-process";
 
@@ -15,9 +16,7 @@ test("a console whose disk is full says so on every page, until there is space a
   try {
     server = await ConsoleProcess.start({ dataDir: join(disk, "data"), address: "127.0.0.1" });
     await loadPage(page, server.url);
-    await page.getByLabel("User name").fill("admin");
-    await page.getByLabel("Password").fill(server.password);
-    await page.getByRole("button", { name: "Sign in", exact: true }).click();
+    await submitSignIn(page, "admin", server.password);
     await expect(page.getByRole("menubar")).toBeVisible({ timeout: 30_000 });
     const told = page.getByText("The disk with the console's data is full.");
     await expect(told).toHaveCount(0);

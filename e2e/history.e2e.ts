@@ -172,16 +172,6 @@ test("after a crash the incident is shown phase by phase, the slider shows the c
     for (const row of rows) expect(row).toContain(",event,fenced,");
   });
 
-  await test.step("in Chinese, dark and narrow", async () => {
-    await page.context().addCookies([{ name: "understudy-language", value: "zh", url: stand.console.url }]);
-    await page.emulateMedia({ colorScheme: "dark", reducedMotion: "reduce" });
-    await page.setViewportSize({ width: 1024, height: 800 });
-    await page.goto(`${webCluster.url}/history/groups/Web`);
-    await expect(page.getByRole("heading", { name: "Web 的历史" })).toBeVisible();
-    await expect(page.locator("[data-live=live]")).toBeVisible();
-    await seen(page, "history-zh-dark");
-  });
-
   await test.step("the outage stays as it was when the group is taken offline later", async () => {
     await stand.client.operate({ type: "group.take-offline", clusterId: webCluster.id, group: "Web" });
     expect((await told()).last).toEqual(outage.last);

@@ -1,5 +1,6 @@
 import type { Page } from "@playwright/test";
 import { HOSTILE, hostileCopy } from "@/e2e/hostile-values";
+import { searchCommand } from "@/e2e/menus";
 import { expect, test } from "@/e2e/stand";
 import { untilLoaded } from "@/e2e/until-loaded";
 import { api, type EndpointName } from "@/protocol/api";
@@ -55,11 +56,7 @@ test("XSS (pcs CVE-2017-2661): hostile texts in every field that may carry one s
       await expect(page.locator("[data-details=Web]")).toBeVisible();
       await untilLoaded(page, async () => {
         if (verb === "Properties") await page.keyboard.press("Alt+Enter");
-        else {
-          await page.keyboard.press("Control+K");
-          await page.getByRole("combobox").fill(verb);
-          await page.keyboard.press("Enter");
-        }
+        else await searchCommand(page, verb);
         await expect(page.getByRole("dialog").locator("button").last()).toBeVisible();
       });
       await look(verb);

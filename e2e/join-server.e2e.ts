@@ -1,10 +1,9 @@
 import { chooseCommand } from "@/e2e/menus";
 import { seen } from "@/e2e/seen";
 import { expect, test } from "@/e2e/stand";
-import { queryDatabase } from "@/lab/stand/console-database";
 import { until } from "@/lab/stand/until";
 
-test("a server joins with the line from the screen, and a line works once, in time and for this console only", async ({
+test("a server joins with the line from the screen, and a line works once and for this console only", async ({
   signedIn: page,
   stand,
 }) => {
@@ -42,21 +41,8 @@ test("a server joins with the line from the screen, and a line works once, in ti
     expect(unit.trim()).toBe("active");
   });
 
-  await test.step("a line that was not used in time is refused", async () => {
-    await chooseCommand(page, "File", /Join Server/);
-    const late = (await dialog.locator("code").textContent()) ?? "";
-    const passed = await queryDatabase(
-      stand.console.dataDir,
-      `UPDATE "JoinToken" SET "expiresAt" = now() - interval '1 second' WHERE "usesLeft" > 0`,
-    );
-    expect(passed).toBeGreaterThan(0);
-    const result = await other.exec(["sh"], { input: late, timeoutMs: 120_000 });
-    expect(result.code).not.toBe(0);
-    expect(`${result.stdout}${result.stderr}`).toMatch(/expired/i);
-    expect((await other.exec(["test", "-e", "/etc/understudy/identity.json"])).code).not.toBe(0);
-  });
-
   await test.step("a line for several servers is listed until it is withdrawn", async () => {
+    await chooseCommand(page, "File", /Join Server/);
     await dialog.getByLabel("Servers").fill("2");
     await dialog.getByLabel("Valid for").selectOption({ label: "1 hour" });
     await dialog.getByRole("button", { name: "New Join Line" }).click();

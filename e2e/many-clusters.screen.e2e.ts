@@ -1,12 +1,10 @@
-import { chmod, mkdtemp, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { expect, test } from "@playwright/test";
 import { openFleet } from "@/bench/scale/fleet";
 import { readRecording } from "@/bench/scale/recording";
 import type { SimulatedCluster } from "@/bench/scale/simulated-cluster";
 import { seen } from "@/e2e/seen";
-import { ConsoleProcess } from "@/lab/stand/console-process";
+import { changeDefinition } from "@/lab/stand/cluster-commands";
+import { openConsole } from "@/lab/stand/stand";
 
 /** Enough servers for packed messages. The lab cannot run so many hosts, so agents replay a real cluster's reports. */
 const CLUSTERS = 26;
@@ -15,22 +13,14 @@ test("among many clusters the broken one is first, and search and labels find th
   page,
 }) => {
   test.setTimeout(600_000);
-  const dataDir = await mkdtemp(join(tmpdir(), "understudy-many-"));
-  await chmod(dataDir, 0o755);
-  const server = await ConsoleProcess.start({ dataDir, address: "127.0.0.1" });
+  const { console: server, client, close } = await openConsole("127.0.0.1");
   let fleet: SimulatedCluster[] = [];
   try {
-    const client = await server.signIn();
     fleet = await openFleet(server, client, await readRecording(), CLUSTERS);
-    const { id, revision } = await client.waitForState("site3 is up", 60, ({ clusters }) =>
+    const { id } = await client.waitForState("site3 is up", 60, ({ clusters }) =>
       Object.values(clusters).find(({ name, state }) => name === "site3" && state === "up"),
     );
-    await client.operate({
-      type: "configuration.change",
-      clusterId: id,
-      expectedRevision: revision,
-      edits: [{ type: "describe-cluster", description: "Web shop #production" }],
-    });
+    await changeDefinition(client, id, [{ type: "describe-cluster", description: "Web shop #production" }]);
     await page.request.post(`${server.url}/api/auth/sign-in/username`, {
       headers: { origin: server.url },
       data: { username: "admin", password: server.password },
@@ -66,7 +56,6 @@ test("among many clusters the broken one is first, and search and labels find th
     await seen(page, "many-clusters-zh");
   } finally {
     for (const cluster of fleet) cluster.close();
-    await server.stop();
-    await rm(dataDir, { recursive: true, force: true });
+    await close();
   }
 });

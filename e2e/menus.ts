@@ -7,6 +7,19 @@ export async function chooseCommand(page: Page, menu: Name, name: Name): Promise
   await (await commandIn(page, menu, name)).click();
 }
 
+/** Chooses the first result of the top bar's search. */
+export async function searchCommand(page: Page, words: string): Promise<void> {
+  await page.keyboard.press("Control+K");
+  await page.getByRole("combobox").fill(words);
+  await page.keyboard.press("Enter");
+}
+
+/** Opens New Cluster from the dashboard's button. */
+export function openNewCluster(page: Page): Promise<void> {
+  const buttons = page.getByRole("button", { name: /New Cluster/ });
+  return buttons.first().click();
+}
+
 /** Opens the properties of the object at this address. */
 export async function openProperties(page: Page, url: string, tab?: string): Promise<void> {
   await page.goto(url);

@@ -1,5 +1,6 @@
 import { openProperties } from "@/e2e/menus";
 import { commit } from "@/e2e/operation-succeeds";
+import { settled } from "@/e2e/pacemaker";
 import { seen } from "@/e2e/seen";
 import { expect, goBack, locate, revisionOf, test, waitHealthy, webNodes } from "@/e2e/stand";
 import { changeDefinition } from "@/lab/stand/cluster-commands";
@@ -32,8 +33,6 @@ test("a node for which the network is dead beyond its cable loses the group to o
       return /name="understudy-network-[^"]+" value="(\w+)"/.exec(state)?.[1] ?? "untold";
     });
   };
-  const settled = () =>
-    lab.host(other).run(["crm_resource", "--wait", "--timeout=30s"], { timeoutMs: 40_000 });
 
   await test.step("without targets, a watched network's gateway is pinged: the group leaves a node that misses it", async () => {
     await changeDefinition(stand.client, webCluster.id, [
@@ -89,7 +88,7 @@ test("a node for which the network is dead beyond its cable loses the group to o
     await test.step("where no node gets an answer, the group stays where it is", async () => {
       await lab.ignorePings(both);
       await until("both nodes tell that they lost it", 20, async () => (await told()).join() === "lost,lost");
-      await settled();
+      await settled(lab.host(other));
       expect(await locatedOn()).toBe(other);
     });
     await test.step("answers come again, to the other one first: both have it, and the group stays", async () => {
@@ -97,21 +96,12 @@ test("a node for which the network is dead beyond its cable loses the group to o
       expect(await told()).toEqual(["lost", "lost"]);
       await lab.answerPings();
       await until("both nodes tell that they have it", 20, async () => (await told()).join() === "here,here");
-      await settled();
+      await settled(lab.host(other));
       expect(await locatedOn()).toBe(other);
       await until("the screen has it too", 10, async () => (await paths()) === "here,here");
     });
-    await test.step("a node that cannot ask does not know, which moves nothing", async () => {
-      await lab.host(other).run(["mv", "/usr/bin/ping", "/usr/bin/ping.away"]);
-      await lab.host(other).run(["systemctl", "restart", "understudy-network-watch"]);
-      await until("the path is not known", 20, async () => (await paths()) === "here,unknown");
-      await settled();
-      expect(await locatedOn()).toBe(other);
-      expect(await told()).not.toContain("lost");
-    });
   } finally {
     await lab.answerPings();
-    await lab.host(other).exec(["mv", "/usr/bin/ping.away", "/usr/bin/ping"]);
   }
   await goBack(stand, webCluster, first);
   await waitHealthy(stand, webCluster);

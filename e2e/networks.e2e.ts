@@ -1,13 +1,13 @@
 import type { Locator, Page } from "@playwright/test";
-import { openProperties } from "@/e2e/menus";
-import { closeWhenDone } from "@/e2e/operation-succeeds";
+import { openProperties, searchCommand } from "@/e2e/menus";
+import { commit } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
 import { expect, locate, type Stand, test, type WebCluster, waitHealthy } from "@/e2e/stand";
 import { nginxPid } from "@/lab/stand/nginx";
 import { until } from "@/lab/stand/until";
 
 /** What both tests do with a cluster's networks: through the screen, and asked of Corosync itself. */
-function hands(page: Page, stand: Stand, { id, ...cluster }: WebCluster) {
+function hands(page: Page, stand: Stand, { id }: WebCluster) {
   const dialog = page.getByRole("dialog");
   const corosync = (host: string, argv: string[]) => stand.lab.host(host).run(argv);
   return {
@@ -29,9 +29,7 @@ function hands(page: Page, stand: Stand, { id, ...cluster }: WebCluster) {
       await expect(page.getByRole("row").filter({ hasText: "public" }).first()).toBeVisible();
     },
     async verb(name: string) {
-      await page.keyboard.press("Control+K");
-      await page.getByRole("combobox").fill(name);
-      await page.keyboard.press("Enter");
+      await searchCommand(page, name);
       await expect(dialog).toBeVisible();
     },
     async properties(network: string) {
@@ -41,12 +39,10 @@ function hands(page: Page, stand: Stand, { id, ...cluster }: WebCluster) {
     told: (field: string): Locator =>
       dialog.getByRole("row", { includeHidden: true }).filter({ hasText: field }).first(),
     async done(button: string) {
-      await dialog.getByRole("button", { name: button, exact: true }).click();
-      await closeWhenDone(dialog);
+      await commit(dialog, button);
       await expect(dialog).toBeHidden();
     },
     revision: async () => (await stand.client.state()).clusters[id]?.revision,
-    cluster,
   };
 }
 
@@ -216,8 +212,7 @@ test("a corosync.conf changed by hand is shown value by value, and is restored o
     stand.lab.host(host).writeFile("/etc/corosync/corosync.conf", change(await conf(host)));
   const settle = async (button: string, action: string) => {
     await notice.getByRole("button", { name: button }).click();
-    await dialog.getByRole("button", { name: action }).click();
-    await closeWhenDone(dialog);
+    await commit(dialog, action);
     await expect(notice).toHaveCount(0, { timeout: 10_000 });
   };
   const token = async (host: string) =>

@@ -3,6 +3,7 @@ import type { Browser, Locator, Page } from "@playwright/test";
 import { expect, test } from "@/e2e/console-alone";
 import { chooseCommand } from "@/e2e/menus";
 import { seen } from "@/e2e/seen";
+import { submitSignIn } from "@/e2e/stand";
 import { ConsoleClient } from "@/lab/stand/console-client";
 import { totpOf } from "@/lab/stand/totp";
 
@@ -137,9 +138,7 @@ test("an owner invites a person, who sees and does what the role allows, on one 
     await expect(factor.getByText("recovery codes")).toBeVisible();
     await page.keyboard.press("Escape");
     await page.getByRole("button", { name: "Sign out" }).click();
-    await page.getByLabel("User name").fill(name);
-    await page.getByLabel("Password").fill(PASSWORD);
-    await page.getByRole("button", { name: "Sign in", exact: true }).click();
+    await submitSignIn(page, name, PASSWORD);
     await seen(page, "code");
     await page.getByLabel(/^Code from your app/).fill(totpOf(uri, Date.now() + 30_000));
     await page.getByRole("button", { name: "Sign in", exact: true }).click();
@@ -150,9 +149,7 @@ test("an owner invites a person, who sees and does what the role allows, on one 
     await owner.getByRole("dialog").getByRole("button", { name: "Disable" }).click();
     await expect(page).toHaveURL(/sign-in/, { timeout: 5000 });
     await expect(script.state()).rejects.toThrow(/signed in/);
-    await page.getByLabel("User name").fill(name);
-    await page.getByLabel("Password").fill(PASSWORD);
-    await page.getByRole("button", { name: "Sign in", exact: true }).click();
+    await submitSignIn(page, name, PASSWORD);
     await expect(page.getByRole("main").getByRole("alert")).toContainText(
       "The user name or the password is wrong",
     );

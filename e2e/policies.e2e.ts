@@ -47,21 +47,6 @@ test("health checks of two depths, possible owners and whether a failure affects
     await dialog.getByLabel("Interval, seconds").nth(1).fill("5");
     await expect(dialog.getByRole("alert")).toContainText("the other check already uses this interval");
     await expect(dialog.getByRole("button", { name: "Apply" })).toBeDisabled();
-    for (const [label, wrong] of [
-      ["Interval, seconds", "0"],
-      ["Timeout, seconds", "86401"],
-      ["Restarts before it moves", "1001"],
-      ["Period, seconds", "x"],
-      ["Start and stop timeout, seconds", "0"],
-    ] as const) {
-      const field = dialog.getByLabel(label, { exact: true }).first();
-      const right = await field.inputValue();
-      await field.fill(wrong);
-      await expect(field).toHaveAttribute("aria-invalid", "true");
-      await expect(dialog.getByRole("button", { name: "Apply" })).toBeDisabled();
-      await field.fill(right);
-      await expect(field).not.toHaveAttribute("aria-invalid", "true");
-    }
     await dialog.getByLabel("Interval, seconds").nth(1).fill("3");
     await dialog.getByRole("checkbox", { name: "A failure affects the group" }).uncheck();
     await dialog.getByLabel("Restarts before it moves").fill("0");

@@ -1,7 +1,7 @@
 import { chooseCommand, openProperties } from "@/e2e/menus";
 import { closeWhenDone, commit } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
-import { expect, locate, test, webNodes } from "@/e2e/stand";
+import { expect, locate, revisionOf, test, webNodes } from "@/e2e/stand";
 import { changeDefinition } from "@/lab/stand/cluster-commands";
 import { until } from "@/lab/stand/until";
 
@@ -13,17 +13,13 @@ test("a group's properties are edited, show their effect before, collide honestl
   const alpha = stand.lab.host("alpha");
   const dialog = page.getByRole("dialog");
   const clusterId = webCluster.id;
-  const revision = async () => (await stand.client.state()).clusters[clusterId]?.revision ?? 0;
-  const first = await revision();
+  const first = await revisionOf(stand, webCluster);
   const [from, to] = await webNodes(stand);
   const simulated = (at: string) =>
     alpha.run(["crm_simulate", "--live-check", "--simulate", "--set-datetime", at]);
-  const open = async () => {
-    await openProperties(page, `${webCluster.url}/groups/Web`);
-  };
 
   await test.step("the effect of an edit is shown before it is made", async () => {
-    await open();
+    await openProperties(page, `${webCluster.url}/groups/Web`);
     const preferred = dialog.getByRole("group", { name: "Preferred owners" });
     await preferred.getByRole("checkbox", { name: to }).check();
     await dialog.getByRole("tab", { name: "Failback" }).click();
@@ -52,25 +48,11 @@ test("a group's properties are edited, show their effect before, collide honestl
     expect(await simulated("2026-11-23 12:00:00Z")).not.toMatch(/Move\s+Web-Server/);
   });
 
-  await test.step("between hours that hold now: it goes back by itself", async () => {
-    const hour = new Date().getUTCHours();
-    await changeDefinition(stand.client, clusterId, [
-      {
-        type: "set-failback",
-        group: "Web",
-        failback: { when: "between", fromHour: hour, toHour: (hour + 2) % 24 },
-      },
-    ]);
-    await until("Web is back on its preferred owner", 30, async () => {
-      return (await locate(stand, "alpha", "Web-Server"))[0] === from;
-    });
-  });
-
   await test.step("two administrators at once: both changes are shown, nothing is overwritten in silence", async () => {
-    await open();
+    await openProperties(page, `${webCluster.url}/groups/Web`);
     await dialog.getByLabel("Description").fill("mine");
     await expect(dialog.getByRole("button", { name: "Apply" })).toBeEnabled();
-    const seenRevision = await revision();
+    const seenRevision = await revisionOf(stand, webCluster);
     await stand.client.operate({
       type: "configuration.change",
       clusterId,
@@ -124,7 +106,7 @@ test("a group's properties are edited, show their effect before, collide honestl
     await chooseCommand(page, "View", /Revisions/);
     await dialog
       .getByRole("radio")
-      .nth((await revision()) - first)
+      .nth((await revisionOf(stand, webCluster)) - first)
       .check();
     await expect(dialog.getByRole("row").filter({ hasText: "Preferred owners" }).first()).toBeVisible();
     await seen(page, "revisions");

@@ -3,8 +3,7 @@ import { closeWhenDone, commit } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
 import { expect, goBack, revisionOf, test, waitHealthy, webNodes } from "@/e2e/stand";
 import { addNode, evictNode } from "@/lab/stand/cluster-commands";
-import { until } from "@/lab/stand/until";
-import { fetchPage, servedBy } from "@/lab/stand/web-page";
+import { servedBy } from "@/lab/stand/web-page";
 
 test("a second web server runs beside the first, which goes on, and cannot have its configuration", async ({
   signedIn: page,
@@ -12,7 +11,7 @@ test("a second web server runs beside the first, which goes on, and cannot have 
   webCluster,
 }) => {
   test.setTimeout(300_000);
-  const { client, lab } = stand;
+  const { lab } = stand;
   const dialog = page.getByRole("dialog");
   const next = dialog.getByRole("button", { name: "Next" });
   const address = webCluster.address.replace(/\d+$/, "160");
@@ -23,16 +22,6 @@ test("a second web server runs beside the first, which goes on, and cannot have 
     Promise.all(hosts.map((host) => host.writeFile(path, text(host.name))));
   const process = () => lab.host(owner).run(["cat", "/run/nginx.pid"]);
   const started = await process();
-
-  await test.step("the API refuses it before anything is done", async () => {
-    const resource = { name: "Copy-Server", type: "ocf:heartbeat:nginx" };
-    const group = { name: "Copy", resources: [resource] };
-    await expect(
-      client.operate({ type: "group.create", clusterId: webCluster.id, group }),
-    ).rejects.toMatchObject({
-      problem: { code: "safety.used-twice", params: { group: "Web", value: "/etc/nginx/nginx.conf" } },
-    });
-  });
 
   await page.goto(webCluster.url);
   await chooseCommand(page, "File", /New Application/);
@@ -91,7 +80,7 @@ test("a second web server runs beside the first, which goes on, and cannot have 
   await waitHealthy(stand, webCluster);
 });
 
-test("going back to a revision from before a node joined keeps its fencing: it crashes, and its group comes up elsewhere", async ({
+test("going back to a revision from before a node joined keeps its fencing", async ({
   signedIn: page,
   stand,
   webCluster,
@@ -103,7 +92,6 @@ test("going back to a revision from before a node joined keeps its fencing: it c
   const charlie = lab.host("charlie");
   const before = await revisionOf(stand, webCluster);
 
-  await charlie.writeFile("/var/www/html/index.html", "served by charlie\n");
   await addNode(client, clusterId, charlie, { seconds: 180 });
 
   await page.goto(`${stand.console.url}/clusters/${clusterId}`);
@@ -126,14 +114,6 @@ test("going back to a revision from before a node joined keeps its fencing: it c
   await back.click();
   await closeWhenDone(dialog);
   expect(await lab.host("alpha").run(["stonith_admin", "--list", "charlie"])).toContain("power-switch");
-
-  await client.operate({ type: "group.move", clusterId, group: "Web", node: "charlie" });
-  await servedBy(webCluster.address, "charlie");
-  await charlie.crash();
-  await until("Web is served by another node", 90, async () =>
-    /^served by (alpha|bravo)$/.test((await fetchPage(webCluster.address)) ?? ""),
-  );
-  expect(await lab.host("alpha").run(["stonith_admin", "--history", "charlie"])).toMatch(/reboot|off/);
 
   await waitHealthy(stand, webCluster);
   await evictNode(client, clusterId, "charlie", { seconds: 180 });

@@ -1,4 +1,5 @@
 import type { Page } from "@playwright/test";
+import { searchCommand } from "@/e2e/menus";
 import { seen } from "@/e2e/seen";
 import { expect, test } from "@/e2e/stand";
 
@@ -75,9 +76,7 @@ for (const { language, theme, width } of looks) {
         await page.goto(`${stand.console.url}${cluster}/networks/private`);
         await expect(page.locator("[data-row=private]")).toBeVisible();
         if (verb) {
-          await page.keyboard.press("Control+K");
-          await page.getByRole("combobox").fill(verb[language]);
-          await page.keyboard.press("Enter");
+          await searchCommand(page, verb[language]);
           await expect(page.getByRole("combobox", { name: /^(Search|搜索)$/ })).toHaveCount(0);
         } else await page.keyboard.press("Alt+Enter");
         await expect(page.getByRole("dialog").locator("button").last()).toBeVisible();

@@ -68,12 +68,16 @@ export const test = base.extend<
 });
 export { expect };
 
+export async function submitSignIn(page: Page, name: string, password: string): Promise<void> {
+  await page.getByLabel("User name").fill(name);
+  await page.getByLabel("Password").fill(password);
+  await page.getByRole("button", { name: "Sign in", exact: true }).click();
+}
+
 /** Signs in through the form, as a person does. */
 export async function signIn(page: Page, stand: ConsoleStand): Promise<void> {
   await loadPage(page, `${stand.console.url}/`);
-  await page.getByLabel("User name").fill("admin");
-  await page.getByLabel("Password").fill(stand.console.password);
-  await page.getByRole("button", { name: "Sign in", exact: true }).click();
+  await submitSignIn(page, "admin", stand.console.password);
   await expect(page.locator("[data-live=live]")).toBeAttached({ timeout: 30_000 });
 }
 

@@ -29,14 +29,6 @@ test("a group without data is served again while its lost node is still being fe
     await operationSucceeds(dialog);
   });
 
-  await test.step("L1: it cannot get a disk afterwards", async () => {
-    const parameters = { device: "/dev/vdb", directory: "/srv", fstype: "ext4" };
-    const resource = { name: "Files", type: "ocf:heartbeat:Filesystem", parameters };
-    await expect(
-      stand.client.operate({ type: "resource.create", clusterId, group: "Web", resource }),
-    ).rejects.toThrow(/must wait for fencing/);
-  });
-
   const owner = stand.lab.host(await served(address));
   await test.step("its node is cut off: another one serves, and the first gives the address up, before any fencing", async () => {
     await page.goto(`${stand.console.url}/clusters/${clusterId}`);

@@ -1,3 +1,4 @@
+import { refuses } from "@/e2e/bad-fields";
 import { chooseCommand } from "@/e2e/menus";
 import { commit } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
@@ -67,16 +68,7 @@ test("the detection timing changes on a running cluster, in steps, without a los
   await test.step("what Corosync or knet would not work with is refused at its field", async () => {
     await dialog.getByRole("radio", { name: /^Custom/ }).check();
     const token = dialog.getByLabel("Token (ms)");
-    for (const [bad, words] of [
-      ["125", "a whole number from 126"],
-      ["", "a whole number from 126"],
-      ["1s", "a whole number from 126"],
-    ] as const) {
-      await token.fill(bad);
-      await expect(token).toHaveAttribute("aria-invalid", "true");
-      await expect(dialog.getByText(words)).toBeVisible();
-      await expect(dialog.getByRole("button", { name: "Apply" })).toBeDisabled();
-    }
+    for (const bad of ["125", "", "1s"]) await refuses(token, "Apply", [bad, /a whole number from 126/]);
     await token.fill("700");
     const timeout = dialog.getByLabel("Ping timeout (ms)");
     await timeout.fill("399");

@@ -1,4 +1,4 @@
-import type { Page } from "@playwright/test";
+import { searchCommand } from "@/e2e/menus";
 import { operationSucceeds } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
 import { expect, type Stand, test, type WebCluster, waitHealthy } from "@/e2e/stand";
@@ -28,11 +28,6 @@ const told = async (stand: Stand) => {
 };
 const serverIds = async (stand: Stand, { id }: WebCluster) =>
   Object.values((await stand.client.state()).clusters[id]?.nodes ?? {}).map(({ serverId }) => serverId);
-const ask = async (page: Page, verb: string) => {
-  await page.keyboard.press("Control+K");
-  await page.getByRole("combobox").fill(verb);
-  await page.keyboard.press("Enter");
-};
 
 test("agents are updated from the screen, one after the other; one that does not work goes back by itself", async ({
   signedIn: page,
@@ -62,7 +57,7 @@ test("agents are updated from the screen, one after the other; one that does not
   await test.step("all agents of the cluster", async () => {
     await page.goto(url);
     await expect(page.locator("[data-group=Web]").first()).toBeVisible();
-    await ask(page, "Update Agents");
+    await searchCommand(page, "Update Agents");
     await expect(dialog).toContainText("alpha, bravo");
     await seen(page, "update-agents");
     await dialog.getByRole("button", { name: "Update agents" }).click();
@@ -83,13 +78,10 @@ test("agents are updated from the screen, one after the other; one that does not
     await page.goto(`${url}/nodes/alpha`);
     await expect(page.locator("[data-agent=another]")).toBeVisible();
     const asked = await serverIds(stand, webCluster);
-    const failure = await stand.client
-      .operate({ type: "agents.update", serverIds: asked }, { seconds: 120 })
-      .then(
-        () => null,
-        (thrown: { problem: unknown }) => thrown.problem,
-      );
-    expect(failure).toMatchObject({ code: "agent.update-ends", detail: { node: "alpha" } });
+    const update = stand.client.operate({ type: "agents.update", serverIds: asked }, { seconds: 120 });
+    await expect(update).rejects.toMatchObject({
+      problem: { code: "agent.update-ends", detail: { node: "alpha" } },
+    });
     expect(await installed(stand)).toEqual([good, good]);
     expect(await told(stand)).toEqual([good, good]);
     const operations = Object.values((await stand.client.state()).operations);
@@ -124,7 +116,7 @@ test("agents are updated from the screen, one after the other; one that does not
     );
     expect((await stand.client.state()).clusters[webCluster.id]?.nodes.bravo?.state).toBe("unknown");
     await seen(page, "agent-not-understood");
-    await ask(page, "Update Agent…");
+    await searchCommand(page, "Update Agent…");
     await expect(dialog).toContainText("bravo");
     await dialog.getByRole("button", { name: "Update agents" }).click();
     await operationSucceeds(dialog, 90_000);

@@ -1,4 +1,5 @@
 import { readFile } from "node:fs/promises";
+import { searchCommand } from "@/e2e/menus";
 import { seen } from "@/e2e/seen";
 import { expect, test, waitHealthy } from "@/e2e/stand";
 
@@ -14,9 +15,7 @@ test("a running cluster is validated: what is wrong is named with its remedy, an
   await stand.client.operate({ type: "fencing.test", clusterId: webCluster.id, device: "power-switch" });
   await page.goto(webCluster.url);
   await expect(page.locator("[data-group=Web]").first()).toBeVisible();
-  await page.keyboard.press("Control+K");
-  await page.getByRole("combobox").fill("Validate Configuration");
-  await page.keyboard.press("Enter");
+  await searchCommand(page, "Validate Configuration");
 
   await test.step("a healthy one", async () => {
     await expect(dialog.getByRole("status")).toHaveText(/^\d+ passed/, { timeout: 60_000 });

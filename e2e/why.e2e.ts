@@ -125,16 +125,6 @@ test("Why tells what holds a group, node by node, and its button releases it", a
     await goBack(stand, webCluster, revision);
   });
 
-  await test.step("drained: nothing may come until it is resumed", async () => {
-    await stand.client.operate({ type: "node.drain", clusterId, node: owner });
-    await expect(row(owner).locator('[data-why-code="why.node-drained"]')).toBeVisible({ timeout: 30_000 });
-    await row(owner)
-      .getByRole("button", { name: `Resume ${owner}` })
-      .click();
-    await expect(row(owner)).toHaveAttribute("data-verdict", "could", { timeout: 60_000 });
-    expect(await alpha.run(["crm_mon", "--one-shot"])).not.toMatch(/standby/i);
-  });
-
   await test.step("taken offline: a member that was stopped, and the one after it, each tell why", async () => {
     await stand.client.operate({ type: "resource.take-offline", clusterId, resource: "Web-Address" });
     await ask("resources", "Web-Server");

@@ -3,6 +3,7 @@
 import { expect, it } from "vitest";
 import { setDiskScene } from "@/e2e/disk-scene";
 import type { StorageScreen } from "@/e2e/storage-screen";
+import { changeDefinition } from "@/lab/stand/cluster-commands";
 import { crashUnderWriter } from "@/lab/stand/crash-under-writer";
 import { diskNodes, findOwner, makeVolumes, waitProtected } from "@/lab/stand/disk-cluster";
 import { makeCluster, type Stand } from "@/lab/stand/stand";
@@ -115,11 +116,9 @@ it("the nodes reach an iSCSI array over two paths, and will log in at boot", asy
 }, 600_000);
 
 it("a disk witness gets its settings from the file that its unit reads", async () => {
-  await operate({
-    type: "configuration.change",
-    clusterId,
-    expectedRevision: (await cluster())?.revision ?? 0,
-    edits: [{ type: "set-disk-witness", diskWitness: { disk: "lab-shared0", watchdogSeconds: 20 } }],
+  const diskWitness = { disk: "lab-shared0", watchdogSeconds: 20 };
+  await changeDefinition(stand.client, clusterId, [{ type: "set-disk-witness", diskWitness }], {
+    seconds: 480,
   });
   await until("the disk witness is in use", 120, async () => (await cluster())?.diskWitness?.state === "up");
   for (const host of nodes()) expect(await host.run(["cat", "/etc/sysconfig/sbd"])).toContain("lab-shared0");

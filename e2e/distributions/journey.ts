@@ -1,6 +1,6 @@
 import type { Page } from "@playwright/test";
 import { chooseFenceAgent } from "@/e2e/choose-fence-agent";
-import { chooseCommand } from "@/e2e/menus";
+import { chooseCommand, openNewCluster } from "@/e2e/menus";
 import { operationSucceeds } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
 import { expect, type Stand, waitHealthy } from "@/e2e/stand";
@@ -29,10 +29,7 @@ export function journey(page: Page, stand: Stand) {
     async joinAndAnalyse(): Promise<void> {
       await joinServers(client, nodes);
       await page.goto(stand.console.url);
-      await page
-        .getByRole("button", { name: /New Cluster/ })
-        .first()
-        .click();
+      await openNewCluster(page);
       await dialog.getByLabel("Cluster name").fill(cluster.name);
       await next();
       for (const { name } of nodes) await dialog.getByRole("checkbox", { name }).check();

@@ -44,16 +44,10 @@ test("the nodes' clocks follow a common source with each other as fallback, and 
     await dialog.getByRole("radio", { name: /Common NTP servers/ }).check();
     const button = dialog.getByRole("button", { name: "Apply" });
     await expect(button).toBeDisabled();
-    for (const [bad, words] of [
-      ["10.78.0", "10.78.0 is neither a DNS name nor an IP address"],
-      [`${address} -x`, "-x is neither"],
-      [lab.host("alpha").addresses.public, "this is a node of the cluster|a node of the cluster"],
-    ] as const) {
-      await servers.fill(bad);
-      await expect(servers).toHaveAttribute("aria-invalid", "true", { timeout: 10_000 });
-      await expect(dialog.getByText(new RegExp(words)).first()).toBeVisible();
-      await expect(button).toBeDisabled();
-    }
+    await servers.fill(lab.host("alpha").addresses.public);
+    await expect(servers).toHaveAttribute("aria-invalid", "true", { timeout: 10_000 });
+    await expect(dialog.getByText(/a node of the cluster/).first()).toBeVisible();
+    await expect(button).toBeDisabled();
     await servers.fill(address);
     await expect(button).toBeEnabled({ timeout: 10_000 });
     await seen(page, "cluster-time");

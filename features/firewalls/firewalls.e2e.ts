@@ -1,5 +1,5 @@
 import { seenInEveryLook } from "@/e2e/every-look";
-import { chooseCommand } from "@/e2e/menus";
+import { chooseCommand, openNewCluster } from "@/e2e/menus";
 import { operationSucceeds } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
 import { expect, test, waitHealthy } from "@/e2e/stand";
@@ -63,10 +63,7 @@ test("a cluster's ports are opened in firewalld and ufw on request, and closed w
 
   await test.step("New Cluster opens the heartbeat's ports, and the analysis then passes", async () => {
     await page.goto(stand.console.url);
-    await page
-      .getByRole("button", { name: /New Cluster/ })
-      .first()
-      .click();
+    await openNewCluster(page);
     await dialog.getByLabel("Cluster name").fill("webpair");
     await button("Next").click();
     for (const { name } of [alpha, bravo]) await dialog.getByRole("checkbox", { name }).check();

@@ -1,7 +1,7 @@
 import { chooseCommand } from "@/e2e/menus";
 import { operationSucceeds } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
-import { expect, locate, test, waitHealthy } from "@/e2e/stand";
+import { expect, locate, test, waitHealthy, webNodes } from "@/e2e/stand";
 import { installedVersion, offerUpdates } from "@/lab/stand/offer-updates";
 
 test("outdated servers are updated from the screen, one after the other, and one is restarted", async ({
@@ -13,8 +13,7 @@ test("outdated servers are updated from the screen, one after the other, and one
   const home = webCluster.url;
   const dialog = page.getByRole("dialog");
   const nodes = ["alpha", "bravo"];
-  const owner = (await locate(stand, "alpha", "Web-Server"))[0] ?? "";
-  const standby = nodes.find((node) => node !== owner) ?? "";
+  const [owner, standby] = await webNodes(stand);
   const language = (value: "en" | "zh") =>
     page.context().addCookies([{ name: "understudy-language", value, url: stand.console.url }]);
   // No program uses this one's libraries, so the servers need no restart.

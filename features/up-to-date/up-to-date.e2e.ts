@@ -7,7 +7,7 @@ import { changeDefinition } from "@/lab/stand/cluster-commands";
 import { nginxPid } from "@/lab/stand/nginx";
 import { makeWebCluster } from "@/lab/stand/stand";
 import { until } from "@/lab/stand/until";
-import { fetchPage } from "@/lab/stand/web-page";
+import { fetchPage, servedBy } from "@/lab/stand/web-page";
 import { headStartNeededMs, isFastDevice } from "@/protocol/head-start";
 
 test.use({ standName: "up-to-date", labOptions: { servers: 2 } });
@@ -30,8 +30,6 @@ test("a cluster of an earlier release is brought up to date, and keeps serving",
   const alpha = lab.host("alpha");
   const cib = () => alpha.run(["cibadmin", "--query", "--scope", "configuration"]);
   const webServers = () => Promise.all(lab.hosts.map(nginxPid));
-  const servedBy = (node: string) =>
-    expect.poll(() => fetchPage(address), { timeout: 60_000 }).toBe(`served by ${node}`);
   const running = await webServers();
   await until("the power switch answers its test quickly", 90, async () => {
     await client.operate({ type: "fencing.test", clusterId, device: "power-switch" });
@@ -82,9 +80,9 @@ test("a cluster of an earlier release is brought up to date, and keeps serving",
     const [owner, standby] =
       (await fetchPage(address)) === "served by alpha" ? ["alpha", "bravo"] : ["bravo", "alpha"];
     await lab.host(owner).unplug("public");
-    await servedBy(standby);
+    await servedBy(address, standby);
     await lab.host(owner).plug("public");
     await lab.host(standby).crash();
-    await servedBy(owner);
+    await servedBy(address, owner);
   });
 });
