@@ -125,6 +125,19 @@ test("groups and resources are renamed, regrouped, made to depend and deleted, e
     expect(await cib()).toMatch(/<rsc_colocation(?=[^>]* rsc="Base-One")(?=[^>]* with-rsc="Web-Address")/);
   });
 
+  await test.step("a circle is refused, with the way round", async () => {
+    const before = await cib();
+    await openDependencies("Web-Address");
+    await expect(dialog.getByRole("listitem").filter({ hasText: "Base-One" })).toBeVisible();
+    await dialog.getByLabel("New dependency").selectOption("Base");
+    await dialog.getByRole("button", { name: "Add", exact: true }).click();
+    await expect(dialog.getByText(/Web-Address → Base → Base-One → Web-Address/).first()).toBeVisible({
+      timeout: 20_000,
+    });
+    await dialog.getByRole("button", { name: "Cancel" }).click();
+    expect(await cib()).toBe(before);
+  });
+
   await test.step("the dependency is taken away without a trace", async () => {
     await openDependencies("Base-One");
     await dialog.getByRole("button", { name: "No longer depend on Web-Address" }).click();

@@ -31,7 +31,9 @@ test("a witness gets a vote, is lost and comes back, lets a lone node go on, and
     await chooseCommand(page, "Action", "Configure Quorum…");
     await expect(dialog.getByText("Votes now")).toBeVisible({ timeout: 10_000 });
   };
-  const servers = await joinServers(client, [witness, third]);
+  const servers = async () =>
+    new Map(Object.values((await client.state()).servers).map(({ id, hostname }) => [hostname, id]));
+  await joinServers(client, [witness, third]);
   await client.operate({ type: "fencing.test", clusterId: webCluster.id, device: "power-switch" });
   const before = await conf("alpha");
   const unitBefore = await qdeviceUnit("alpha");
@@ -93,7 +95,7 @@ test("a witness gets a vote, is lost and comes back, lets a lone node go on, and
   });
 
   await test.step("its server cannot be forgotten", async () => {
-    const id = servers.get(witness.name) ?? "";
+    const id = (await servers()).get(witness.name) ?? "";
     await expect(client.call("forgetServer", { params: { id } })).rejects.toMatchObject({
       problem: { code: "server.is-witness" },
     });
@@ -148,6 +150,23 @@ test("a witness gets a vote, is lost and comes back, lets a lone node go on, and
       expect(await quorumOf(host)).toMatch(/Total votes:\s+3\s+Quorum:\s+2[\s\S]*A,V,NMW \S+ \(local\)/);
     expect(await isActive(third.name, "corosync-qdevice")).toBe(false);
     expect(await qdeviceUnit(third.name)).toBe(unitBefore);
+  });
+
+  await test.step("a node's service stops and starts with its connection to the witness", async () => {
+    const node = { clusterId: webCluster.id, node: "alpha" };
+    await client.waitForState(
+      "the witness votes",
+      30,
+      ({ clusters }) => clusters[webCluster.id]?.witness?.state === "up",
+    );
+    await client.operate({ type: "node.stop-service", ...node });
+    expect(await isActive("alpha", "corosync-qdevice")).toBe(false);
+    expect(await quorumOf("bravo")).toMatch(/Total votes:\s+2\s+Quorum:\s+2/);
+    await client.operate({ type: "node.start-service", ...node });
+    await until("alpha has its vote again", 20, async () =>
+      /Total votes:\s+3[\s\S]*A,V,NMW \S+ \(local\)/.test(await quorumOf("alpha")),
+    );
+    expect(await priorityOf(lab.host("alpha"), "corosync-qdevice")).toBe("RR 99");
   });
 
   await test.step("taken away, two nodes decide as two again, and nothing is left of it", async () => {
