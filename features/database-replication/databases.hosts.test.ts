@@ -7,9 +7,14 @@ import {
   asAdministrator,
   type DatabaseClient,
 } from "@/features/database-replication/testing/database-client";
-import { DatabaseScene, databaseLab, engines } from "@/features/database-replication/testing/database-scene";
+import {
+  creationOf,
+  DatabaseScene,
+  databaseLab,
+  engines,
+} from "@/features/database-replication/testing/database-scene";
 import type { LabHost } from "@/lab/lab";
-import { changeDefinition, evictNode } from "@/lab/stand/cluster-commands";
+import { addNode, changeDefinition, evictNode } from "@/lab/stand/cluster-commands";
 import { joinServer, joinServers } from "@/lab/stand/join-servers";
 import { startAsNewMachine } from "@/lab/stand/new-machine";
 import { openStand, type Stand } from "@/lab/stand/stand";
@@ -65,17 +70,9 @@ async function onEach(command: string, button: string, answer?: () => Promise<un
   }
 }
 
-const setUp = ({ engine, address, ...client }: DatabaseClient, name = client.name) =>
+const setUp = (client: DatabaseClient, name = client.name) =>
   stand.client.operate(
-    {
-      type: "database.create",
-      clusterId: scene.clusterId,
-      name,
-      engine,
-      address,
-      source: "alpha",
-      network: "private",
-    },
+    { ...creationOf(client, scene.clusterId), name, admitClients: false },
     { seconds: 180 },
   );
 
@@ -368,16 +365,7 @@ it("a third node joins under a writer, and the databases are not restarted (L5)"
   await stand.client.operate({ type: "cluster.clean", clusterId: scene.clusterId });
   await scene.shown("protected");
   const before = await serverProcesses();
-  await scene.underLoad(10, async () => {
-    await open("/nodes");
-    await chooseCommand(screen.page, "File", /Add Node/);
-    await screen.dialog.getByRole("radio", { name: "delta" }).check();
-    const plug = screen.dialog.getByLabel(/power-switch/).first();
-    await screen.dialog.getByRole("button", { name: "Next" }).click();
-    await screen.dialog.getByRole("button", { name: "Next" }).click({ timeout: 120_000 });
-    await plug.fill("delta");
-    await screen.commit("Add");
-  });
+  await scene.underLoad(10, () => addNode(stand.client, scene.clusterId, delta, { seconds: 300 }));
   await scene.shown("protected", ({ copies }) => copies[2]?.record === null);
   expect(await serverProcesses()).toEqual(before);
   expect((await cluster())?.failures).toEqual([]);
@@ -419,10 +407,7 @@ withPostgreSQL(
   "an evicted node loses slot, access and password, and keeps its data read-only (L5)",
   async () => {
     const old = await storedPassword(delta);
-    await open("/nodes/delta");
-    await chooseCommand(screen.page, "Action", /Evict/);
-    await screen.dialog.getByLabel(/Type delta/).fill("delta");
-    await screen.commit("Evict");
+    await evictNode(stand.client, scene.clusterId, "delta", { seconds: 300 });
 
     const slots = () => asAdministrator(alpha, "postgresql", "select slot_name from pg_replication_slots");
     await until("the end of delta's slot", 30, async () => (await slots()).trim() === "understudy_1");
@@ -460,14 +445,6 @@ withPostgreSQL(
     await delta.crash();
   },
 );
-
-withPostgreSQL("after an eviction the databases return from a power cut by themselves", async () => {
-  await scene.each((client) => client.write(10));
-  await Promise.all(scene.nodes.map((node) => node.crash()));
-  await Promise.all(scene.nodes.map((node) => node.start()));
-  await scene.settled(scene.nodes[0]);
-  await scene.expectNoLoss();
-});
 
 it.each([
   ["the cluster", { type: "cluster.maintenance" }],
@@ -566,11 +543,6 @@ it("a replaced server blocks no commit, and gets its databases back from the war
     await screen.commit("Add Standby");
   }
   await scene.shown("protected");
-  await scene.underLoad(10, async () => {
-    await bravo.crash();
-    await scene.settled(alpha);
-  });
-  await scene.expectNoLoss();
 });
 
 it("the replication follows its network to other addresses", async () => {

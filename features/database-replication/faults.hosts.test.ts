@@ -8,8 +8,6 @@ import { until } from "@/lab/stand/until";
 vi.setConfig({ testTimeout: 600_000 });
 let bench: Bench;
 
-const servers = (node: BenchNode) =>
-  bench.sh(node, "pgrep --runstates R,S,D,T --exact 'postgres|mariadbd' || true");
 const shows = (sentence: RegExp, seconds = 20) =>
   bench.until(({ sentences }) => sentence.test(sentences), seconds);
 
@@ -17,14 +15,8 @@ const shows = (sentence: RegExp, seconds = 20) =>
 function afterwards(node: BenchNode, script: string): void {
   onTestFinished(async () => {
     await bench.sh(node, script);
-    await bench.start(node);
-    await bench.protected();
+    await bench.bringBack(node);
   });
-}
-
-async function restart(node: BenchNode): Promise<void> {
-  await bench.stop(node);
-  await bench.start(node);
 }
 
 describe.each(engines)("%s", (engine) => {
@@ -40,13 +32,13 @@ describe.each(engines)("%s", (engine) => {
     await bench.write(20);
     const pidFile = engine === "mariadb" ? "/run/mysqld/mysqld.pid" : "$data/postmaster.pid";
     await bench.sh(primary, `kill -KILL $(head -1 ${pidFile})`);
-    await until("the end of its processes", 30, async () => (await servers(primary)) === "");
+    await until("the end of its processes", 30, async () => (await bench.servers(primary)) === "");
     await expect(bench.act(primary, "monitor")).rejects.toThrow("monitor on");
     await bench.act(primary, "demote");
-    const afterDemotion = await servers(primary);
-    await restart(primary);
+    const afterDemotion = await bench.servers(primary);
+    await bench.restart(primary);
     await bench.act(primary, "monitor");
-    expect([afterDemotion, await servers(primary)]).toEqual(["", ""]);
+    expect([afterDemotion, await bench.servers(primary)]).toEqual(["", ""]);
     expect(await bench.report(primary)).toMatchObject({ role: "rejoining", isEligible: false });
     await expect(bench.act(primary, "promote")).rejects.toThrow("may lack committed transactions");
     expect((await bench.protected()).primary).toBe(standby.name);
@@ -123,7 +115,7 @@ describe.each(engines)("%s", (engine) => {
     afterwards(standby, "kill -QUIT $(head -1 $data.moved/postmaster.pid) || true; mv $data.moved $data");
     await bench.sh(standby, whileFrozen(engine, script));
     await bench.stop(standby);
-    expect(await servers(standby)).toBe("");
+    expect(await bench.servers(standby)).toBe("");
   });
 
   it("the server gets the environment that pg_ctlcluster gives it, and root does not", async () => {
@@ -138,14 +130,14 @@ LD_DEBUG_OUTPUT = '/tmp/loaded'
 END
       printf '#!/bin/sh\\necho "$BUCKET"\\n' >/usr/local/bin/bucket; chmod +x /usr/local/bin/bucket`,
     );
-    await restart(standby);
+    await bench.restart(standby);
     await bench.protected();
     await bench.sql(standby, "copy (select where false) to program 'bucket >/tmp/bucket'");
     expect(await bench.sh(standby, "cat /tmp/bucket; find /tmp -name 'loaded.*' -user root")).toBe(
       "it's $HOME",
     );
     await bench.sh(standby, ": >$etc/environment");
-    await restart(standby);
+    await bench.restart(standby);
   });
 
   it("a failing archive command is shown, also one that PostgreSQL does not count", async () => {
@@ -158,8 +150,7 @@ END
         .then(() => {}),
     );
     await bench.sh(primary, `line 'archive_mode = on' "archive_command = 'no-such-program'"`);
-    await bench.stop(primary, standby);
-    await bench.start(primary, standby);
+    await bench.restart(primary, standby);
     await bench.protected();
     await bench.write(1);
     await bench.sh(
@@ -210,10 +201,9 @@ END
 
   it("a standby that the replay ends after its start says why at once", async () => {
     const { primary, standby } = bench.roles();
-    await bench.stop(standby);
     afterwards(standby, "rm -f $etc/conf.d/zz.conf; install -d -o postgres /srv/later");
     onTestFinished(() => bench.stop(standby));
-    await bench.until(async () => (await bench.report(primary)).waitsFor?.length === 0);
+    await bench.stopStandby();
     await bench.sh(
       primary,
       `install -d -o postgres /srv/later; shop "create tablespace later location '/srv/later'" 'drop tablespace later'`,
@@ -247,8 +237,7 @@ END
     it("is not held up by a stopped logical consumer, and leaves no slot of the cluster behind", async () => {
       const { primary, standby } = bench.roles();
       for (const node of bench.nodes) await bench.sh(node, "line 'wal_level = logical'");
-      await bench.stop(primary, standby);
-      await bench.start(primary, standby);
+      await bench.restart(primary, standby);
       await bench.protected();
       await bench.sh(
         primary,
@@ -270,7 +259,7 @@ END
         `kill -KILL $(cat /run/consumer); sql "select pg_drop_replication_slot('feed')"`,
       );
       await bench.protected();
-      expect([await bench.lostRows(), (await bench.report(primary)).rejoin?.how]).toEqual([0, "followed"]);
+      expect([await bench.lostRows(), await bench.rejoinOf(primary)]).toEqual([0, "followed"]);
     });
 
     it("ends a postmaster that is frozen", async () => {
@@ -278,21 +267,19 @@ END
       await bench.write(5);
       await bench.sh(primary, "kill -STOP $(head -1 $data/postmaster.pid)");
       await bench.act(primary, "stop", { CRM_meta_timeout: "30000" });
-      expect(await servers(primary)).toBe("");
-      await restart(primary);
+      expect(await bench.servers(primary)).toBe("");
+      await bench.restart(primary);
       expect([(await bench.protected()).primary, await bench.lostRows()]).toEqual([standby.name, 0]);
     });
 
     it("replaces a slot whose WAL is lost", async () => {
       const { primary, standby } = bench.roles();
-      await bench.stop(standby);
-      await bench.until(async () => (await bench.report(primary)).waitsFor?.length === 0);
+      await bench.stopStandby();
       await bench.sh(primary, "system 'max_slot_wal_keep_size = 0'; system 'wal_keep_size = 0'");
       await bench.sql(primary, "select pg_switch_wal(); checkpoint;\n".repeat(4));
       expect(await bench.sql(primary, "select wal_status from pg_replication_slots")).toBe("lost");
       await bench.sh(primary, "sql 'alter system reset all'; reload");
-      await bench.start(standby);
-      await bench.protected();
+      await bench.bringBack(standby);
       expect(await bench.sql(primary, "select wal_status from pg_replication_slots")).toBe("reserved");
     });
 

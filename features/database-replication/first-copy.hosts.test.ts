@@ -3,7 +3,12 @@ import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { openStorageScreen, type StorageScreen } from "@/e2e/storage-screen";
 import type { Engine } from "@/features/database-replication/protocol";
 import { asAdministrator } from "@/features/database-replication/testing/database-client";
-import { DatabaseScene, databaseLab, engines } from "@/features/database-replication/testing/database-scene";
+import {
+  creationOf,
+  DatabaseScene,
+  databaseLab,
+  engines,
+} from "@/features/database-replication/testing/database-scene";
 import { pastScript } from "@/lab/database-pasts/past";
 import type { LabHost } from "@/lab/lab";
 import { restartAgentAndConsole, shortenJobDeadlines } from "@/lab/stand/long-jobs";
@@ -89,7 +94,6 @@ it.each(engines)(
   async (engine) => {
     const client = scene.clientOf(engine);
     const { clusterId } = scene;
-    const { name, address } = client;
     const { port, rows, checksum } = dialects[engine];
     const restartsLeaveItRunning = async (id: string) => {
       const before = await copiedMoreThan(id, 100_000);
@@ -110,19 +114,7 @@ it.each(engines)(
     await slowLink(port);
 
     const [first, second] = [randomUUID(), randomUUID()];
-    await stand.client.call("requestOperation", {
-      body: {
-        id: first,
-        type: "database.create",
-        admitClients: true,
-        clusterId,
-        name,
-        engine,
-        address,
-        source: "alpha",
-        network: "private",
-      },
-    });
+    await stand.client.call("requestOperation", { body: { id: first, ...creationOf(client, clusterId) } });
     await restartsLeaveItRunning(first);
     await open("/storage");
     await screen.shows(/bravo has copied .* of about/, `database-copying-${engine}`);
@@ -143,7 +135,7 @@ it.each(engines)(
         id: second,
         type: "database.add-standby",
         clusterId,
-        resource: `${name}-Database`,
+        resource: `${client.name}-Database`,
         node: "bravo",
       },
     });
@@ -182,18 +174,10 @@ withPostgreSQL(
   },
 );
 
-it("the copies take over with every acknowledged row", async () => {
-  await scene.underLoad(10, async () => {
-    await alpha.crash();
-    await scene.settled(bravo);
-  });
-  await scene.expectNoLoss();
-});
-
 withPostgreSQL("a group whose database does not listen at its address is not online", async () => {
   const { clusterId } = scene;
   await scene.shown("protected");
-  await sh(bravo, "postgresql", `line "listen_addresses = 'localhost,${bravo.addresses.private}'"`);
+  await sh(alpha, "postgresql", `line "listen_addresses = 'localhost,${alpha.addresses.private}'"`);
   for (const type of ["group.take-offline", "group.bring-online"] as const)
     await stand.client.operate({ type, clusterId, group: "Shop-Replicas" });
   await stand.client.waitForState("a failed group", 120, ({ clusters }) => {

@@ -22,8 +22,7 @@ function withBench(engine: Engine, nodes = 2, revision?: string, setUp = () => b
 
 async function restartAll(): Promise<void> {
   const { primary, standby } = bench.roles();
-  await bench.stop(primary, standby);
-  await bench.start(primary, standby);
+  await bench.restart(primary, standby);
   await bench.protected();
 }
 
@@ -34,7 +33,6 @@ async function rebuild(node: BenchNode): Promise<void> {
   await bench.protected();
 }
 
-const rejoinOf = async (node: BenchNode) => (await bench.report(node)).rejoin?.how;
 const cut = (node: BenchNode, from: BenchNode) =>
   bench.sh(
     node,
@@ -66,8 +64,7 @@ describe.each(engines)("either engine: %s", (engine) => {
     const { primary, standby } = bench.roles();
     await bench.stop(primary, standby);
     await bench.sh(primary, "cp -a $data /srv/snapshot");
-    await bench.start(primary, standby);
-    await bench.protected();
+    await bench.bringBack(primary, standby);
     await bench.write(50);
     // The last generation has no writes of its own.
     await restartAll();
@@ -95,25 +92,21 @@ describe.each(engines)("either engine: %s", (engine) => {
     await bench.until(({ sentences }) => /mistake|does not start/.test(sentences));
     await bench.sh(standby, "find $etc -name 'zz.c*' -delete");
     await bench.protected();
-    expect(await rejoinOf(standby)).toBe("followed");
+    expect(await bench.rejoinOf(standby)).toBe("followed");
   });
 
   it("a standby that is stopped while it rejoins follows, and can be forced if the primary dies then", async () => {
     const { primary, standby } = bench.roles();
-    await bench.stop(standby);
-    await bench.start(standby);
-    await bench.stop(standby);
-    await bench.start(standby);
+    await bench.restart(standby);
+    await bench.restart(standby);
     await bench.protected();
-    expect(await rejoinOf(standby)).toBe("followed");
-    await bench.stop(standby);
-    await bench.start(standby);
+    expect(await bench.rejoinOf(standby)).toBe("followed");
+    await bench.restart(standby);
     await bench.crash(primary);
     await bench.ask(standby, "force");
     await bench.until(() => bench.primary);
     expect(await bench.lostRows()).toBe(0);
-    await bench.start(primary);
-    await bench.protected();
+    await bench.bringBack(primary);
   });
 
   it("a password for the administrator stops neither monitor nor switch-over", async () => {
@@ -133,15 +126,13 @@ describe.each(engines)("either engine: %s", (engine) => {
     await bench.sh(standby, "rm -rf $data.*");
     await bench.sh(primary, whileFrozen(engine, "cp -a $data /srv/snapshot"));
     await bench.write(50);
-    await bench.stop(standby);
-    await bench.until(async () => (await bench.report(primary)).waitsFor?.length === 0);
+    await bench.stopStandby();
     await bench.crash(standby);
     await bench.stop(primary);
     await bench.sh(primary, "rm -r $data; mv /srv/snapshot $data");
     await bench.start(primary);
     await bench.until(() => bench.primary);
-    await bench.start(standby);
-    await bench.protected();
+    await bench.bringBack(standby);
     expect((await bench.report(standby)).keptIn).toContain(".diverged-");
   });
 
@@ -166,7 +157,7 @@ describe.runIf(engines.includes("postgresql"))("PostgreSQL alone", () => {
 
   it("a crashed synchronous primary is rewound, and an asynchronous one is set aside", async () => {
     await bench.expectToSurviveCrash();
-    expect(await rejoinOf(bench.alpha)).toBe("rewound");
+    expect(await bench.rejoinOf(bench.alpha)).toBe("rewound");
     bench.mode = "asynchronous";
     await bench.protected();
     await cut(bench.alpha, bench.bravo);
@@ -175,8 +166,7 @@ describe.runIf(engines.includes("postgresql"))("PostgreSQL alone", () => {
     await heal(bench.alpha);
     bench.mode = "synchronous";
     await bench.until(() => bench.primary);
-    await bench.start(bench.bravo);
-    await bench.protected();
+    await bench.bringBack(bench.bravo);
     expect((await bench.report(bench.bravo)).keptIn).toMatch(/\.diverged-/);
   });
 
@@ -190,8 +180,7 @@ describe.runIf(engines.includes("postgresql"))("PostgreSQL alone", () => {
     await bench.crash(primary);
     await heal(standby);
     await bench.until(() => bench.primary);
-    await bench.start(primary);
-    await bench.protected();
+    await bench.bringBack(primary);
     const { rejoin, keptLogIn } = await bench.report(primary);
     expect(rejoin?.how).toBe("rewound");
     expect(await bench.sh(primary, `grep -l unconfirmed-teapot ${keptLogIn}/*`)).toMatch(/[0-9A-F]{24}/);
@@ -213,8 +202,7 @@ describe.runIf(engines.includes("postgresql"))("PostgreSQL alone", () => {
     const { primary, standby } = bench.roles();
     const isReady = () => bench.until(({ copies }) => copies.some(({ canTakeOver }) => canTakeOver));
     await limit(standby, 200);
-    await bench.stop(standby);
-    await bench.start(standby);
+    await bench.restart(standby);
     await isReady();
     await bench.switchTo(standby);
     await isReady();
@@ -224,8 +212,7 @@ describe.runIf(engines.includes("postgresql"))("PostgreSQL alone", () => {
     expect(await bench.lostRows()).toBe(0);
     await bench.boot(standby);
     await limit(standby, 100);
-    await bench.start(standby);
-    await bench.protected();
+    await bench.bringBack(standby);
   });
 
   it("max_connections that was lowered on all nodes is in force after a restart (Patroni)", async () => {
@@ -236,8 +223,7 @@ describe.runIf(engines.includes("postgresql"))("PostgreSQL alone", () => {
 
   it("a later tablespace is named where its folder is missing, and survives new copies (Patroni)", async () => {
     const { primary, standby } = bench.roles();
-    await bench.stop(standby);
-    await bench.until(async () => (await bench.report(primary)).waitsFor?.length === 0);
+    await bench.stopStandby();
     await bench.sh(
       primary,
       `install -d -o postgres /srv/fast; shop "create tablespace fast location '/srv/fast'" 'alter table orders set tablespace fast'`,
@@ -259,27 +245,27 @@ describe.runIf(engines.includes("postgresql"))("PostgreSQL alone", () => {
     await bench.expectToSurviveCrash();
   });
 
-  it("a lock file with the number of another process does not prevent the start (Patroni)", async () => {
+  it.each([
+    ["nothing in it", ": >$data/postmaster.pid"],
+    [
+      "the number of another process",
+      'setpriv --reuid postgres sleep 600 >/dev/null 2>&1 &\nsed -i "1s/.*/$!/" $data/postmaster.pid',
+    ],
+  ])("a lock file with %s does not prevent the start (Patroni)", async (_content, script) => {
     const { standby } = bench.roles();
     await bench.crash(standby);
     await bench.boot(standby);
-    await bench.sh(
-      standby,
-      `setpriv --reuid postgres sleep 600 >/dev/null 2>&1 &\nsed -i "1s/.*/$!/" $data/postmaster.pid`,
-    );
-    await bench.start(standby);
-    await bench.protected();
-    expect(await rejoinOf(standby)).toBe("followed");
+    await bench.sh(standby, script);
+    await bench.bringBack(standby);
+    expect(await bench.rejoinOf(standby)).toBe("followed");
   });
 
   it("a standby whose WAL is gone takes a copy, and says why (Patroni)", async () => {
     const { primary, standby } = bench.roles();
-    await bench.stop(standby);
-    await bench.until(async () => (await bench.report(primary)).waitsFor?.length === 0);
+    await bench.stopStandby();
     await bench.ask(primary, "release-log");
     await bench.sql(primary, "select pg_switch_wal(); checkpoint;\n".repeat(12));
-    await bench.start(standby);
-    await bench.protected();
+    await bench.bringBack(standby);
     expect((await bench.report(standby)).copyReason).toContain("no longer has the WAL");
   });
 
@@ -354,8 +340,7 @@ describe.runIf(engines.includes("postgresql"))("PostgreSQL alone", () => {
         standby,
         "/usr/lib/postgresql/$version/bin/pg_controldata $data | grep state",
       );
-      await bench.start(standby);
-      await bench.protected();
+      await bench.bringBack(standby);
       return state;
     };
     expect(await stopsAs(900)).toContain("shut down");
@@ -385,16 +370,14 @@ describe.runIf(engines.includes("postgresql"))("a primary that archives its WAL"
 
   it("gives a new copy to a standby that missed two promotions within one WAL file", async () => {
     const { primary, standby } = bench.roles();
-    await bench.stop(standby);
-    await bench.until(async () => (await bench.report(primary)).waitsFor?.length === 0);
+    await bench.stopStandby();
     for (let promotions = 0; promotions < 2; promotions++) {
       await bench.write(5);
       await bench.crash(primary);
       await bench.start(primary);
       await bench.until(() => bench.primary);
     }
-    await bench.start(standby);
-    await bench.protected();
+    await bench.bringBack(standby);
     expect((await bench.report(standby)).copyReason).toContain("no longer has the WAL");
     await bench.switchTo(standby);
     expect(await bench.lostRows()).toBe(0);
@@ -469,8 +452,7 @@ describe.runIf(engines.includes("mariadb"))("MariaDB alone", () => {
     await bench.crash(primary);
     await bench.until(() => bench.primary);
     expect(await bench.lostRows()).toBe(0);
-    await bench.start(primary);
-    await bench.protected();
+    await bench.bringBack(primary);
   });
 
   it("an account that can write through the read-only address is named, and a repair takes that right", async () => {
@@ -504,8 +486,7 @@ describe.runIf(engines.includes("mariadb"))("MariaDB alone", () => {
     await bench.ask(standby, "force");
     await bench.until(() => bench.primary);
     expect(await bench.lostRows()).toBe(0);
-    await bench.start(primary);
-    await bench.protected();
+    await bench.bringBack(primary);
   });
 
   it("events run on the primary only, as their definer, and a disabled one stays disabled", async () => {
@@ -527,7 +508,7 @@ describe.runIf(engines.includes("mariadb"))("MariaDB alone", () => {
       expect(await bench.sql(standby, "select name, status, definer from mysql.event order by 1")).toBe(
         "paused\tDISABLED\tshop@%\ntick\tENABLED\tshop@%",
       );
-      expect(await rejoinOf(primary)).toBe("followed");
+      expect(await bench.rejoinOf(primary)).toBe("followed");
     }
     await bench.query("drop event tick");
   });
@@ -545,8 +526,7 @@ describe.runIf(engines.includes("mariadb"))("MariaDB alone", () => {
   it("rows that a filter kept from the standby bar it until it has a new copy", async () => {
     const { primary, standby } = bench.roles();
     const restart = async () => {
-      await bench.stop(primary, standby);
-      await bench.start(primary, standby);
+      await bench.restart(primary, standby);
       return bench.until(({ sentences }) => sentences.includes("may lack rows"));
     };
     await bench.sh(primary, "line 'binlog_ignore_db = shop'");
@@ -624,8 +604,7 @@ describe.each(engines)("a large copy: %s", (engine) => {
   async function peakMiB(megabytes: number): Promise<number> {
     const rows =
       engine === "mariadb" ? `seq_1_to_${megabytes * 1000}` : `generate_series(1, ${megabytes * 1000}) seq`;
-    await bench.stop(bench.bravo);
-    await bench.until(async () => (await bench.report(bench.alpha)).waitsFor?.length === 0);
+    await bench.stopStandby();
     await bench.sh(
       bench.alpha,
       `shop 'drop table if exists bulk' "create table bulk as select repeat(md5(concat(seq)), 30) t from ${rows}"`,
@@ -638,8 +617,7 @@ describe.each(engines)("a large copy: %s", (engine) => {
         for pid in $(pgrep -f 'database (rejoin|send-copy)|pg_basebackup|mariadb-backup|mbstream'); do grep -s VmHWM /proc/$pid/status || true; done; done`,
       ),
     );
-    await bench.start(bench.bravo);
-    await bench.protected();
+    await bench.bringBack(bench.bravo);
     for (const node of bench.nodes) await bench.sh(node, "rm /run/watching");
     expect(await bench.sh(bench.bravo, "shop 'select count(*) from bulk'")).toBe(String(megabytes * 1000));
     return Math.max(...((await Promise.all(watching)).join().match(/\d+/g) ?? []).map(Number)) / 1024;

@@ -11,9 +11,6 @@ const RUNTIME = "/run/understudy-databases";
 const MODULES = "/usr/lib/ocf/lib/understudy";
 let bench: Bench;
 
-const servers = (node: BenchNode) =>
-  bench.sh(node, "pgrep --runstates R,S,D --exact 'postgres|mariadbd' || true");
-
 async function forkServer(node: BenchNode): Promise<string> {
   await bench.round();
   const listeners = () => bench.sh(node, `ss -Hlxp src ${RUNTIME}/${bench.engine}.socket`);
@@ -32,7 +29,7 @@ describe.each(engines)("%s", (engine) => {
     await bench.write(5);
     await bench.act(roles.primary, "demote", { CRM_meta_notify_promote_uname: roles.standby.name });
     bench.primary = null;
-    expect(await servers(roles.primary)).toBe("");
+    expect(await bench.servers(roles.primary)).toBe("");
     if (engine === "postgresql")
       expect(await bench.sh(roles.primary, "ls $data")).toContain("standby.signal");
     return roles;
@@ -43,7 +40,7 @@ describe.each(engines)("%s", (engine) => {
     expect(await primary.attribute(`readable-${engine}`)).toBe("no");
     await bench.switchTo(standby);
     await bench.protected();
-    expect([await bench.lostRows(), (await bench.report(primary)).rejoin?.how]).toEqual([0, "followed"]);
+    expect([await bench.lostRows(), await bench.rejoinOf(primary)]).toEqual([0, "followed"]);
     expect(await primary.attribute(`readable-${engine}`)).toBe("standby");
   });
 
@@ -53,12 +50,11 @@ describe.each(engines)("%s", (engine) => {
       const { primary, standby } = await handOver();
       await bench.crash(standby);
       if (action === "monitor") await bench.act(primary, action);
-      expect(await servers(primary)).toBe("");
+      expect(await bench.servers(primary)).toBe("");
       expect((await bench.round()).primary).toBe(primary.name);
       await bench.write(1);
       expect(await bench.lostRows()).toBe(0);
-      await bench.start(standby);
-      await bench.protected();
+      await bench.bringBack(standby);
     },
   );
 
@@ -76,8 +72,7 @@ describe.each(engines)("%s", (engine) => {
     await bench.sh(standby, `ip address add ${ADDRESS}/24 dev eth0`);
     await bench.sh(bench.client, "ip neighbour flush all");
     expect((await waiting).stderr).toMatch(/server closed the connection|reset by peer|Lost connection/);
-    await bench.start(primary);
-    await bench.protected();
+    await bench.bringBack(primary);
   });
 
   if (engine !== "postgresql") return;
@@ -111,8 +106,7 @@ describe.each(engines)("%s", (engine) => {
     expect(await bench.lostRows()).toBe(0);
     await bench.sql(standby, "alter system reset wal_retrieve_retry_interval");
     await bench.sql(standby, "select pg_reload_conf()");
-    await bench.start(primary);
-    await bench.protected();
+    await bench.bringBack(primary);
   });
 
   it("the very next monitor finds a changed setting (L2)", async () => {

@@ -1,6 +1,7 @@
 import { expect, it, onTestFinished } from "vitest";
 import { openStorageScreen } from "@/e2e/storage-screen";
 import { DatabaseClient } from "@/features/database-replication/testing/database-client";
+import { creationOf } from "@/features/database-replication/testing/database-scene";
 import { makeCluster, openStand } from "@/lab/stand/stand";
 import { groupAddress } from "@/lab/stand/web-cluster";
 
@@ -20,21 +21,7 @@ it("an empty PostgreSQL on three nodes survives the crash of a node and of a pro
     hosts: lab.hosts.map(({ name }) => name),
   });
   const shop = new DatabaseClient("postgresql", "Shop", groupAddress(lab), "", lab.host("charlie"));
-  const { name, engine, address } = shop;
-  const create = () =>
-    client.operate(
-      {
-        type: "database.create",
-        admitClients: true,
-        clusterId,
-        name,
-        engine,
-        address,
-        source: "alpha",
-        network: "private",
-      },
-      { seconds: 240 },
-    );
+  const create = () => client.operate(creationOf(shop, clusterId), { seconds: 240 });
   await lab.host("bravo").writeFile("/etc/fstab", "/dev/sdz /var/lib/postgresql ext4 noauto\n");
   await expect(create()).rejects.toThrow(/fstab of bravo, but is not mounted/);
   await lab.host("bravo").writeFile("/etc/fstab", "");

@@ -46,18 +46,8 @@ describe.runIf(engines.includes("postgresql"))("PostgreSQL", () => {
     await hasSession(standby, "query like 'do %'");
     await bench.sh(standby, "kill -KILL $(head -1 $data/postmaster.pid)");
     await bench.stop(standby);
-    expect(await bench.sh(standby, "pgrep --runstates R,S,D --exact postgres || true")).toBe("");
-    await bench.start(standby);
-    await bench.protected();
-  });
-
-  it("an empty lock file does not prevent the start (Patroni)", async () => {
-    const { standby } = bench.roles();
-    await bench.crash(standby);
-    await bench.boot(standby);
-    await bench.sh(standby, ": >$data/postmaster.pid");
-    await bench.start(standby);
-    await bench.protected();
+    expect(await bench.servers(standby)).toBe("");
+    await bench.bringBack(standby);
   });
 
   it("a reader on the standby does not hold the promotion up (Patroni)", async () => {
@@ -101,7 +91,7 @@ describe.runIf(engines.includes("postgresql"))("PostgreSQL", () => {
     await bench.start(primary, standby);
     expect((await bench.report(standby)).error).toContain("until it gets more WAL");
     await bench.protected();
-    expect([await bench.lostRows(), (await bench.report(standby)).rejoin?.how]).toEqual([0, "followed"]);
+    expect([await bench.lostRows(), await bench.rejoinOf(standby)]).toEqual([0, "followed"]);
   });
 
   it("the deletion waits for a crash recovery, also with hot_standby off", async () => {

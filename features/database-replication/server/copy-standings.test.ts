@@ -6,6 +6,7 @@ import {
   remembered,
   type Witnessed,
 } from "@/features/database-replication/server/database-state";
+import { standbyReport } from "@/features/database-replication/testing/standby-report";
 import { shownStanding } from "@/protocol/application-health";
 
 type Facts = Partial<Witnessed> & { isOff?: boolean };
@@ -21,23 +22,8 @@ const record = (facts: Partial<CopyRecord> = {}): CopyRecord => ({
   successors: null,
   ...facts,
 });
-const report = (facts: Partial<CopyReport> = {}): CopyReport => ({
-  engine: "postgresql",
-  at: 1,
-  role: "standby",
-  isEligible: false,
-  isSynchronous: true,
-  timeline: "5",
-  conflicts: 0,
-  standbys: [],
-  currentAt: 100,
-  freeBytes: 1,
-  rejoin: null,
-  keptIn: null,
-  error: null,
-  position: 1000,
-  ...facts,
-});
+const report = (facts: Partial<CopyReport> = {}) =>
+  standbyReport({ isEligible: false, timeline: "5", currentAt: 100, position: 1000, ...facts });
 const off = (remembered?: CopyRecord): Facts => ({
   isOff: true,
   role: null,

@@ -5,23 +5,9 @@ import {
   gapOf,
   type Witnessed,
 } from "@/features/database-replication/server/database-state";
+import { standbyReport } from "@/features/database-replication/testing/standby-report";
 
-const standby: CopyReport = {
-  engine: "postgresql",
-  at: 1,
-  role: "standby",
-  isEligible: true,
-  isSynchronous: true,
-  timeline: "2",
-  conflicts: 0,
-  standbys: [],
-  currentAt: 1,
-  freeBytes: 1,
-  rejoin: null,
-  keptIn: null,
-  error: null,
-  hazards: [],
-};
+const standby = standbyReport({ hazards: [] });
 const primary: CopyReport = {
   ...standby,
   role: "primary",
@@ -31,6 +17,11 @@ const having = (report: CopyReport, kind: Hazard["kind"], effect: Hazard["effect
   report: { ...report, hazards: [{ kind, effect, name: "", value: "", wanted: "", file: "" }] },
 });
 const stale = { report: { ...standby, isEligible: false } };
+const conclude = (alpha: Partial<Witnessed>, bravo: Partial<Witnessed>) =>
+  concludeDatabase({ name: "Shop", engine: "postgresql", mode: "synchronous", groups: [] }, [
+    { node: "alpha", role: "primary", report: primary, ...alpha },
+    { node: "bravo", role: "standby", report: standby, ...bravo },
+  ]);
 
 it.each<[string, Partial<Witnessed>, Partial<Witnessed>, string, number | null]>([
   ["all agree", {}, {}, "protected", 0],
@@ -68,12 +59,7 @@ it.each<[string, Partial<Witnessed>, Partial<Witnessed>, string, number | null]>
   ["only a node without a copy runs", { role: null }, { report: null, record: null }, "no-primary", null],
   ["nothing runs", { role: null }, { role: null }, "offline", null],
 ])("concludes the protection when %s", (_when, alpha, bravo, state, lossSeconds) => {
-  expect(
-    concludeDatabase({ name: "Shop", engine: "postgresql", mode: "synchronous", groups: [] }, [
-      { node: "alpha", role: "primary", report: primary, ...alpha },
-      { node: "bravo", role: "standby", report: standby, ...bravo },
-    ]),
-  ).toMatchObject({ state, lossSeconds });
+  expect(conclude(alpha, bravo)).toMatchObject({ state, lossSeconds });
 });
 
 it.each<[string, Partial<Witnessed>, string | undefined]>([
@@ -86,12 +72,6 @@ it.each<[string, Partial<Witnessed>, string | undefined]>([
     undefined,
   ],
 ])("judges a planned move to a standby that %s (L1)", (_when, bravo, code) => {
-  const { copies } = concludeDatabase(
-    { name: "Shop", engine: "postgresql", mode: "synchronous", groups: [] },
-    [
-      { node: "alpha", role: "primary", report: primary },
-      { node: "bravo", role: "standby", report: standby, ...bravo },
-    ],
-  );
+  const { copies } = conclude({}, bravo);
   expect(copies.slice(1).map((copy) => gapOf("Shop", copy)?.reason.code)).toEqual([code]);
 });

@@ -27,36 +27,28 @@ function afterFailedRejoin(error: string, networks = {}, state = "alone") {
   return [databaseNotProtected, databaseHazard].flatMap((find) => find(situation as never));
 }
 
-it("a standby that cannot reach its primary is disconnected, and is offered no new copy", () => {
-  const error = 'psql: error: connection to server at "10.78.1.11", port 5432 failed: No route to host';
-  expect(afterFailedRejoin(error)).toMatchObject([{ isDisconnected: true, remedies: [] }]);
-});
+const NO_ROUTE = 'psql: error: connection to server at "10.78.1.11", port 5432 failed: No route to host';
+const oneDown = { private: { name: "private", state: "down" } };
+const disconnected = { isDisconnected: true, remedies: [] };
+const remedies = [{ do: "copy-database" }];
 
-it("a standby that fails to rejoin for another reason is offered a new copy", () => {
-  expect(afterFailedRejoin("The rewind failed")).toMatchObject([
-    { isDisconnected: false, remedies: [{ do: "copy-database" }] },
-  ]);
-});
-
-it("while a network is down, no error is a reason for a new copy", () => {
-  const networks = { private: { name: "private", state: "down" } };
-  expect(afterFailedRejoin("ERROR 2002 (HY000)", networks)).toMatchObject([
-    { isDisconnected: true, remedies: [] },
-  ]);
+it.each([
+  ["cannot reach its primary is offered no new copy", NO_ROUTE, {}, disconnected],
+  ["fails for another reason is offered one", "The rewind failed", {}, { isDisconnected: false, remedies }],
+  ["fails while a network is down is offered none", "ERROR 2002 (HY000)", oneDown, disconnected],
+])("a standby that %s", (_, error, networks, row) => {
+  expect(afterFailedRejoin(error, networks)).toMatchObject([row]);
 });
 
 it("a failed rejoin is also reported while another standby protects the database", () => {
+  const causes = [{ fallback: "bravo could not rejoin: The rewind failed" }];
   expect(afterFailedRejoin("The rewind failed", {}, "protected")).toMatchObject([
-    {
-      kind: "database-hazard",
-      causes: [{ fallback: "bravo could not rejoin: The rewind failed" }],
-      remedies: [{ do: "copy-database" }],
-    },
+    { kind: "database-hazard", causes, remedies },
   ]);
 });
 
 it("a broken network also explains that standby's failure", () => {
   expect(afterFailedRejoin("No route to host", {}, "protected")).toMatchObject([
-    { lacks: ["bravo"], isDisconnected: true, remedies: [] },
+    { lacks: ["bravo"], ...disconnected },
   ]);
 });

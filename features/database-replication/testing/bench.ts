@@ -24,6 +24,7 @@ import { sqlDialects } from "@/lab/stand/sql-dialects";
 const FEATURE = "features/database-replication";
 const AGENT = "/usr/lib/ocf/resource.d/understudy/database";
 const PROMOTED = 8;
+const ACTION_TIMEOUT_MS = 300_000;
 const starts = {
   postgresql: "pg_ctlcluster --skip-systemctl-redirect $(ls /etc/postgresql) main start",
   mariadb: `install -d -o mysql /run/mysqld; setsid mariadbd --user=mysql >>/var/log/journal.log 2>&1 </dev/null &
@@ -37,8 +38,6 @@ const starts = {
 export class Bench {
   mode: Mode = "synchronous";
   admitsClients = true;
-  /** Of an action, as in the CIB. */
-  timeoutSeconds = 300;
   primary: BenchNode | null = null;
   readonly alpha: BenchNode;
   readonly bravo: BenchNode;
@@ -126,22 +125,9 @@ export class Bench {
 
   async boot(node: BenchNode): Promise<void> {
     await node.boot();
-    await command([
-      "ip",
-      "link",
-      "add",
-      node.name,
-      "netns",
-      String(this.client.pid),
-      "type",
-      "veth",
-      "peer",
-      "eth0",
-      "address",
-      `02:00:00:00:00:0${this.nodes.indexOf(node) + 1}`,
-      "netns",
-      String(node.pid),
-    ]);
+    const hardware = `02:00:00:00:00:0${this.nodes.indexOf(node) + 1}`;
+    const peer = `peer eth0 address ${hardware} netns ${node.pid}`;
+    await command(`ip link add ${node.name} netns ${this.client.pid} type veth ${peer}`.split(" "));
     await this.sh(this.client, `ip link set ${node.name} master lan up`);
     await this.sh(
       node,
@@ -175,7 +161,7 @@ export class Bench {
       engine,
       mode,
       CRM_meta_on_node: node.name,
-      CRM_meta_timeout: this.timeoutSeconds * 1000,
+      CRM_meta_timeout: ACTION_TIMEOUT_MS,
       ...(action === "monitor" && { CRM_meta_interval: 2000 }),
       ...more,
     };
@@ -205,8 +191,7 @@ export class Bench {
     return instance;
   }
 
-  /** Until the resource is started. The copies follow with the monitors. */
-  async prepare(wanted?: string): Promise<void> {
+  async setUp(wanted?: string): Promise<void> {
     const instance = await this.inspect(wanted);
     const nodes = Object.fromEntries(this.nodes.map((node) => [node.name, this.addressOf(node)]));
     for (const node of this.nodes)
@@ -219,12 +204,7 @@ export class Bench {
         password: "5e".repeat(16),
       });
     await this.ask(this.alpha, "hand-over");
-    await this.start(...this.nodes);
-  }
-
-  async setUp(instance?: string): Promise<void> {
-    await this.prepare(instance);
-    await this.protected();
+    await this.bringBack(...this.nodes);
   }
 
   async start(...nodes: BenchNode[]): Promise<void> {
@@ -241,6 +221,24 @@ export class Bench {
       await this.act(node, "stop");
       this.#forget(node);
     }
+  }
+
+  async restart(...nodes: BenchNode[]): Promise<void> {
+    await this.stop(...nodes);
+    await this.start(...nodes);
+  }
+
+  /** Starts the nodes, and waits until the database is protected. */
+  async bringBack(...nodes: BenchNode[]): Promise<void> {
+    await this.start(...nodes);
+    await this.protected();
+  }
+
+  /** Stops the standby, and waits until commits no longer wait for it. */
+  async stopStandby(): Promise<void> {
+    const { primary, standby } = this.roles();
+    await this.stop(standby);
+    await this.until(async () => (await this.report(primary)).waitsFor?.length === 0);
   }
 
   async switchTo(node: BenchNode): Promise<void> {
@@ -267,6 +265,16 @@ export class Bench {
     return copyReportSchema.parse(
       JSON.parse(await node.readFile(`/run/understudy-databases/${this.engine}.json`)),
     );
+  }
+
+  /** How the node last became a standby. */
+  async rejoinOf(node: BenchNode) {
+    return (await this.report(node)).rejoin?.how;
+  }
+
+  /** The ids of the database's processes, without zombies. */
+  servers(node: BenchNode): Promise<string> {
+    return this.sh(node, "pgrep --runstates R,S,D,T --exact 'postgres|mariadbd' || true");
   }
 
   /** Promotes the node with the best score if there is no primary, and monitors all. Returns what the console would show. */
@@ -355,8 +363,7 @@ export class Bench {
     await this.crash(primary);
     await this.until(() => this.primary);
     expect(await this.lostRows()).toBe(0);
-    await this.start(primary);
-    await this.protected();
+    await this.bringBack(primary);
   }
 
   async #best(): Promise<BenchNode | undefined> {

@@ -65,7 +65,7 @@ export const databaseCases = {
     "repair-database":
       "features/database-replication/first-copy.hosts.test.ts › a setting that changes later",
     "release-database-log": "features/database-replication/databases.hosts.test.ts › a stale standby",
-    "add-standby": "features/database-replication/databases.hosts.test.ts › a third node",
+    "add-standby": "features/database-replication/databases.hosts.test.ts › Add Standby installs PostgreSQL",
     "copy-database": "features/database-replication/databases.hosts.test.ts › a standby is rebuilt",
     "delete-database": "features/database-replication/databases.hosts.test.ts › deleting a renamed database",
   },

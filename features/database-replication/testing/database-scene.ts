@@ -39,6 +39,19 @@ export const databaseLab = {
   },
 } satisfies LabOptions;
 
+/** The request that replicates the client's database from alpha. */
+export const creationOf = ({ name, engine, address }: DatabaseClient, clusterId: string) =>
+  ({
+    type: "database.create",
+    admitClients: true,
+    clusterId,
+    name,
+    engine,
+    address,
+    source: "alpha",
+    network: "private",
+  }) as const;
+
 /** The engines on alpha and bravo, so that each failure tests all of them. Their clients are on charlie. */
 export class DatabaseScene {
   readonly nodes: [LabHost, LabHost];
@@ -70,21 +83,9 @@ export class DatabaseScene {
 
   /** With alpha as the first primary. */
   async setUp(options: { setAside?: boolean; install?: boolean } = {}): Promise<void> {
-    const { clusterId } = this;
-    for (const { name, engine, address, readAddress } of this.clients)
+    for (const client of this.clients)
       await this.stand.client.operate(
-        {
-          type: "database.create",
-          admitClients: true,
-          clusterId,
-          name,
-          engine,
-          address,
-          readAddress,
-          source: "alpha",
-          network: "private",
-          ...options,
-        },
+        { ...creationOf(client, this.clusterId), readAddress: client.readAddress, ...options },
         { seconds: 300 },
       );
   }
