@@ -10,40 +10,12 @@ import {
   removeWithoutTraces,
   sceneOptions,
 } from "@/features/application-templates/testing/application-scene";
-import { fillWizard, followAdvice } from "@/features/application-templates/testing/fill-wizard";
+import { fillWizard, finishWizard } from "@/features/application-templates/testing/fill-wizard";
 import { groupAddress } from "@/lab/stand/web-cluster";
 
 let scene: DiskScene;
 setDiskScene("two-servers", sceneOptions, (ready) => {
   scene = ready;
-});
-
-it("a disk that the nodes do not have stops the wizard", async () => {
-  const { screen, stand } = scene;
-  await fillWizard(scene, {
-    template: "nginx",
-    name: "Shop",
-    addresses: { Address: groupAddress(stand.lab, 20) },
-    settings: { "Where is its data": "disk", Device: "/dev/shared9" },
-  });
-  await screen.shows("/dev/shared9 does not exist on bravo", "application-no-device");
-  expect(await screen.dialog.getByRole("button", { name: "Next" }).isEnabled()).toBe(false);
-  await screen.page.reload();
-});
-
-it("a port that is in use on every node stops the wizard", async () => {
-  const { screen, stand } = scene;
-  await onNodes(scene, (host) => host.run(["nginx"]));
-  await fillWizard(scene, {
-    template: "nginx",
-    name: "Shop",
-    addresses: { Address: groupAddress(stand.lab, 20) },
-    settings: {},
-  });
-  await screen.shows("Port 80 on bravo is in use by nginx", "application-port-taken");
-  expect(await screen.dialog.getByRole("button", { name: "Next" }).isEnabled()).toBe(false);
-  await onNodes(scene, (host) => host.run(["nginx", "-s", "stop"]));
-  await screen.page.reload();
 });
 
 it("Apache and Tomcat answer on port 80 of one node after a crash, and move apart", {
@@ -53,17 +25,15 @@ it("Apache and Tomcat answer on port 80 of one node after a crash, and move apar
   const [apache, tomcat] = [groupAddress(stand.lab, 20), groupAddress(stand.lab, 21)];
   await install(scene, ["apache2", "wget"]);
   await install(scene, ["tomcat10"]);
-  await install(scene, ["curl"], ["charlie"]);
   await fillWizard(scene, {
     template: "apacheAndTomcat",
     name: "Shop",
-    addresses: { "Address of Apache": apache, "Address of Tomcat": tomcat },
+    address: { "Address of Apache": apache, "Address of Tomcat": tomcat },
     settings: { "Where is its data": "nowhere" },
   });
   const [listen, connector] = [`Listen ${apache}:80`, `address="${tomcat}" port="80"`];
   for (const advice of [listen, connector]) await screen.shows(advice, "application-bindings");
-  await followAdvice(scene);
-  await screen.commit("Create");
+  await finishWizard(scene);
 
   const shareANode = async () => {
     await answer(scene, page(apache));

@@ -14,28 +14,41 @@ import {
   sceneOptions,
   slow,
 } from "@/features/application-templates/testing/application-scene";
-import { type Fields, fillWizard, followAdvice } from "@/features/application-templates/testing/fill-wizard";
-import { triedApplications } from "@/features/application-templates/testing/tried-applications";
-import { createApplication } from "@/features/application-templates/testing/try-applications";
+import { createApplication } from "@/features/application-templates/testing/create-application";
+import {
+  expectRefusal,
+  type Fields,
+  fillWizard,
+  finishWizard,
+} from "@/features/application-templates/testing/fill-wizard";
+import { triedApplication } from "@/features/application-templates/testing/tried-applications";
+import { databaseLab } from "@/features/database-replication/testing/database-scene";
 import { groupAddress } from "@/lab/stand/web-cluster";
 
 const SITE = "/etc/nginx/sites-enabled/library";
 const site = 'server { listen 80; server_name library.example.org; return 200 "books"; }\n';
 
 let scene: DiskScene;
-setDiskScene("past", sceneOptions, async (ready) => {
+setDiskScene("past", { ...sceneOptions, ...databaseLab }, async (ready) => {
   scene = ready;
   await ready.screen.page.goto(`${ready.stand.client.url}/clusters/${ready.clusterId}`);
 });
 const host = (name: string) => scene.stand.lab.host(name);
 const address = () => groupAddress(scene.stand.lab, 20);
 const openWizard = (template: TemplateId, settings: Fields = {}) =>
-  fillWizard(scene, { template, name: "Shop", addresses: { Address: address() }, settings });
+  fillWizard(scene, { template, name: "Shop", address: address(), settings });
 
-async function create() {
-  await followAdvice(scene);
-  await scene.screen.commit("Create");
-}
+it("a disk that the nodes do not have stops the wizard", async () => {
+  await openWizard("nginx", { "Where is its data": "disk", Device: "/dev/shared9" });
+  await expectRefusal(scene, "/dev/shared9 does not exist on bravo", "application-no-device");
+});
+
+it("a port that is in use on every node stops the wizard", async () => {
+  await onNodes(scene, (each) => each.run(["nginx"]));
+  await openWizard("nginx");
+  await expectRefusal(scene, "Port 80 on bravo is in use by nginx", "application-port-taken");
+  await onNodes(scene, (each) => each.run(["nginx", "-s", "stop"]));
+});
 
 describe("nginx without a default site", { timeout: 300_000 }, () => {
   it("is warned of a site that only one node has", async () => {
@@ -52,20 +65,12 @@ describe("nginx without a default site", { timeout: 300_000 }, () => {
   });
 
   it("comes online on either node", async () => {
-    await create();
+    await finishWizard(scene);
     await moveAway(scene, "Shop");
-    await install(scene, ["curl"], ["charlie"]);
     await answer(scene, {
       run: [...page(address()).run, "--header", "Host: library.example.org"],
       expect: /books/,
     });
-  });
-
-  it("needs attention while a node would start it at boot", async () => {
-    await host("bravo").run(["systemctl", "enable", "nginx"], slow);
-    await scene.screen.shows("nginx of Shop-Servers starts at boot on bravo", "starts-at-boot");
-    await host("bravo").run(["systemctl", "disable", "nginx"], slow);
-    await scene.screen.page.getByText("starts at boot on bravo").waitFor({ state: "hidden" });
   });
 
   it("keeps the resource agents' package from being removed", async () => {
@@ -80,7 +85,7 @@ describe("nginx without a default site", { timeout: 300_000 }, () => {
 
   it("is asked for the site whose host name was entered", async () => {
     await openWizard("nginx", { "Host name": "library.example.org" });
-    await create();
+    await finishWizard(scene);
     const logs = await onNodes(scene, (each) => each.run(["cat", "/var/log/nginx/access.log"]));
     expect(logs.join("")).toContain('"GET / HTTP/1.0" 200 5');
     await removeWithoutTraces(scene, "Shop", "Shop-Servers");
@@ -100,9 +105,8 @@ it("a server that cannot start fails its operation with its own reason", { timeo
   await removeWithoutTraces(scene, "Shop");
 });
 
-const tried = (id: TemplateId) => triedApplications.filter(({ template }) => template === id);
-
-describe.each(tried("postgresql"))("PostgreSQL", { timeout: 400_000 }, (usual) => {
+describe("PostgreSQL", { timeout: 400_000 }, () => {
+  const usual = triedApplication("postgresql");
   const RULES = "/etc/postgresql/15/main/pg_hba.conf";
   const usesChosenDirectory = () =>
     answer(scene, {
@@ -171,7 +175,9 @@ describe.each(tried("postgresql"))("PostgreSQL", { timeout: 400_000 }, (usual) =
   });
 });
 
-describe.each(tried("mariadb"))("MariaDB with a password for root", { timeout: 400_000 }, (usual) => {
+describe("MariaDB with a password for root", { timeout: 400_000 }, () => {
+  const usual = triedApplication("mariadb");
+
   it("runs in the chosen directory on either node, whatever its configuration says (L2)", async () => {
     const prepare: typeof usual.prepare = async (each, at) => {
       await usual.prepare?.(each, at);
@@ -217,7 +223,7 @@ describe("the wizard", { timeout: 400_000 }, () => {
       await each.run(["a2ensite", "default-ssl"]);
     });
     await openWizard("apache");
-    await create();
+    await finishWizard(scene);
     await moveAway(scene, "Shop");
     await answer(scene, page(address(), /Moved Permanently/));
     await removeWithoutTraces(scene, "Shop", "Shop-Servers");
@@ -227,21 +233,18 @@ describe("the wizard", { timeout: 400_000 }, () => {
     await install(scene, ["redis-server"]);
     await onNodes(scene, (each) => each.run(["systemctl", "disable", "--now", "redis-server"], slow));
     await openWizard("redis", { "Where is its data": "disk", Device: DISK, "Mounted at": "/srv/data" });
-    await scene.screen.shows(
+    await expectRefusal(
+      scene,
       "On bravo the application keeps its data in /var/lib/redis",
       "data-outside-disk",
     );
-    expect(await scene.screen.dialog.getByRole("button", { name: "Next" }).isEnabled()).toBe(false);
-    await scene.screen.page.reload();
   });
 
   it("refuses a Dovecot that keeps mail in home folders", async () => {
     await install(scene, ["postfix", "dovecot-imapd"]);
     await onNodes(scene, (each) => each.run(["systemctl", "disable", "--now", "postfix", "dovecot"], slow));
     await openWizard("mail", { "Where is its data": "disk", Device: DISK });
-    await scene.screen.shows("On bravo mail is kept in ~/mail", "mail-outside-disk");
-    expect(await scene.screen.dialog.getByRole("button", { name: "Next" }).isEnabled()).toBe(false);
-    await scene.screen.page.reload();
+    await expectRefusal(scene, "On bravo mail is kept in ~/mail", "mail-outside-disk");
   });
 
   it("does not vouch for a node that stops answering (L3)", async () => {

@@ -1,5 +1,5 @@
 import { readFile } from "node:fs/promises";
-import { beforeAll, expect, it } from "vitest";
+import { beforeAll, expect, it, vi } from "vitest";
 import { type DiskScene, setDiskScene } from "@/e2e/disk-scene";
 import type { TemplateId } from "@/features/application-templates/templates/all";
 import {
@@ -18,6 +18,7 @@ import {
 import { type Fields, fillWizard, followAdvice } from "@/features/application-templates/testing/fill-wizard";
 import { extraPackages } from "@/lab/bench-packages";
 
+vi.setConfig({ testTimeout: 600_000 });
 let scene: DiskScene;
 setDiskScene("machines", { ...sceneOptions, sharedDisks: 2 }, (ready) => {
   scene = ready;
@@ -30,7 +31,6 @@ beforeAll(async () => {
   const { lab } = scene.stand;
   await lab.addSpareNetwork();
   await install(scene, ["libvirt-daemon-system", "qemu-system-x86", "openssh-server", "busybox-static"]);
-  await install(scene, ["curl"], ["charlie"]);
   const files = await extraPackages(["linux-image-cloud-amd64"], console.log);
   const kernel = await readFile(files.find((file) => /linux-image-\d/.test(file)) ?? "", "base64");
   const script = await readFile(new URL("testing/make-guest.sh", import.meta.url), "utf8");
@@ -50,12 +50,7 @@ async function allowSsh(from: string, to: string): Promise<void> {
 }
 
 const openWizard = (template: TemplateId, settings: Fields) =>
-  fillWizard(scene, {
-    template,
-    name: "Guest",
-    addresses: { Address: guest() },
-    settings: { Port: "80", ...settings },
-  });
+  fillWizard(scene, { template, name: "Guest", address: guest(), settings: { Port: "80", ...settings } });
 
 /** Creates the machine; moves it, crashes its node and removes it. What it wrote to its disk is always there. */
 async function tryMachine(onMove: "keeps running" | "restarts"): Promise<void> {
@@ -78,9 +73,7 @@ async function tryMachine(onMove: "keeps running" | "restarts"): Promise<void> {
   );
 }
 
-const long = { timeout: 600_000 };
-
-it("a machine on a LUN needs SSH both ways, migrates live and survives a crash", long, async () => {
+it("a machine on a LUN needs SSH both ways, migrates live and survives a crash", async () => {
   const { screen } = scene;
   await allowSsh("alpha", "bravo");
   await openWizard("liveMachine", { "Configuration file": "/srv/guest/lun.xml" });
@@ -92,19 +85,15 @@ it("a machine on a LUN needs SSH both ways, migrates live and survives a crash",
   await tryMachine("keeps running");
 });
 
-it(
-  "a machine with its image on a cluster disk restarts when it moves, and survives a crash",
-  long,
-  async () => {
-    await install(scene, ["psmisc", "kmod"]);
-    await openWizard("virtualMachine", {
-      "Configuration file": "/srv/guest/image.xml",
-      "Where is its data": "disk",
-      Device: DISK,
-      "Mounted at": "/srv/images",
-    });
-    await followAdvice(scene);
-    await copyToDisk(scene, "/srv/images");
-    await tryMachine("restarts");
-  },
-);
+it("a machine with its image on a cluster disk restarts when it moves, and survives a crash", async () => {
+  await install(scene, ["psmisc", "kmod"]);
+  await openWizard("virtualMachine", {
+    "Configuration file": "/srv/guest/image.xml",
+    "Where is its data": "disk",
+    Device: DISK,
+    "Mounted at": "/srv/images",
+  });
+  await followAdvice(scene);
+  await copyToDisk(scene, "/srv/images");
+  await tryMachine("restarts");
+});

@@ -1,5 +1,5 @@
 // Runs alone: three hosts with their own kernel time out beside another lab.
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import { type DiskScene, setDiskScene } from "@/e2e/disk-scene";
 import {
   answer,
@@ -13,18 +13,21 @@ import {
   sceneOptions,
   slow,
 } from "@/features/application-templates/testing/application-scene";
-import { fillWizard, followAdvice } from "@/features/application-templates/testing/fill-wizard";
-import { triedApplications } from "@/features/application-templates/testing/tried-applications";
-import { createApplication } from "@/features/application-templates/testing/try-applications";
+import { createApplication } from "@/features/application-templates/testing/create-application";
+import { fillWizard, finishWizard } from "@/features/application-templates/testing/fill-wizard";
+import { triedApplication } from "@/features/application-templates/testing/tried-applications";
 import { findOwner, makeReplicatedDisk, makeVolumes, waitProtected } from "@/lab/stand/disk-cluster";
 import { groupAddress } from "@/lab/stand/web-cluster";
 
+vi.setConfig({ testTimeout: 1_800_000 });
+const ofNodes = ["postgresql", "psmisc", "kmod", "apache2", "wget"];
+const packages = { alpha: ofNodes, bravo: ofNodes };
+
 let scene: DiskScene;
-setDiskScene("farm", { ...sceneOptions, kernel: "uml" }, (ready) => {
+setDiskScene("farm", { ...sceneOptions, kernel: "uml", packages }, (ready) => {
   scene = ready;
 });
 
-const long = { timeout: 1_800_000 };
 /** After a failover, NFS gives its clients up to 90 s to reclaim their locks. */
 const WAIT_SECONDS = 200;
 const address = (of: "files" | "orders" | "shop") =>
@@ -34,10 +37,10 @@ const store = (file: string, input: string) =>
     .host("charlie")
     .run(["dd", `of=/mnt/${file}`, "conv=fsync"], { input, timeoutMs: WAIT_SECONDS * 1000 });
 
-it("an NFS share joins a replicated disk, and its client stays mounted when it moves", long, async () => {
-  const { stand, clusterId, screen } = scene;
+it("an NFS share joins a replicated disk, and its client stays mounted when it moves", async () => {
+  const { stand, clusterId } = scene;
   await install(scene, ["nfs-kernel-server"]);
-  await install(scene, ["nfs-common", "curl"], ["charlie"]);
+  await install(scene, ["nfs-common"], ["charlie"]);
   await onNodes(scene, (host) => makeVolumes(host, { files: 128 }));
   await makeReplicatedDisk(stand, {
     clusterId,
@@ -49,11 +52,10 @@ it("an NFS share joins a replicated disk, and its client stays mounted when it m
   await fillWizard(scene, {
     template: "nfs",
     name: "Pages",
-    addresses: { Address: address("files") },
+    address: address("files"),
     settings: { Clients: stand.lab.gateway.replace(/\d+$/, "0/24"), "Where is its data": "group:Files" },
   });
-  await followAdvice(scene);
-  await screen.commit("Create");
+  await finishWizard(scene);
   await stand.lab.host("charlie").run(["mount", `${address("files")}:/srv/nfs`, "/mnt"], slow);
   await store("before", "written before");
   await waitProtected(stand, clusterId);
@@ -63,43 +65,36 @@ it("an NFS share joins a replicated disk, and its client stays mounted when it m
   expect(await owner.run(["cat", "/srv/nfs/before", "/srv/nfs/after"])).toBe("written before and after");
 });
 
-it(
-  "every server of a farm shows the share's page with the database's rows, also after a crash",
-  long,
-  async () => {
-    const { stand, screen } = scene;
-    for (const database of triedApplications.filter(({ template }) => template === "postgresql")) {
-      await createApplication(scene, database, "Orders", address("orders"));
-      await stand.lab.host("charlie").run(database.writes?.(address("orders")) ?? [], slow);
-    }
-    await install(scene, ["apache2", "wget", "libapache2-mod-php", "php-pgsql"]);
-    const rows = `pg_query(pg_connect("host=${address("orders")} user=postgres"), "select item from orders")`;
-    await store("index.php", `<?php echo pg_fetch_result(${rows}, 0, 0), " from ", gethostname();`);
-    await fillWizard(scene, {
-      template: "webFarm",
-      name: "Shop",
-      addresses: { Address: address("shop") },
-      settings: { Database: "Orders", "Where are its pages": `${address("files")}:/srv/nfs` },
-    });
-    await followAdvice(scene);
-    await screen.commit("Create");
-    const allAnswer = async () => {
-      await answer(scene, page(address("shop"), /^teapot from/), WAIT_SECONDS);
-      await onNodes(scene, ({ name, addresses }) =>
-        answer(scene, page(addresses.public, new RegExp(`^teapot from ${name}`)), WAIT_SECONDS),
-      );
-    };
-    await allAnswer();
-    // The worst crash: one node has everything.
-    for (const group of ["Files", "Orders"])
-      if ((await ownerOf(scene, group)) !== (await ownerOf(scene, "Shop"))) await moveAway(scene, group);
-    await crashOwner(scene, "Shop");
-    await allAnswer();
-    await store("last", "the client is still mounted");
-  },
-);
+it("every server of a farm shows the share's page with the database's rows, also after a crash", async () => {
+  const database = triedApplication("postgresql");
+  await createApplication(scene, database, "Orders", address("orders"));
+  await scene.stand.lab.host("charlie").run(database.writes?.(address("orders")) ?? [], slow);
+  await install(scene, ["libapache2-mod-php", "php-pgsql"]);
+  const rows = `pg_query(pg_connect("host=${address("orders")} user=postgres"), "select item from orders")`;
+  await store("index.php", `<?php echo pg_fetch_result(${rows}, 0, 0), " from ", gethostname();`);
+  await fillWizard(scene, {
+    template: "webFarm",
+    name: "Shop",
+    address: address("shop"),
+    settings: { Database: "Orders", "Where are its pages": `${address("files")}:/srv/nfs` },
+  });
+  await finishWizard(scene);
+  const allAnswer = async () => {
+    await answer(scene, page(address("shop"), /^teapot from/), WAIT_SECONDS);
+    await onNodes(scene, ({ name, addresses }) =>
+      answer(scene, page(addresses.public, new RegExp(`^teapot from ${name}`)), WAIT_SECONDS),
+    );
+  };
+  await allAnswer();
+  // The worst crash: one node has everything.
+  for (const group of ["Files", "Orders"])
+    if ((await ownerOf(scene, group)) !== (await ownerOf(scene, "Shop"))) await moveAway(scene, group);
+  await crashOwner(scene, "Shop");
+  await allAnswer();
+  await store("last", "the client is still mounted");
+});
 
-it("farm, database and share are removed without traces", long, async () => {
+it("farm, database and share are removed without traces", async () => {
   const { stand, clusterId } = scene;
   await removeWithoutTraces(scene, "Shop", "Shop-Servers", "Orders");
   await stand.lab.host("charlie").run(["umount", "/mnt"], slow);

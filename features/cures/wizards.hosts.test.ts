@@ -1,4 +1,4 @@
-import { beforeEach, expect, it } from "vitest";
+import { beforeEach, expect, it, vi } from "vitest";
 import { mountResource } from "@/compiler/editing/cluster-disks";
 import { applyCure } from "@/e2e/apply-cure";
 import { type DiskScene, setDiskScene } from "@/e2e/disk-scene";
@@ -11,7 +11,7 @@ import {
   sceneOptions,
   slow,
 } from "@/features/application-templates/testing/application-scene";
-import { fillWizard, followAdvice } from "@/features/application-templates/testing/fill-wizard";
+import { fillWizard, finishWizard } from "@/features/application-templates/testing/fill-wizard";
 import type { Cure } from "@/features/cures/protocol";
 import { beginWizard } from "@/features/load-balancing/testing/farm-scene";
 import { installOffered } from "@/lab/install-offered";
@@ -19,8 +19,11 @@ import { joinServers } from "@/lab/stand/join-servers";
 import { until } from "@/lab/stand/until";
 import { groupAddress } from "@/lab/stand/web-cluster";
 
+vi.setConfig({ testTimeout: 400_000 });
+const packages = { alpha: ["mariadb-server"], bravo: ["mariadb-server"], charlie: ["postgresql"] };
+
 let scene: DiskScene;
-setDiskScene("cures", sceneOptions, async (ready) => {
+setDiskScene("cures", { ...sceneOptions, packages }, async (ready) => {
   scene = ready;
   await joinServers(scene.stand.client, [host("charlie")]);
 });
@@ -28,7 +31,6 @@ beforeEach(async () => {
   await scene.screen.page.goto(`${scene.stand.console.url}/clusters/${scene.clusterId}/storage`);
 });
 
-const long = { timeout: 400_000 };
 const host = (name: string) => scene.stand.lab.host(name);
 const sh = async (name: string, script: string) => (await host(name).run(["sh", "-ec", script], slow)).trim();
 const button = (name: string) => scene.screen.dialog.getByRole("button", { name });
@@ -50,7 +52,7 @@ async function preview(name: string, cure: Cure) {
 const apply = async (name: string, cure: Cure) => (await preview(name, cure))();
 const onAll = (port: number): Cure => ({ kind: "listen", port, address: null });
 
-it("Add Node corrects a name that points to the loopback address", long, async () => {
+it("Add Node corrects a name that points to the loopback address", async () => {
   const { page, dialog } = scene.screen;
   await host("charlie").writeFile(
     "/etc/hosts",
@@ -68,7 +70,7 @@ it("Add Node corrects a name that points to the loopback address", long, async (
   );
 });
 
-it("nginx outside a cluster is opened, and keeps its old file whenever that fails", long, async () => {
+it("nginx outside a cluster is opened, and keeps its old file whenever that fails", async () => {
   const file = "/etc/nginx/conf.d/shop.conf";
   const own = `${await addressOf("charlie")}:81`;
   const site = `server { listen ${own}; return 200 shop; }`;
@@ -109,44 +111,40 @@ it("nginx outside a cluster is opened, and keeps its old file whenever that fail
   );
 });
 
-it(
-  "units are stopped with their triggers, but never unseen, and never those of the system",
-  long,
-  async () => {
-    const stop = (unit: string): Cure => ({ kind: "stop-unit", unit });
-    for (const unit of ["corosync", "understudy-agent", "dbus", "multi-user.target"])
-      await expect(preview("alpha", stop(unit))).rejects.toThrow(
-        "the system, the cluster or the console needs",
-      );
-    await expect(preview("alpha", stop("nothing"))).rejects.toThrow("has no unit");
-    await host("charlie").writeFile(
-      "/opt/till.service",
-      "[Service]\nExecStart=/bin/sleep infinity\n[Install]\nWantedBy=multi-user.target\n",
+it("units are stopped with their triggers, but never unseen, and never those of the system", async () => {
+  const stop = (unit: string): Cure => ({ kind: "stop-unit", unit });
+  for (const unit of ["corosync", "understudy-agent", "dbus", "multi-user.target"])
+    await expect(preview("alpha", stop(unit))).rejects.toThrow(
+      "the system, the cluster or the console needs",
     );
-    await host("charlie").writeFile(
-      "/etc/systemd/system/till.socket",
-      "[Socket]\nListenStream=/run/till\n[Install]\nWantedBy=sockets.target\n",
-    );
-    await sh("charlie", "systemctl enable /opt/till.service; systemctl enable --now till.socket");
-    const outdated = await preview("charlie", stop("till"));
-    await sh("charlie", "systemctl start till");
-    await expect(outdated()).rejects.toThrow("changed since the preview");
-    await apply("charlie", stop("till"));
-    expect(
-      await sh(
-        "charlie",
-        "systemctl is-active till till.socket || systemctl is-enabled till till.socket || true",
-      ),
-    ).toBe("inactive\ninactive\nlinked\ndisabled");
+  await expect(preview("alpha", stop("nothing"))).rejects.toThrow("has no unit");
+  await host("charlie").writeFile(
+    "/opt/till.service",
+    "[Service]\nExecStart=/bin/sleep infinity\n[Install]\nWantedBy=multi-user.target\n",
+  );
+  await host("charlie").writeFile(
+    "/etc/systemd/system/till.socket",
+    "[Socket]\nListenStream=/run/till\n[Install]\nWantedBy=sockets.target\n",
+  );
+  await sh("charlie", "systemctl enable /opt/till.service; systemctl enable --now till.socket");
+  const outdated = await preview("charlie", stop("till"));
+  await sh("charlie", "systemctl start till");
+  await expect(outdated()).rejects.toThrow("changed since the preview");
+  await apply("charlie", stop("till"));
+  expect(
+    await sh(
+      "charlie",
+      "systemctl is-active till till.socket || systemctl is-enabled till till.socket || true",
+    ),
+  ).toBe("inactive\ninactive\nlinked\ndisabled");
 
-    await sh("charlie", "systemctl enable nginx; systemctl mask --now nginx");
-    await apply("charlie", { kind: "unmask-unit", unit: "nginx" });
-    expect(await sh("charlie", "systemctl is-enabled nginx || true")).toBe("disabled");
-  },
-);
+  await sh("charlie", "systemctl enable nginx; systemctl mask --now nginx");
+  await apply("charlie", { kind: "unmask-unit", unit: "nginx" });
+  expect(await sh("charlie", "systemctl is-enabled nginx || true")).toBe("disabled");
+});
 
-it("running databases and Apache are opened, and Redis only with a password", long, async () => {
-  await installOffered(host("charlie"), ["postgresql", "redis-server", "apache2"]);
+it("running databases and Apache are opened, and Redis only with a password", async () => {
+  await installOffered(host("charlie"), ["redis-server", "apache2"]);
   const own = await addressOf("charlie");
   await sh(
     "charlie",
@@ -160,7 +158,7 @@ it("running databases and Apache are opened, and Redis only with a password", lo
   }
 });
 
-it("New Web Farm moves the web servers to their own addresses and back", long, async () => {
+it("New Web Farm moves the web servers to their own addresses and back", async () => {
   await onNodes(scene, ({ name }) => sh(name, "echo same >/var/www/html/index.html; systemctl start nginx"));
   try {
     await beginWizard(scene, "Farm", groupAddress(scene.stand.lab, 22));
@@ -176,7 +174,7 @@ it("New Web Farm moves the web servers to their own addresses and back", long, a
   }
 });
 
-it("Protect This Service opens a web server that listens only at its server's address", long, async () => {
+it("Protect This Service opens a web server that listens only at its server's address", async () => {
   const { stand, screen, clusterId } = scene;
   await sh(
     "alpha",
@@ -200,10 +198,10 @@ it("Protect This Service opens a web server that listens only at its server's ad
   }
 });
 
-it("a used MariaDB gets onto a cluster disk that hides its data, by buttons alone", long, async () => {
+it("a used MariaDB gets onto a cluster disk that hides its data, by buttons alone", async () => {
   const { stand, clusterId, screen } = scene;
   const address = groupAddress(stand.lab, 20);
-  await onNodes(scene, (each) => installOffered(each, ["mariadb-server", "psmisc", "kmod"]));
+  await onNodes(scene, (each) => installOffered(each, ["psmisc", "kmod"]));
   await sh(
     "alpha",
     `mkfs.ext4 -q -F ${DISK}; systemctl enable --now mariadb
@@ -218,12 +216,7 @@ it("a used MariaDB gets onto a cluster disk that hides its data, by buttons alon
 
   const open = async () => {
     await screen.page.reload();
-    await fillWizard(scene, {
-      template: "mariadb",
-      name: "Shop",
-      addresses: { Address: address },
-      settings: {},
-    });
+    await fillWizard(scene, { template: "mariadb", name: "Shop", address });
   };
   await open();
   await button("Protect the service on alpha instead").click();
@@ -264,18 +257,15 @@ it("a used MariaDB gets onto a cluster disk that hides its data, by buttons alon
   await screen.shows("is not finished", "cures-unfinished");
   expect(await button("Next").isEnabled()).toBe(false);
   await press("Copy the data of alpha");
-  await followAdvice(scene);
-  await screen.commit("Create");
+  await finishWizard(scene);
   await moveAway(scene, "Shop");
   expect(await sh("alpha", `mariadb -h ${address} -u shop -Ne 'select * from shop.orders'`)).toBe("teapot");
   expect(await sh("alpha", contents)).toBe(original);
 });
 
-it("the check names a linked folder, an outdated copy and an offline disk", long, async () => {
-  const {
-    stand: { client },
-    clusterId,
-  } = scene;
+it("the check names a linked folder, an outdated copy and an offline disk", async () => {
+  const { stand, clusterId } = scene;
+  const { client } = stand;
   const owner = await ownerOf(scene, "Shop");
   const dataCopy = { disk: "Shop-Files", from: "/srv/files", to: "/var/lib/mysql/files", units: [] };
   const none = {
@@ -306,34 +296,29 @@ it("the check names a linked folder, an outdated copy and an offline disk", long
   expect(await found()).toEqual(["application.disk-offline"]);
 });
 
-it(
-  "a service of the cluster is neither stopped nor restarted, and its folder gets an SSH server",
-  long,
-  async () => {
-    const { stand, screen } = scene;
-    const address = groupAddress(stand.lab, 21);
-    await fillWizard(scene, {
-      template: "service",
-      name: "Web",
-      addresses: { Address: address },
-      settings: { Service: "nginx", "Where is its data": "nowhere" },
-    });
-    await followAdvice(scene);
-    await screen.commit("Create");
-    const owner = await ownerOf(scene, "Web");
-    await expect(preview(owner, { kind: "stop-unit", unit: "nginx" })).rejects.toThrow(
-      "The cluster runs nginx",
-    );
-    await expect(preview(owner, { kind: "listen", port: 80, address })).rejects.toThrow(
-      "The cluster runs nginx",
-    );
+it("a service of the cluster is neither stopped nor restarted, and its folder gets an SSH server", async () => {
+  const { stand, screen } = scene;
+  const address = groupAddress(stand.lab, 21);
+  await fillWizard(scene, {
+    template: "service",
+    name: "Web",
+    address,
+    settings: { Service: "nginx", "Where is its data": "nowhere" },
+  });
+  await finishWizard(scene);
+  const owner = await ownerOf(scene, "Web");
+  await expect(preview(owner, { kind: "stop-unit", unit: "nginx" })).rejects.toThrow(
+    "The cluster runs nginx",
+  );
+  await expect(preview(owner, { kind: "listen", port: 80, address })).rejects.toThrow(
+    "The cluster runs nginx",
+  );
 
-    await screen.create("Synchronise Folder…");
-    await screen.dialog.getByLabel(/^Group/).selectOption("Web");
-    await screen.dialog.getByRole("textbox", { name: /^Folder/ }).fill("/var/www/html");
-    await button("Synchronise Folder").click();
-    const [node = ""] = (await press("Install an SSH server on")).split("\n");
-    await screen.shows("Now try again", "cures-ssh");
-    expect(await sh(node, "systemctl is-active ssh; test -s /etc/ssh/ssh_host_ed25519_key")).toBe("active");
-  },
-);
+  await screen.create("Synchronise Folder…");
+  await screen.dialog.getByLabel(/^Group/).selectOption("Web");
+  await screen.dialog.getByRole("textbox", { name: /^Folder/ }).fill("/var/www/html");
+  await button("Synchronise Folder").click();
+  const [node = ""] = (await press("Install an SSH server on")).split("\n");
+  await screen.shows("Now try again", "cures-ssh");
+  expect(await sh(node, "systemctl is-active ssh; test -s /etc/ssh/ssh_host_ed25519_key")).toBe("active");
+});

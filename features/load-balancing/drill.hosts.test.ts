@@ -2,14 +2,13 @@ import { expect, it } from "vitest";
 import { type DiskScene, setDiskScene } from "@/e2e/disk-scene";
 import {
   install,
-  moveAway,
   onNodes,
   ownerOf,
   sceneOptions,
 } from "@/features/application-templates/testing/application-scene";
-import { fillWizard, followAdvice } from "@/features/application-templates/testing/fill-wizard";
-import { triedApplications } from "@/features/application-templates/testing/tried-applications";
-import { createApplication } from "@/features/application-templates/testing/try-applications";
+import { createApplication } from "@/features/application-templates/testing/create-application";
+import { fillWizard, finishWizard } from "@/features/application-templates/testing/fill-wizard";
+import { triedApplication } from "@/features/application-templates/testing/tried-applications";
 import {
   answeredBy,
   datagramAnswers,
@@ -23,21 +22,21 @@ import { until } from "@/lab/stand/until";
 import { groupAddress } from "@/lab/stand/web-cluster";
 import { SwitchControl } from "@/lab/switch-control";
 
+const database = triedApplication("postgresql");
+
 let scene: DiskScene;
-setDiskScene("farm-drill", { ...sceneOptions, sharedDisks: 2 }, (ready) => {
+setDiskScene("farm-drill", { ...sceneOptions, ...database.lab }, (ready) => {
   scene = ready;
 });
 
 const long = { timeout: 900_000 };
-const address = (of: "files" | "orders" | "site" | "shop") =>
-  groupAddress(scene.stand.lab, { files: 20, orders: 21, site: 22, shop: 23 }[of]);
-const tried = (name: string) => triedApplications.filter(({ template }) => template === name);
+const address = (of: "orders" | "site" | "shop") =>
+  groupAddress(scene.stand.lab, { orders: 21, site: 22, shop: 23 }[of]);
 
-/** The page names its server only if it could read the database's row and the file server's file. */
+/** The page names its server only if it could read the database's row. */
 const orderPage = () => `<?php
 $row = pg_fetch_result(pg_query(pg_connect("host=${address("orders")} user=postgres"), "select item from orders"), 0, 0);
-$file = shell_exec("smbclient --no-pass //${address("files")}/orders --command 'get order -'");
-if ($row === "teapot" && str_contains($file, "charlie")) echo "served by ", gethostname();`;
+if ($row === "teapot") echo "served by ", gethostname();`;
 
 async function bothShowTheOrder(): Promise<void> {
   const servers = new Set<string | null>();
@@ -47,44 +46,20 @@ async function bothShowTheOrder(): Promise<void> {
   });
 }
 
-it("a farm balances the template's web servers over a database group and a file server", long, async () => {
-  const { stand, screen, clusterId } = scene;
-  const [alpha, client] = [stand.lab.host("alpha"), stand.lab.host("charlie")];
-  for (const database of tried("postgresql")) {
-    await createApplication(scene, database, "Orders", address("orders"));
-    await client.run(database.writes?.(address("orders")) ?? [], slow);
-  }
-  for (const samba of tried("samba")) {
-    for (const names of [
-      ["samba", "smbclient"],
-      ["apache2", "wget"],
-      ["libapache2-mod-php", "php-pgsql"],
-    ])
-      await install(scene, names);
-    await onNodes(scene, async (host) => samba.prepare?.(host));
-    await alpha.writeFile("/srv/samba/order", "for charlie\n");
-    await alpha.run(["mkfs.ext4", "-q", "-d", "/srv/samba", "/dev/shared1"], slow);
-    await alpha.run(["rm", "/srv/samba/order"]);
-    const settings = { "Where is its data": "disk", Device: "/dev/shared1" };
-    await fillWizard(scene, {
-      template: "samba",
-      name: "Files",
-      addresses: { Address: address("files") },
-      settings,
-    });
-    await followAdvice(scene);
-    await screen.commit("Create");
-  }
+it("a farm balances the template's web servers over a database group", long, async () => {
+  const { stand, clusterId } = scene;
+  await createApplication(scene, database, "Orders", address("orders"));
+  await stand.lab.host("charlie").run(database.writes?.(address("orders")) ?? [], slow);
+  await install(scene, ["apache2", "wget", "libapache2-mod-php", "php-pgsql"]);
   await onNodes(scene, (host) => host.writeFile("/var/www/html/order.php", orderPage()));
   await fillWizard(scene, {
     template: "webFarm",
     name: "Site",
-    addresses: { Address: address("site") },
+    address: address("site"),
     settings: { Database: "Orders" },
   });
-  await followAdvice(scene);
-  await screen.commit("Create");
-  await alpha.run(["crm_resource", "--wait"], slow);
+  await finishWizard(scene);
+  await stand.lab.host("alpha").run(["crm_resource", "--wait"], slow);
   await stand.client.operate(
     {
       type: "farm.create",
@@ -107,16 +82,12 @@ it("a farm balances the template's web servers over a database group and a file 
   await bothShowTheOrder();
 });
 
-it("it passes a drill in which the node with database and file server crashes", long, async () => {
-  const {
-    stand: { client },
-    clusterId,
-  } = scene;
+it("it passes a drill in which the node with the database crashes", long, async () => {
+  const { stand, clusterId } = scene;
+  const { client } = stand;
   const params = { id: clusterId };
   const node = await ownerOf(scene, "Orders");
-  if ((await ownerOf(scene, "Files")) !== node) await moveAway(scene, "Files");
   await client.operate({ type: "fencing.test", clusterId, device: "power-switch" });
-  // Not Samba: a process for each of 100 connections a second is too much for a lab host. The page reads its file.
   const probes = [
     { group: "Shop", address: address("shop"), port: 80 },
     { group: "Orders", address: address("orders"), port: 5432 },

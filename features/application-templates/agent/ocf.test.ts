@@ -1,7 +1,7 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync } from "node:fs";
-import { chmod, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
+import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { type AddressInfo, createServer, type Server } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -25,13 +25,13 @@ afterAll(() => rm(folder, { recursive: true, force: true }));
 const [SUCCESS, FAILED, NOT_INSTALLED, NOT_CONFIGURED, NOT_RUNNING] = [0, 1, 5, 6, 7];
 
 /** Runs an action as the cluster does: parameters in the environment. */
-async function act(
+function act(
   agent: "address" | "answer" | "program" | "nginx",
   action: string,
   parameters: Record<string, string> = {},
 ) {
   const given = Object.entries(parameters).map(([name, value]) => [`OCF_RESKEY_${name}`, value]);
-  const { exitCode, stdout, stderr } = await runCommand(join(agents, agent), [action], {
+  return runCommand(join(agents, agent), [action], {
     accept: "any",
     environment: {
       HA_RSCTMP: folder,
@@ -41,8 +41,8 @@ async function act(
       ...Object.fromEntries(given),
     },
   });
-  return { exitCode, stdout, stderr };
 }
+const exitOf = async (...call: Parameters<typeof act>) => (await act(...call)).exitCode;
 
 it.each(["address", "answer", "program", "nginx"] as const)(
   "%s describes itself in both languages",
@@ -96,17 +96,17 @@ describe("the check of an answer", () => {
   it("runs only where it was started, whatever answers there", async () => {
     const at = await serve("220 mail ready\r\n");
     const parameters = { ...at, expect: "^220 " };
-    expect((await act("answer", "monitor", parameters)).exitCode).toBe(NOT_RUNNING);
-    expect((await act("answer", "start", parameters)).exitCode).toBe(SUCCESS);
-    expect((await act("answer", "monitor", parameters)).exitCode).toBe(SUCCESS);
-    expect((await act("answer", "stop", parameters)).exitCode).toBe(SUCCESS);
-    expect((await act("answer", "monitor", parameters)).exitCode).toBe(NOT_RUNNING);
+    expect(await exitOf("answer", "monitor", parameters)).toBe(NOT_RUNNING);
+    expect(await exitOf("answer", "start", parameters)).toBe(SUCCESS);
+    expect(await exitOf("answer", "monitor", parameters)).toBe(SUCCESS);
+    expect(await exitOf("answer", "stop", parameters)).toBe(SUCCESS);
+    expect(await exitOf("answer", "monitor", parameters)).toBe(NOT_RUNNING);
   });
 
   it("sends what it is told to, and says what came instead of the expected answer", async () => {
     const at = await serve("", "HTTP/1.1 503 Busy\r\n\r\n");
     const asked = { ...at, send: String.raw`GET / HTTP/1.0\r\n\r\n` };
-    expect((await act("answer", "start", { ...asked, expect: "^HTTP/1\\.[01] 5" })).exitCode).toBe(SUCCESS);
+    expect(await exitOf("answer", "start", { ...asked, expect: "^HTTP/1\\.[01] 5" })).toBe(SUCCESS);
     const refused = await act("answer", "monitor", { ...asked, expect: "^HTTP/1\\.[01] [1-4]" });
     expect(refused).toMatchObject({
       exitCode: FAILED,
@@ -120,19 +120,19 @@ describe("the check of an answer", () => {
     ["HTTP/1.1 503 Busy", "true", FAILED],
   ])("ends for the answer %j and may_close=%s with %i", async (answer, may_close, exitCode) => {
     const asked = { ...(await serve("", answer)), send: "GET", expect: "^HTTP/1.1 2", may_close };
-    expect((await act("answer", "start", asked)).exitCode).toBe(exitCode);
+    expect(await exitOf("answer", "start", asked)).toBe(exitCode);
   });
 
   it("is patient with a short silence, and fails at once after a long one", async () => {
     const at = await serve("");
-    expect((await act("answer", "start", at)).exitCode).toBe(SUCCESS);
+    expect(await exitOf("answer", "start", at)).toBe(SUCCESS);
     await new Promise((resolve) => server?.close(resolve));
     server = null;
-    expect((await act("answer", "monitor", { ...at, patience: "60" })).exitCode).toBe(SUCCESS);
-    expect((await act("answer", "monitor", at)).exitCode).toBe(FAILED);
+    expect(await exitOf("answer", "monitor", { ...at, patience: "60" })).toBe(SUCCESS);
+    expect(await exitOf("answer", "monitor", at)).toBe(FAILED);
     await act("answer", "stop", at);
     const began = performance.now();
-    expect((await act("answer", "start", { ...at, CRM_meta_timeout: "60000" })).exitCode).toBe(FAILED);
+    expect(await exitOf("answer", "start", { ...at, CRM_meta_timeout: "60000" })).toBe(FAILED);
     expect(performance.now() - began).toBeLessThan(8000);
   });
 
@@ -145,7 +145,7 @@ describe("the check of an answer", () => {
       send: "GET",
       expect: webCheck.expect ?? "",
     };
-    expect((await act("answer", "start", asked)).exitCode).toBe(SUCCESS);
+    expect(await exitOf("answer", "start", asked)).toBe(SUCCESS);
     expect(await noted("findings")).toBe(`error\t127.0.0.1:${asked.port}\t503 Busy\n`);
     await act("answer", "stop", asked);
     expect(await noted("findings")).toBeNull();
@@ -153,28 +153,27 @@ describe("the check of an answer", () => {
 
   it("leaves a silent unit to its own resource, and does not fail if it cannot ask", async () => {
     const asked = { units: "db.service web.service" };
-    expect((await act("answer", "start", asked)).exitCode).toBe(SUCCESS);
+    expect(await exitOf("answer", "start", asked)).toBe(SUCCESS);
     expect(await noted("findings")).toBe("unchecked\t\t\n");
     await mkdir(join(folder, "lib/understudy"), { recursive: true });
     const helper = "#!/bin/sh\necho 'db.service is frozen; web.service is frozen'\n";
     await writeFile(join(folder, "lib/understudy/check-service"), helper, { mode: 0o755 });
     const watched = await act("answer", "monitor", { ...asked, CRM_meta_on_fail: "ignore" });
     expect([watched.exitCode, await noted("silent")]).toEqual([FAILED, null]);
-    expect((await act("answer", "monitor", asked)).exitCode).toBe(SUCCESS);
+    expect(await exitOf("answer", "monitor", asked)).toBe(SUCCESS);
     expect(await noted("silent")).toBe("db.service is frozen\nweb.service is frozen\n");
   });
 
   it("asks by a command instead, without a shell", async () => {
     const command = "/usr/bin/test 'a b;exit' = \"a b;exit\"";
-    expect((await act("answer", "start", { command })).exitCode).toBe(SUCCESS);
-    expect((await act("answer", "monitor", { command: "/bin/false" })).exitCode).toBe(FAILED);
+    expect(await exitOf("answer", "start", { command })).toBe(SUCCESS);
+    expect(await exitOf("answer", "monitor", { command: "/bin/false" })).toBe(FAILED);
   });
 
   it("refuses parameters that could never work", async () => {
     const refused: Record<string, string>[] = [{}, { port: "web" }, { port: "80", expect: "(" }];
-    for (const bad of refused)
-      expect((await act("answer", "validate-all", bad)).exitCode).toBe(NOT_CONFIGURED);
-    expect((await act("answer", "validate-all", { port: "80", expect: "^OK" })).exitCode).toBe(SUCCESS);
+    for (const bad of refused) expect(await exitOf("answer", "validate-all", bad)).toBe(NOT_CONFIGURED);
+    expect(await exitOf("answer", "validate-all", { port: "80", expect: "^OK" })).toBe(SUCCESS);
   });
 });
 
@@ -186,20 +185,20 @@ describe("a program with its own commands", () => {
     await writeFile(
       script(),
       '#!/bin/sh\ncase "$1" in start) : >"$2" ;; stop) rm "$2" ;; status) test -e "$2" ;; esac\n',
+      { mode: 0o755 },
     );
-    await chmod(script(), 0o755);
     const command = (action: string) => `"${script()}" ${action} '${running()}'`;
     return { start: command("start"), stop: command("stop"), status: command("status") };
   }
 
   it("starts, is checked and stops; each twice does no harm", async () => {
     const shop = await commands();
-    const exitOf = async (action: string) => (await act("program", action, shop)).exitCode;
-    expect(await exitOf("validate-all")).toBe(SUCCESS);
-    expect(await exitOf("monitor")).toBe(NOT_RUNNING);
-    for (const action of ["start", "start", "monitor"]) expect(await exitOf(action)).toBe(SUCCESS);
-    for (const action of ["stop", "stop"]) expect(await exitOf(action)).toBe(SUCCESS);
-    expect(await exitOf("monitor")).toBe(NOT_RUNNING);
+    expect(await exitOf("program", "validate-all", shop)).toBe(SUCCESS);
+    expect(await exitOf("program", "monitor", shop)).toBe(NOT_RUNNING);
+    for (const action of ["start", "start", "monitor"])
+      expect(await exitOf("program", action, shop)).toBe(SUCCESS);
+    for (const action of ["stop", "stop"]) expect(await exitOf("program", action, shop)).toBe(SUCCESS);
+    expect(await exitOf("program", "monitor", shop)).toBe(NOT_RUNNING);
   });
 
   it.each([
@@ -208,16 +207,16 @@ describe("a program with its own commands", () => {
   ])("is failed, and is really stopped, if its status command %s while it runs (L3)", async (_, status) => {
     const shop = await commands();
     await act("program", "start", shop);
-    expect((await act("program", "monitor", { ...shop, status })).exitCode).toBe(FAILED);
+    expect(await exitOf("program", "monitor", { ...shop, status })).toBe(FAILED);
     expect(existsSync(running())).toBe(true);
-    expect((await act("program", "stop", { ...shop, status })).exitCode).toBe(SUCCESS);
+    expect(await exitOf("program", "stop", { ...shop, status })).toBe(SUCCESS);
     expect(existsSync(running())).toBe(false);
   });
 
   it("does not report a stop if its script disappeared while it ran (L3)", async () => {
     const shop = await commands();
     await writeFile(running(), "");
-    expect((await act("program", "monitor", shop)).exitCode).toBe(SUCCESS);
+    expect(await exitOf("program", "monitor", shop)).toBe(SUCCESS);
     await rm(script());
     expect(await act("program", "stop", shop)).toMatchObject({
       exitCode: FAILED,
@@ -232,10 +231,10 @@ describe("a program with its own commands", () => {
     await writeFile(shop.pidfile, `${hung.pid}\n`);
     await act("program", "start", shop);
     await rm(running());
-    expect((await act("program", "stop", shop)).exitCode).toBe(FAILED);
+    expect(await exitOf("program", "stop", shop)).toBe(FAILED);
     hung.kill();
     await once(hung, "exit");
-    expect((await act("program", "stop", shop)).exitCode).toBe(SUCCESS);
+    expect(await exitOf("program", "stop", shop)).toBe(SUCCESS);
   });
 
   it.each([
@@ -249,41 +248,40 @@ describe("a program with its own commands", () => {
     onTestFinished(() => void unhealthy.kill());
     await writeFile(pidfile, `${unhealthy.pid}\n`);
     const failing = { ...shop, status: "/bin/false", stop: `/bin/rm ${pidfile} ${pidfile}` };
-    expect((await act("program", "stop", failing)).exitCode).toBe(FAILED);
-    expect((await act("program", "stop", failing)).exitCode).toBe(FAILED);
+    expect(await exitOf("program", "stop", failing)).toBe(FAILED);
+    expect(await exitOf("program", "stop", failing)).toBe(FAILED);
     unhealthy.kill();
     await once(unhealthy, "exit");
-    expect((await act("program", "stop", failing)).exitCode).toBe(SUCCESS);
+    expect(await exitOf("program", "stop", failing)).toBe(SUCCESS);
   });
 
   it("stops after a failed start although a stale PID file names an older process", async () => {
     const shop = { ...(await commands()), start: "/bin/false", pidfile: join(folder, "shop.pid") };
     await writeFile(shop.pidfile, `${process.pid}\n`);
     await act("program", "start", shop);
-    expect((await act("program", "stop", shop)).exitCode).toBe(SUCCESS);
+    expect(await exitOf("program", "stop", shop)).toBe(SUCCESS);
   });
 
   it("stops with a command that also kills itself, as pkill -f may", async () => {
     const shop = await commands();
     await act("program", "start", shop);
     const stop = `/bin/sh -c '"$@"; kill $$' - ${shop.stop}`;
-    expect((await act("program", "stop", { ...shop, stop })).exitCode).toBe(SUCCESS);
+    expect(await exitOf("program", "stop", { ...shop, stop })).toBe(SUCCESS);
   });
 
   it("stops without an error after it crashed, although its stop command fails then", async () => {
     const shop = await commands();
     await act("program", "start", shop);
     await rm(running());
-    expect((await act("program", "stop", shop)).exitCode).toBe(SUCCESS);
+    expect(await exitOf("program", "stop", shop)).toBe(SUCCESS);
   });
 
   it("is stopped on a node that never had its script, also after a start was tried", async () => {
     const shop = await commands();
     await rm(script());
-    const exitOf = async (action: string) => (await act("program", action, shop)).exitCode;
-    expect(await exitOf("monitor")).toBe(NOT_RUNNING);
-    expect(await exitOf("start")).toBe(NOT_INSTALLED);
-    expect(await exitOf("stop")).toBe(SUCCESS);
+    expect(await exitOf("program", "monitor", shop)).toBe(NOT_RUNNING);
+    expect(await exitOf("program", "start", shop)).toBe(NOT_INSTALLED);
+    expect(await exitOf("program", "stop", shop)).toBe(SUCCESS);
   });
 
   it("fails with a reason when a command fails", async () => {
@@ -328,20 +326,22 @@ sleep 60;`;
     await act("nginx", "start", web);
     const processes = (await readFile(pidFile(), "utf8")).split(" ").map(Number);
     await rm(pidFile());
-    expect((await act("nginx", "monitor", web)).exitCode).toBe(SUCCESS);
-    expect((await act("nginx", "stop", web)).exitCode).toBe(SUCCESS);
+    expect(await exitOf("nginx", "monitor", web)).toBe(SUCCESS);
+    expect(await exitOf("nginx", "stop", web)).toBe(SUCCESS);
     expect(await Promise.all(processes.map(commandLine))).toEqual(["", ""]);
   });
 
   it("is found by an included pid directive, and its stop ends the workers of a killed master", async () => {
     const web = await parameters();
-    const exitOf = async (action: string) => (await act("nginx", action, web)).exitCode;
-    expect([await exitOf("monitor"), await exitOf("start")]).toEqual([NOT_RUNNING, SUCCESS]);
+    expect([await exitOf("nginx", "monitor", web), await exitOf("nginx", "start", web)]).toEqual([
+      NOT_RUNNING,
+      SUCCESS,
+    ]);
     const [master, worker] = (await readFile(pidFile(), "utf8")).split(" ").map(Number) as [number, number];
     process.kill(master, "SIGKILL");
-    await expect.poll(() => exitOf("monitor"), { timeout: 10_000 }).toBe(NOT_RUNNING);
+    await expect.poll(() => exitOf("nginx", "monitor", web), { timeout: 10_000 }).toBe(NOT_RUNNING);
     expect(await commandLine(worker)).toMatch(/^nginx: /);
-    expect(await exitOf("stop")).toBe(SUCCESS);
+    expect(await exitOf("nginx", "stop", web)).toBe(SUCCESS);
     expect(await commandLine(worker)).toBe("");
   });
 });

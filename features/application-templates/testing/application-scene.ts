@@ -30,15 +30,19 @@ export const append = (host: LabHost, file: string, text: string): Promise<strin
 export const onNodes = <T>({ stand }: DiskScene, work: (host: LabHost) => Promise<T>): Promise<T[]> =>
   Promise.all(diskNodes.map((node) => work(stand.lab.host(node))));
 
+/** Installs those of the packages that the hosts have not had from their start. */
 export async function install(
   { stand }: DiskScene,
   names: string[],
   hosts = diskNodes,
   suite?: Suite,
 ): Promise<void> {
-  if (names.length === 0) return;
-  const files = await extraPackages(names, (line) => console.log(line), suite);
-  await Promise.all(hosts.map((name) => installPackages(stand.lab.host(name), files)));
+  const targets = hosts.map((name) => stand.lab.host(name));
+  const prepared = await Promise.all(targets.map((host) => host.prepared()));
+  const missing = names.filter((name) => !prepared.every((each) => each?.packages.includes(name)));
+  if (missing.length === 0) return;
+  const files = await extraPackages(missing, (line) => console.log(line), suite);
+  await Promise.all(targets.map((host) => installPackages(host, files)));
 }
 
 /** Copies alpha's data to the shared disk, as an administrator would before the cluster has it. */
@@ -87,10 +91,8 @@ export async function crashOwner(scene: DiskScene, group: string): Promise<void>
 
 /** Deletes the groups, and asks the nodes whether their configuration, addresses, mounts or services are left. */
 export async function removeWithoutTraces(scene: DiskScene, ...groups: string[]): Promise<void> {
-  const {
-    stand: { client },
-    clusterId,
-  } = scene;
+  const { stand, clusterId } = scene;
+  const { client } = stand;
   const cluster = (await client.state()).clusters[clusterId];
   const members = Object.values(cluster?.resources ?? {}).filter(({ group }) => groups.includes(group ?? ""));
   for (const group of groups) {
@@ -108,10 +110,8 @@ export async function removeWithoutTraces(scene: DiskScene, ...groups: string[])
         .split("\n")
         .filter((line) => groups.some((group) => line.includes(group)));
     expect((await traces()).filter((line) => !line.includes(BOOK_ATTRIBUTE))).toEqual([]);
-    for (const {
-      type,
-      parameters: { ip, device, port },
-    } of members) {
+    for (const { type, parameters } of members) {
+      const { ip, device, port } = parameters;
       if (ip) expect(await host.run(["ip", "-brief", "address"])).not.toContain(`${ip}/`);
       if (device) expect(await host.run(["cat", "/proc/mounts"])).not.toContain(device);
       // The address alone has two members, and leaves its service running.

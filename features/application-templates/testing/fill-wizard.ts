@@ -1,4 +1,5 @@
 import type { Locator } from "@playwright/test";
+import { expect } from "vitest";
 import { applyCure } from "@/e2e/apply-cure";
 import type { DiskScene } from "@/e2e/disk-scene";
 import { chooseCommand } from "@/e2e/menus";
@@ -18,16 +19,20 @@ async function fill(dialog: Locator, fields: Fields): Promise<void> {
   }
 }
 
+interface Answers {
+  template: TemplateId;
+  name: string;
+  /** The only address, or several by their labels. */
+  address: string | Fields;
+  settings?: Fields;
+}
+
 /** Opens New Application and answers up to its page Settings. */
 export async function fillWizard(
   { screen: { page, dialog } }: DiskScene,
-  {
-    template,
-    name,
-    addresses,
-    settings,
-  }: { template: TemplateId; name: string; addresses: Fields; settings: Fields },
+  { template, name, address, settings = {} }: Answers,
 ): Promise<void> {
+  const addresses = typeof address === "string" ? { Address: address } : address;
   await chooseCommand(page, "File", /New Application/);
   await dialog.getByRole("radio", { name: templateOf(template).about.en }).check();
   if (templateOf(template).data?.canReplicate)
@@ -52,4 +57,20 @@ export async function followAdvice({ screen: { dialog } }: DiskScene): Promise<v
     throw new Error((await dialog.allInnerTexts()).join("\n"));
   });
   await next.click();
+}
+
+export async function finishWizard(scene: DiskScene): Promise<void> {
+  await followAdvice(scene);
+  await scene.screen.commit("Create");
+}
+
+/** The wizard shows this reason, and does not go on. Closes it. */
+export async function expectRefusal(
+  { screen }: DiskScene,
+  reason: string,
+  screenshot: string,
+): Promise<void> {
+  await screen.shows(reason, screenshot);
+  expect(await screen.dialog.getByRole("button", { name: "Next" }).isEnabled()).toBe(false);
+  await screen.page.reload();
 }

@@ -7,10 +7,10 @@ import type { LabOptions } from "@/lab/open-lab";
 /** How a template is tried on hosts. */
 export interface TriedApplication {
   template: TemplateId;
-  /** Debian packages on the nodes; none: the hosts have them. */
-  packages: string[];
-  /** Debian packages on the client. */
-  clients: string[];
+  /** Debian packages on the nodes. */
+  packages?: string[];
+  /** Debian packages on the client. It always has curl. */
+  clients?: string[];
   /** Answers beside name and address. */
   settings?: Fields;
   lab?: LabOptions;

@@ -1,6 +1,7 @@
 import { append, page, slow } from "@/features/application-templates/testing/application-scene";
 import type { TriedApplication } from "@/features/application-templates/testing/tried-application";
 import { dhcpServer } from "@/features/application-templates/testing/tried-dhcp";
+import { installEngine } from "@/lab/plain-server/notes";
 
 const psql = (address: string, query: string) => [
   "psql",
@@ -46,10 +47,8 @@ const keyValueStore = (name: "redis" | "valkey"): TriedApplication => ({
 });
 
 /** A web server in an image that is made on the node, because lab hosts reach no registry. */
-const container = (engine: "podman" | "docker", packages: string[]): TriedApplication => ({
+const container = (engine: "podman" | "docker"): TriedApplication => ({
   template: engine,
-  packages: [...packages, "busybox-static"],
-  clients: ["curl"],
   settings: {
     "Container image": "localhost/shop:1",
     // Lab hosts may not raise their limits.
@@ -57,20 +56,7 @@ const container = (engine: "podman" | "docker", packages: string[]): TriedApplic
     Port: "8080",
   },
   async prepare(host) {
-    // The root of a lab host is an overlay, which cannot carry another one.
-    if (engine === "podman")
-      await host.writeFile(
-        "/etc/containers/storage.conf",
-        '[storage]\ndriver = "vfs"\nrunroot = "/run/containers/storage"\ngraphroot = "/var/lib/containers/storage"\n',
-      );
-    if (engine === "docker") {
-      await host.writeFile(
-        "/etc/docker/daemon.json",
-        JSON.stringify({ iptables: false, bridge: "none", "storage-driver": "vfs" }),
-      );
-      await host.run(["systemctl", "reset-failed"]);
-      await host.run(["systemctl", "restart", "docker"], slow);
-    }
+    await installEngine(host, engine, ["busybox-static"]);
     await host.run(["tar", "--create", "--file=/root/shop.tar", "/bin/busybox", "/var/www/html/index.html"]);
     await host.run([
       "tar",
@@ -94,17 +80,13 @@ case "$1" in
 esac
 `;
 
+/** Apache and a systemd service are tried in servers-with-a-past.hosts.test.ts and e2e/application.e2e.ts. */
 export const triedApplications: readonly TriedApplication[] = [
-  { template: "nginx", packages: [], clients: ["curl"], asks: (address) => [page(address)] },
-  {
-    template: "apache",
-    packages: ["apache2", "wget"],
-    clients: ["curl"],
-    asks: (address) => [page(address)],
-  },
+  { template: "nginx", asks: (address) => [page(address)] },
   {
     template: "postgresql",
     packages: ["postgresql"],
+    lab: { packages: { alpha: ["postgresql"], bravo: ["postgresql"] } },
     clients: ["postgresql-client"],
     data: "/var/lib/postgresql",
     async prepare(host) {
@@ -119,6 +101,7 @@ export const triedApplications: readonly TriedApplication[] = [
   {
     template: "mariadb",
     packages: ["mariadb-server"],
+    lab: { packages: { alpha: ["mariadb-server"], bravo: ["mariadb-server"] } },
     clients: ["mariadb-client"],
     data: "/var/lib/mysql",
     async prepare(host) {
@@ -131,25 +114,16 @@ export const triedApplications: readonly TriedApplication[] = [
   },
   keyValueStore("redis"),
   { ...keyValueStore("valkey"), packages: ["valkey-server", "e2fsprogs"], lab: { suite: "trixie" } },
-  container("podman", ["podman"]),
-  container("docker", ["docker.io"]),
+  container("podman"),
+  container("docker"),
   {
     template: "tomcat",
     packages: ["tomcat10"],
-    clients: ["curl"],
     asks: (address) => [page(`${address}:8080`, /It works/)],
-  },
-  {
-    template: "service",
-    packages: [],
-    clients: ["curl"],
-    settings: { Service: "nginx", Port: "80" },
-    asks: (address) => [page(address)],
   },
   {
     template: "program",
     packages: ["busybox-static"],
-    clients: ["curl"],
     settings: { Program: "/bin/busybox", Options: "httpd -f -h /var/www/html", Port: "80" },
     asks: (address) => [page(address)],
   },
@@ -173,7 +147,6 @@ export const triedApplications: readonly TriedApplication[] = [
     template: "mail",
     packages: ["postfix", "dovecot-imapd"],
     data: "/var/mail",
-    clients: ["curl"],
     async prepare(host) {
       // Both nodes are the same mail server to others.
       await host.run(["postconf", "-e", "myhostname=mail.example.net", "mydestination=localhost"]);
@@ -194,8 +167,6 @@ export const triedApplications: readonly TriedApplication[] = [
   dhcpServer,
   {
     template: "script",
-    packages: [],
-    clients: ["curl"],
     settings: {
       Port: "80",
       "Start command": "/usr/local/bin/shop start",
@@ -207,10 +178,14 @@ export const triedApplications: readonly TriedApplication[] = [
   },
   {
     template: "address",
-    packages: [],
-    clients: ["curl"],
     settings: { Port: "80" },
     prepare: (host) => host.run(["systemctl", "enable", "--now", "nginx"]),
     asks: (address) => [page(address)],
   },
 ];
+
+export function triedApplication(template: TriedApplication["template"]): TriedApplication {
+  const found = triedApplications.find((each) => each.template === template);
+  if (!found) throw new Error(`${template} is not tried on hosts`);
+  return found;
+}

@@ -94,7 +94,7 @@ export const farmCases = {
     "farm.delete": aboutResource(clusterId),
   }),
   dialogsElsewhere: {
-    "new-farm": "features/load-balancing/testing/shares-cases.ts › the wizard names a switch port",
+    "new-farm": "features/load-balancing/farms.hosts.test.ts › the wizard names a switch port",
   },
   secondMonth: {
     "farm.create": excuses.noData,
