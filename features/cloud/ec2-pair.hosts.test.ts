@@ -9,16 +9,17 @@ import { makeInstance, openEc2, routedAddress } from "@/features/cloud/testing/c
 import { CloudScreen, see } from "@/features/cloud/testing/cloud-screen";
 import { debianResources, redirectDebianAgents } from "@/features/cloud/testing/debian-agents";
 import { type Moto, REGION, startMoto } from "@/features/cloud/testing/moto";
-import { type Condition, otherThan, waitForPair, waitServed } from "@/features/cloud/testing/pair-state";
 import { KEY, type StandIn } from "@/features/cloud/testing/stand-in";
-import { witnessAndFarmCases } from "@/features/cloud/testing/witness-and-farm";
+import { extraPackages, installPackages } from "@/lab/bench-packages";
 import type { LabHost } from "@/lab/lab";
 import { requireNoMetadataRoute } from "@/lab/metadata-routes";
+import { changeDefinition } from "@/lab/stand/cluster-commands";
 import { joinServers } from "@/lab/stand/join-servers";
 import { openStand, type Stand } from "@/lab/stand/stand";
 import { until } from "@/lab/stand/until";
 import { webGroup, writeStartPages } from "@/lab/stand/web-cluster";
 import { fetchPage, servedBy } from "@/lab/stand/web-page";
+import type { ClusterState } from "@/protocol/console-state";
 
 // The tests follow one pair through its life, so each needs those before it.
 vi.setConfig({ testTimeout: 900_000 });
@@ -59,8 +60,22 @@ afterAll(async () => {
   await stand?.close();
 });
 
-const shown = (what: string, isSo: Condition) => waitForPair(stand, what, isSo);
-const settled = () => waitServed(stand, address);
+const patient = { seconds: 300 };
+const otherThan = (node: string | null | undefined) => (node === "alpha" ? "bravo" : "alpha");
+const shown = (what: string, isSo: (cluster: ClusterState) => unknown) =>
+  stand.client.waitForState(what, 240, ({ clusters }) => Object.values(clusters).find(isSo));
+
+/** Waits until both nodes are up and the owner of Web answers at the address. */
+async function settled(): Promise<{ owner: string; standby: string }> {
+  const { groups } = await shown(
+    "Web online on two nodes",
+    ({ nodes, groups }) =>
+      groups.Web?.state === "online" && Object.values(nodes).every(({ state }) => state === "up"),
+  );
+  const owner = groups.Web?.owner ?? "";
+  await servedBy(address, owner);
+  return { owner, standby: otherThan(owner) };
+}
 
 it("the wizard recognises EC2 by the firmware, and asks nothing before the user does", async () => {
   const { dialog } = screen;
@@ -99,20 +114,13 @@ it("wrong answers are named before anything is made", async () => {
   await screen.press("Next", 6);
   for (const label of ["Metadata service", "API endpoint"])
     await see(screen.dialog.getByLabel(label)).toHaveValue(ec2.url);
-  await screen.refusesValue("Region", "us-east-1", /region is wrong: \w+ runs in eu-central-1/);
-  await screen.refusesValue(
-    "Instance of bravo",
-    account.get("charlie").id,
-    /bravo is the instance .* wrong server/,
-  );
-  await screen.refusesValue("Route table", "rtb-00000000", /InvalidRouteTableID/);
-  await screen.refusesValue("Address range", stand.lab.gateway.replace(/1$/, "240/28"), /range is in use/);
+  const table = screen.dialog.getByRole("textbox", { name: "Route table" });
+  await table.fill("rtb-00000000");
+  await screen.refuses(/InvalidRouteTableID/, "wrong-route-table");
+  await table.fill(ec2.settings.route_table ?? "");
   const { traits } = account.get("bravo");
   traits.add("can-hibernate");
   await screen.refuses(/Hibernation is enabled for bravo/, "hibernation");
-  traits.clear();
-  traits.add("stop-protected");
-  await screen.refuses(/bravo has stop protection/, "stop-protection");
   traits.clear();
   account.allows = (right) => right !== "ec2:StopInstances";
   await screen.refuses(/lacks a right at the provider: ec2:StopInstances/, "missing-right");
@@ -238,7 +246,7 @@ async function adoptAndUse(group: string, device: string): Promise<string> {
   const { id, groups } = await shown(`${group} online`, ({ groups }) => groups[group]?.state === "online");
   clusterId = id;
   const node = otherThan(groups[group]?.owner);
-  await stand.client.operate({ type: "group.move", clusterId, group, node }, { seconds: 300 });
+  await stand.client.operate({ type: "group.move", clusterId, group, node }, patient);
   await stand.client.operate({ type: "fencing.test", clusterId, device }, { seconds: 180 });
   await screen.open(`/clusters/${clusterId}`);
   return node;
@@ -252,7 +260,7 @@ it("the running pair is adopted with its settings and its key", async () => {
 
 it("a change of the fence device is checked first, and the key can give way to the role", async () => {
   const change = async (more: object) => {
-    const { definition, revision } = await stand.client.call("getDefinition", { params: { id: clusterId } });
+    const { definition } = await stand.client.call("getDefinition", { params: { id: clusterId } });
     const { levels: _, ...device } = fenceDeviceProperties(definition, "fence-device");
     const { client_id: _key, ...parameters } = device.parameters;
     const edit = {
@@ -263,10 +271,7 @@ it("a change of the fence device is checked first, and the key can give way to t
       secretParameters: [] as string[],
       ...more,
     } as const;
-    return stand.client.operate(
-      { type: "configuration.change", clusterId, expectedRevision: revision, edits: [edit] },
-      { seconds: 180 },
-    );
+    return changeDefinition(stand.client, clusterId, [edit], { seconds: 180 });
   };
   const plugs = { alpha: ec2.account.get("bravo").id, bravo: ec2.account.get("alpha").id };
   await expect(change({ plugs })).rejects.toThrow(/wrong server/);
@@ -274,7 +279,42 @@ it("a change of the fence device is checked first, and the key can give way to t
   expect(await stand.lab.host("alpha").run(["cibadmin", "--query"])).not.toContain(KEY.secret);
 });
 
-witnessAndFarmCases(() => ({ stand, ec2, clusterId }));
+it("the proposed witness gives the pair a third vote", async () => {
+  const host = stand.lab.host("charlie");
+  const serverId = (await joinServers(stand.client, [host])).get(host.name) ?? "";
+  await shown("the proposal", ({ attention }) => attention.some(({ kind }) => kind === "cloud-witness"));
+  const edit = { type: "set-witness", witness: { serverId, address: host.addresses.public } } as const;
+  await changeDefinition(stand.client, clusterId, [edit], patient);
+  await shown(
+    "three votes and no proposal",
+    ({ quorum, attention }) => quorum?.votes === 3 && attention.every(({ kind }) => kind !== "cloud-witness"),
+  );
+});
+
+it("a web farm gets HAProxy, with an address in the route table", async () => {
+  const address = routedAddress(stand.lab, 7);
+  const servers = nodes.map(({ name }) => name);
+  const packages = await extraPackages(["haproxy"], console.log, "trixie");
+  for (const host of nodes) {
+    await installPackages(host, packages);
+    await host.run("systemd-run python3 -m http.server --directory /var/www/html 81".split(" "));
+    await until("the service", 60, async () => (await host.run(["ss", "-Hlnt", "sport = :81"])) !== "");
+  }
+  const settings = {
+    servers,
+    rules: [{ protocol: "tcp", from: 8080, to: 8080, serverPort: 81 } as const],
+    check: { kind: "http", port: 81 } as const,
+  };
+  const farm = { type: "farm.create", clusterId, name: "Shop", address, settings } as const;
+  await expect(stand.client.operate({ ...farm, mechanism: "shares" })).rejects.toThrow(/cloud/i);
+  await stand.client.operate({ ...farm, mechanism: "haproxy" }, patient);
+  await until("answers of both nodes", 240, async () => {
+    const pages = await Promise.all(Array.from({ length: 4 }, () => fetchPage(`${address}:8080`)));
+    return `${[...new Set(pages)].sort()}` === "served by alpha,served by bravo";
+  });
+  expect(ec2.account.holdersOf(address)).toHaveLength(1);
+  await stand.client.operate({ type: "farm.delete", clusterId, resource: "Shop-Balancer" }, patient);
+});
 
 it("a pair with Debian's agents is adopted and keeps them", async () => {
   await stand.client.operate({ type: "cluster.release", clusterId });

@@ -8,7 +8,7 @@ import type { Lab, LabHost } from "@/lab/lab";
 import { openLab } from "@/lab/open-lab";
 import { SLOW } from "@/lab/plain-server/ledger";
 import { setUpNotes } from "@/lab/plain-server/notes";
-import { setUpShop } from "@/lab/plain-server/shop";
+import { setUpShop, shopPackages } from "@/lab/plain-server/shop";
 import { setUpTickets } from "@/lab/plain-server/tickets";
 import type { ServiceNeeds } from "@/protocol/service-needs";
 
@@ -47,21 +47,14 @@ const packagesOf = ({ packages }: ServiceNeeds) => packages.map(({ name }) => na
 const having = (...entries: unknown[]) => expect.arrayContaining(entries);
 
 beforeAll(async () => {
-  lab = await openLab({ servers: 1 });
+  const alpha = [...shopPackages, "postgresql", "redis-server", "tomcat10", "postfix", "dovecot-imapd"];
+  lab = await openLab({ servers: 1, packages: { alpha } });
   host = lab.host("alpha");
   await setUpShop(host);
   await setUpTickets(host);
   await setUpNotes(host, "docker");
-  await installOffered(host, [
-    "postgresql",
-    "redis-server",
-    "apache2",
-    "tomcat10",
-    "samba",
-    "postfix",
-    "dovecot-imapd",
-    "python3-six",
-  ]);
+  // Apache would take the shop's port at boot.
+  await installOffered(host, ["apache2", "samba", "python3-six"]);
   await host.run(
     ["sh", "-c", await readFile(new URL("testing/grown-server.sh", import.meta.url), "utf8")],
     SLOW,

@@ -38,30 +38,21 @@ const addressOf = (group: Group) => groupAddress(stand.lab, Object.keys(services
 const lostAt = async (group: Group, address = addressOf(group)) =>
   (await Promise.all(writers[group].map((writer) => writer.lostAt(address)))).flat();
 
-async function choiceOf(group: Group, node = "alpha", ids = services[group]) {
+async function protect(group: Group, node = "alpha", ids = services[group]) {
   const inspections = ids.map((id) =>
     id
       .replace("memo.service", "podman:memo")
       .replace(":", " container inspect --format '{{range .Mounts}}{{if .RW}}{{.Source}} {{end}}{{end}}' "),
   );
   const folders: string[] = (await shellOf(node)(inspections.join("\n"))).match(/\S+/g) ?? [];
-  return {
-    node,
-    services: ids,
-    folders,
-    name: group,
-    disk: null,
-    store: "folder" as const,
-    address: addressOf(group),
-  };
-}
-
-const protect = async (group: Group, node?: string) =>
-  stand.client.operate(
-    { type: "service.protect", clusterId, lastCopySeconds: 60, ...(await choiceOf(group, node)) },
+  const choice = { node, services: ids, folders, name: group, address: addressOf(group) };
+  await stand.client.operate(
+    { type: "service.protect", clusterId, disk: null, store: "folder", lastCopySeconds: 60, ...choice },
     LONG,
   );
-const stopProtecting = (group: Group, node: string) =>
+}
+
+const stopProtecting = (group: string, node: string) =>
   stand.client.operate(
     { type: "service.stop-protecting", clusterId, lastCopySeconds: 60, group, node },
     LONG,
@@ -187,19 +178,11 @@ esac`;
     await until("the shop is online", 60, async () => (await cluster())?.groups.Shop?.state === "online");
     await alpha("kill -KILL $(cat /run/worker.pid)");
     expect(await failureOf("Shop-worker")).toBe("the daemon of worker.service has ended");
-    await until("it runs again", 60, () =>
-      alpha("kill -0 $(cat /run/worker.pid)").then(
-        () => true,
-        () => false,
-      ),
-    );
+    await until("it runs again", 60, () => alpha("kill -0 $(cat /run/worker.pid)"));
   });
 
   it("ends with the protection", async () => {
-    await stand.client.operate(
-      { type: "service.stop-protecting", clusterId, lastCopySeconds: 60, group: "Shop", node: "alpha" },
-      LONG,
-    );
+    await stopProtecting("Shop", "alpha");
     await stand.client.operate(
       { type: "group.delete", clusterId, group: "Shop", resources: ["Shop-Files"] },
       LONG,
@@ -211,10 +194,7 @@ esac`;
 describe("Protect This Service, on containers", { timeout: 1_500_000 }, () => {
   it("refuses a container that deletes itself", async () => {
     await alpha(`${IDLE} --name brief --rm localhost/notes:1`);
-    const choice = await choiceOf("Notes", "alpha", ["podman:brief"]);
-    await expect(
-      stand.client.operate({ type: "service.protect", clusterId, ...choice }, LONG),
-    ).rejects.toThrow("stopping it would delete it");
+    await expect(protect("Notes", "alpha", ["podman:brief"])).rejects.toThrow("stopping it would delete it");
     await alpha("podman kill brief");
   });
 
@@ -411,15 +391,7 @@ describe("Protect This Service, on containers", { timeout: 1_500_000 }, () => {
   });
 
   it("keeps the origin of a destroyed cluster from starting without data, until a person decides (L4)", async () => {
-    await stand.client.operate(
-      {
-        type: "service.protect",
-        clusterId,
-        lastCopySeconds: 60,
-        ...(await choiceOf("Board", "bravo", ["memo.service"])),
-      },
-      LONG,
-    );
+    await protect("Board", "bravo", ["memo.service"]);
     await bravo(`${IDLE} --name stray --restart always -v memo:/data localhost/notes:1`);
     await stand.client.operate({ type: "group.take-offline", clusterId, group: "Board" }, LONG);
     await until(

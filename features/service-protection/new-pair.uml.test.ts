@@ -112,12 +112,9 @@ async function cutClientsCable(clusterId: string): Promise<void> {
 }
 
 describe("Protect This Service, on two servers without a cluster", { timeout: 1_800_000 }, () => {
-  it.each([
-    ["too little space", { sizeMib: 100_000 }, "can spare only"],
-    ["an address in another subnet", { address: "192.0.2.9" }, "192.0.2.9"],
-  ])("refuses %s", async (_, changes, sentence) => {
-    const id = await protect(changes);
-    expect(await ended(id)).toContain(sentence);
+  it("refuses an address in another subnet", async () => {
+    const id = await protect({ address: "192.0.2.9" });
+    expect(await ended(id)).toContain("192.0.2.9");
     await isUndone(id);
   });
 

@@ -1,5 +1,5 @@
 import { randomUUID } from "node:crypto";
-import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { COPY_PORT } from "@/features/standby-check/protocol-tasks";
 import { standbyServer } from "@/features/standby-check/server";
 import { planCopy } from "@/features/standby-check/server/plan-copy";
@@ -33,14 +33,12 @@ const request = (needs: ServiceNeeds) => ({
   except: [],
 });
 const packageOf = async (name: string) => ({ name, version: await alpha(`dpkg-query -W ${name} | cut -f2`) });
+const newRun = () => new OperationRun(randomUUID(), "admin", tested.parts.hub, () => {});
 const standbyState = () =>
   bravo("cat /etc/passwd /etc/group; find /opt/vendor /etc/systemd/system | sort; dpkg-query -W | cksum");
 
 async function prepare(needs: ServiceNeeds) {
-  const [run, rollback] = [
-    new OperationRun(randomUUID(), "admin", tested.parts.hub, () => {}),
-    new Rollback(),
-  ];
+  const [run, rollback] = [newRun(), new Rollback()];
   await prepareStandby(tested.parts, run, request(needs), rollback).catch(async (thrown) => {
     throw await rollback.after(thrown);
   });
@@ -122,19 +120,14 @@ it("refuses a package or a version that the repository lacks, and a folder of th
   await expectRefused({ files: [{ path: "/etc", role: "configuration" }] }, /also has files of the system/);
 });
 
-it(
-  "names the port that a foreign firewall blocks, and changes nothing",
-  async () => {
+describe("a copy", { timeout: LONG_MS }, () => {
+  it("names the port that a foreign firewall blocks, and changes nothing", async () => {
     const chain = `chain input { type filter hook input priority 0; tcp dport ${COPY_PORT} drop; }`;
     await during(alpha, `nft 'table inet wall { ${chain}; }'`, "nft delete table inet wall");
     await expectRefused({}, /Allow TCP 5410 from/);
-  },
-  LONG_MS,
-);
+  });
 
-it(
-  "offers only the service's files, and only to the standby's key",
-  async () => {
+  it("offers only the service's files, and only to the standby's key", async () => {
     const { hub } = tested.parts;
     const { transfer, fingerprints, accounts } = await planCopy(tested.parts, request(shopNeeds));
     const { from, to } = request(shopNeeds);
@@ -146,18 +139,13 @@ it(
     expect(await ask(alpha, { ask: "list" })).toBe("refused");
     for (const path of ["/etc/machine-id", "/opt/vendor/shop/data/orders"])
       expect(await ask(bravo, { ask: "files", paths: [path] })).toBe("refused");
-    const run = new OperationRun(randomUUID(), "admin", hub, () => {});
     const wrongOwner = { ...transfer, accounts, id: randomUUID(), peer: fingerprints.standby };
-    await expect(run.job(to, "standby.prepare", wrongOwner)).rejects.toMatchObject({
+    await expect(newRun().job(to, "standby.prepare", wrongOwner)).rejects.toMatchObject({
       problem: { detail: { text: "Error: another server answered" } },
     });
-  },
-  LONG_MS,
-);
+  });
 
-it(
-  "L4: copies accounts and files exactly, without data, and an undo restores the standby",
-  async () => {
+  it("L4: copies accounts and files exactly, without data, and an undo restores the standby", async () => {
     await installPackages(lab.host("alpha"), await extraPackages(["acl"], console.log));
     await alpha("setfacl -m u:daemon:r /opt/vendor/shop/server");
     await during(
@@ -182,13 +170,9 @@ it(
     });
     await rollback.run();
     expect(await standbyState()).toBe(before);
-  },
-  LONG_MS,
-);
+  });
 
-it(
-  "moves an idle system account out of the way, with its files, through a crash",
-  async () => {
+  it("moves an idle system account out of the way, with its files, through a crash", async () => {
     await bravo(
       "groupadd -g 777 haclient; useradd -u 777 -g 777 hacluster; install -o 777 -g 777 -m 2755 /bin/true /var/lib/tool",
     );
@@ -206,13 +190,9 @@ it(
     expect(await bravo("id -u shop; id -gn hacluster; stat -c '%U:%G %a' /var/lib/tool /opt/vendor")).toBe(
       "777\nhaclient\nhacluster:haclient 2755\nshop:shop 750",
     );
-  },
-  LONG_MS,
-);
+  });
 
-it(
-  "L4: spares a mount, data behind a link, and the files of another group",
-  async () => {
+  it("L4: spares a mount, data behind a link, and the files of another group", async () => {
     await during(
       bravo,
       "cd /opt/vendor/shop; mkdir share own; mount -t tmpfs none share; touch share/a own/a extra; ln -s $PWD/own /srv/data",
@@ -224,20 +204,11 @@ it(
       inUse: [{ group: "Other", path: "/opt/vendor" }],
     });
     expect(refusals).toMatchObject([{ code: "standby.file-in-use" }]);
-    await prepareStandby(
-      tested.parts,
-      new OperationRun(randomUUID(), "admin", tested.parts.hub, () => {}),
-      asked,
-      new Rollback(),
-    );
+    await prepareStandby(tested.parts, newRun(), asked, new Rollback());
     expect(await bravo("cd /opt/vendor/shop; find -name a -o -name extra | sort")).toBe("./own/a\n./share/a");
-  },
-  LONG_MS,
-);
+  });
 
-it(
-  "L6: installs a web server through ufw, a restart of the owner's agent and a crash, and starts nothing",
-  async () => {
+  it("L6: installs a web server through ufw, a restart of the owner's agent and a crash, and starts nothing", async () => {
     await alpha("apt-get -qq update");
     await installPackages(lab.host("alpha"), await extraPackages(["ufw"], console.log));
     await alpha(
@@ -265,13 +236,9 @@ it(
     expect(await bravo(`tar -tf ${kept}`)).toBe("./etc/nginx/sites-enabled/default");
     expect(await bravo("systemctl start nginx; curl -s localhost")).toBe("shop");
     expect(await alpha("ufw status")).toBe("Status: active");
-  },
-  LONG_MS,
-);
+  });
 
-it(
-  "installs Podman and copies an image with its name",
-  async () => {
+  it("installs Podman and copies an image with its name", async () => {
     // The root of a lab host is an overlay, which cannot carry another one.
     const storage =
       '[storage]\ndriver = "vfs"\nrunroot = "/run/containers"\ngraphroot = "/var/lib/containers/storage"';
@@ -286,44 +253,22 @@ it(
       images: [{ engine: "podman", id, name }],
     });
     expect(await bravo(list)).toBe(id);
-  },
-  LONG_MS,
-);
+  });
 
-it(
-  "keeps the ids of the owner's other services from the standby's next packages",
-  async () => {
+  it("keeps the ids of the owner's other services from the standby's next packages", async () => {
     const ids = "id -u wiki; id -g wiki";
     await alpha("adduser --system --group wiki");
     await prepare(noNeeds);
     await bravo("adduser --system --group later");
     expect(await bravo(ids)).toBe(await alpha(ids));
-  },
-  LONG_MS,
-);
+  });
 
-it(
-  "installs Pacemaker with ids that services do not get",
-  async () => {
-    const run = new OperationRun(randomUUID(), "admin", tested.parts.hub, () => {});
-    await installOnServer(run, participant("alpha"), ["pacemaker"]);
+  it("installs Pacemaker with ids that services do not get", async () => {
+    await installOnServer(newRun(), participant("alpha"), ["pacemaker"]);
     expect(await alpha("stat -c %u:%g /var/lib/pacemaker/cib")).toBe("189:189");
-  },
-  LONG_MS,
-);
+  });
 
-it("starts no job's unit for packages that are installed", async () => {
-  const started = () => alpha("ls /var/lib/understudy/jobs/*/starts.json");
-  const before = await started();
-  const run = new OperationRun(randomUUID(), "admin", tested.parts.hub, () => {});
-  const { installed } = await installOnServer(run, participant("alpha"), ["pacemaker"]);
-  expect(installed).toEqual({ pacemaker: (await packageOf("pacemaker")).version });
-  expect(await started()).toBe(before);
-});
-
-it(
-  "keeps certificates for each node's own name, and copies one for both",
-  async () => {
+  it("keeps certificates for each node's own name, and copies one for both", async () => {
     const issue = (name: string) =>
       `cd /etc/ssl; openssl req -x509 -newkey ed25519 -nodes -days 900 -subj /CN=${name} -keyout shop.key -out shop.crt`;
     const files = ["key", "crt"].map((type) => ({
@@ -338,13 +283,9 @@ it(
     for (const host of [bravo, alpha]) await host(issue("alpha/CN=bravo"));
     await prepare({ ...noNeeds, files });
     expect(await bravo(sum)).toBe(await alpha(sum));
-  },
-  LONG_MS,
-);
+  });
 
-it(
-  "refuses an account that only the owner's name service knows",
-  async () => {
+  it("refuses an account that only the owner's name service knows", async () => {
     await installPackages(lab.host("alpha"), await extraPackages(["libnss-extrausers"], console.log));
     await alpha(`echo 'domain users:x:20513:' >/var/lib/extrausers/group
     sed -i '/^group:/s/$/ extrausers/' /etc/nsswitch.conf; install -g 20513 /dev/null /etc/sales.conf`);
@@ -352,9 +293,16 @@ it(
       { ...noNeeds, files: [{ path: "/etc/sales.conf", role: "configuration" }] },
       /domain users comes from a directory/,
     );
-  },
-  LONG_MS,
-);
+  });
+});
+
+it("starts no job's unit for packages that are installed", async () => {
+  const started = () => alpha("ls /var/lib/understudy/jobs/*/starts.json");
+  const before = await started();
+  const { installed } = await installOnServer(newRun(), participant("alpha"), ["pacemaker"]);
+  expect(installed).toEqual({ pacemaker: (await packageOf("pacemaker")).version });
+  expect(await started()).toBe(before);
+});
 
 it("refuses another release", async () => {
   await bravo("sed -i 's/^VERSION_ID=.*/VERSION_ID=99/' /etc/os-release; systemctl restart understudy-agent");

@@ -50,12 +50,4 @@ export class CloudScreen {
     await this.shows(cause, name);
     await see(this.dialog.getByRole("button", { name: "Next" })).toBeDisabled();
   }
-
-  async refusesValue(label: string, value: string, cause: RegExp): Promise<void> {
-    const field = this.dialog.getByRole("textbox", { name: label });
-    const good = await field.inputValue();
-    await field.fill(value);
-    await this.refuses(cause, `wrong-${label.toLowerCase().replaceAll(" ", "-")}`);
-    await field.fill(good);
-  }
 }
