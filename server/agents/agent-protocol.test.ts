@@ -1,53 +1,23 @@
-import type { Socket } from "socket.io-client";
-import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { triedDefinition } from "@/compiler/editing/testing/bad-edits";
 import { PROTOCOL_VERSION, welcome } from "@/protocol/agent-protocol";
 import { Understanding } from "@/server/agents/understanding";
 import { sampleHost, sampleView } from "@/server/clusters/sample-reports";
-import { connect, type Identity, joinAs, makeRequest } from "@/server/testing/agent-under-test";
-import { ConsoleUnderTest, eventually } from "@/server/testing/console-under-test";
-import { joinedCluster } from "@/server/testing/joined-cluster";
+import { type Identity, keepPulsing, makeRequest } from "@/server/testing/agent-under-test";
+import { eventually } from "@/server/testing/console-under-test";
+import { sharedConsole } from "@/server/testing/shared-console";
 
 const agentDigest = "a".repeat(64);
 const [old, tooNew] = [PROTOCOL_VERSION - 1, PROTOCOL_VERSION + 1];
 const whole = (sequence: number) => ({ sequence, host: sampleHost(1), view: sampleView(1) });
 
 describe("an agent and a console of different protocols", { timeout: 30_000 }, () => {
-  let tested: ConsoleUnderTest;
-  let cookie: string;
-  let ca: string;
-  const standing: (() => void)[] = [];
-  beforeAll(async () => {
-    tested = await ConsoleUnderTest.start({ UNDERSTUDY_UPDATE_AGENTS: "off" });
-    cookie = await tested.signIn();
-    ca = tested.parts.authority.certificatePem;
-  }, 60_000);
-  afterEach(() => {
-    for (const end of standing.splice(0)) end();
+  const { call, state, joinNew, joinCluster, connectAgent } = sharedConsole({
+    UNDERSTUDY_UPDATE_AGENTS: "off",
   });
-  afterAll(() => tested?.stop());
-
-  const joinNew = async (hostname: string) =>
-    joinAs(tested.agentPort, ca, (await tested.joinSecret(cookie)).secret, hostname);
-  const serverOf = async ({ serverId }: Identity) =>
-    (await tested.call("GET", "/api/v1/state", cookie)).body.state.servers[serverId];
-  /** Connects and pulses on, until the test ends. */
-  const comes = async (
-    identity: Identity,
-    greeting: object,
-    welcomed: (said: unknown) => void = () => {},
-  ): Promise<Socket> => {
-    const socket = await connect(tested.agentPort, ca, identity, greeting, (made) =>
-      made.on("welcome", welcomed),
-    );
-    const pulse = () => socket.emit("pulse", { at: Date.now(), reportSequence: 1 });
-    const beat = setInterval(pulse, 300);
-    standing.push(() => {
-      clearInterval(beat);
-      socket.close();
-    });
-    return socket;
-  };
+  const serverOf = async ({ serverId }: Identity) => (await state()).servers[serverId];
+  const comes = async (...agent: Parameters<typeof connectAgent>) =>
+    keepPulsing(await connectAgent(...agent));
   const isReported = (identity: Identity, connection: string) =>
     eventually(connection, async () => (await serverOf(identity))?.connection === connection);
 
@@ -64,12 +34,11 @@ describe("an agent and a console of different protocols", { timeout: 30_000 }, (
   ])(
     "is refused by name where it is %s: nothing it reports is taken, and its node is unknown with that reason",
     async (_name, code, protocol) => {
-      const { clusterId, identities } = await joinedCluster(tested, cookie, {
+      const { clusterId, identities } = await joinCluster({
         definition: { ...triedDefinition(), name: `Speaks${protocol}` },
         hostPrefix: `v${protocol}-`,
       });
-      const [identity, peer] = identities;
-      if (!identity || !peer) throw new Error("a cluster of too few nodes");
+      const identity = identities[0] as Identity;
       const socket = await comes(identity, { protocol, agentVersion: "7", agentDigest });
       for (const name of ["report", "events"] as const)
         await expect(
@@ -82,7 +51,7 @@ describe("an agent and a console of different protocols", { timeout: 30_000 }, (
         greeting: { protocol, agentVersion: "7", agentDigest },
         reason: { code, params: { node: server.hostname, protocol, understood: PROTOCOL_VERSION } },
       });
-      const { clusters } = (await tested.call("GET", "/api/v1/state", cookie)).body.state;
+      const { clusters } = await state();
       const nodes = Object.values(clusters[clusterId].nodes) as { serverId: string }[];
       const node = nodes.find(({ serverId }) => serverId === identity.serverId);
       expect(node).toMatchObject({ state: "unknown", reason: { code }, agent: "not-understood" });
@@ -94,19 +63,19 @@ describe("an agent and a console of different protocols", { timeout: 30_000 }, (
 
   it("get the accepted versions, whatever version they use", async () => {
     for (const protocol of [old, tooNew, PROTOCOL_VERSION]) {
-      let told: unknown = null;
-      const socket = await comes(await joinNew(`told-${protocol}`), { protocol }, (said) => {
-        told = said;
-      });
+      const told = vi.fn();
+      const socket = await comes(await joinNew(`told-${protocol}`), { protocol }, (made) =>
+        made.on("welcome", told),
+      );
       await socket.timeout(2000).emitWithAck("pulse", { at: Date.now(), reportSequence: 0 });
-      expect(told).toEqual(welcome);
+      expect(told).toHaveBeenCalledWith(welcome);
     }
   });
 
   it("is given no tasks but those of an update; its certificate is renewed", async () => {
     const identity = await joinNew("outdated");
     const socket = await comes(identity, { protocol: old, agentDigest });
-    const types = await tested.call("GET", `/api/v1/servers/${identity.serverId}/fence-types`, cookie);
+    const types = await call("GET", `servers/${identity.serverId}/fence-types`);
     expect([types.status, types.body.code]).toEqual([503, "agent.not-understood"]);
     const { requestPem } = await makeRequest();
     expect(
@@ -122,7 +91,7 @@ describe("an agent and a console of different protocols", { timeout: 30_000 }, (
   it("is not let in where it says what it speaks in a form that no version has", async () => {
     const identity = await joinNew("garbled");
     for (const protocol of ["1", -1, {}])
-      await expect(connect(tested.agentPort, ca, identity, { protocol })).rejects.toThrow(/protocol/);
+      await expect(connectAgent(identity, { protocol })).rejects.toThrow(/protocol/);
   });
 
   it("count as unknown after an unreadable report, until the next full report", async () => {

@@ -8,7 +8,14 @@ import { PROTOCOL_VERSION } from "@/protocol/agent-protocol";
 import type { TaskResult } from "@/protocol/agent-task";
 import { serversToUpdate } from "@/server/agents/automatic-updates";
 import { sampleHost } from "@/server/clusters/sample-reports";
-import { connect, type Identity, joinAs } from "@/server/testing/agent-under-test";
+import {
+  connect,
+  type Identity,
+  joinAs,
+  keepPulsing,
+  succeeded,
+  takeTasks,
+} from "@/server/testing/agent-under-test";
 import { ConsoleUnderTest, eventually } from "@/server/testing/console-under-test";
 
 const [OLD, NEW] = ["a".repeat(64), "b".repeat(64)];
@@ -66,13 +73,9 @@ describe("a console with agents of an earlier release", { timeout: 60_000 }, () 
     await rm(folder, { recursive: true });
   });
 
+  const ca = () => tested.parts.authority.certificatePem;
   const joinServer = async (name: string) =>
-    joinAs(
-      tested.agentPort,
-      tested.parts.authority.certificatePem,
-      (await tested.joinSecret(cookie)).secret,
-      name,
-    );
+    joinAs(tested.agentPort, ca(), (await tested.joinSecret(cookie)).secret, name);
 
   /** An old agent, which is replaced by today's if that is its fate. Returns its server's id. */
   async function connectOld(
@@ -81,10 +84,9 @@ describe("a console with agents of an earlier release", { timeout: 60_000 }, () 
     joined?: Identity,
   ): Promise<string> {
     fates[name] = fate;
-    const ca = tested.parts.authority.certificatePem;
     const identity = joined ?? (await joinServer(name));
     async function run(greeting: typeof older): Promise<void> {
-      const socket = await connect(tested.agentPort, ca, identity, greeting, (made) =>
+      const socket = await connect(tested.agentPort, ca(), identity, greeting, (made) =>
         made.on("task", ({ id: taskId, type }, ack) => {
           ack({ accepted: true });
           if (!type.startsWith("agent.")) return;
@@ -97,9 +99,7 @@ describe("a console with agents of an earlier release", { timeout: 60_000 }, () 
           });
         }),
       );
-      sockets.push(socket);
-      const beat = setInterval(() => socket.emit("pulse", { at: Date.now(), reportSequence: 1 }), 300);
-      socket.once("disconnect", () => clearInterval(beat));
+      sockets.push(keepPulsing(socket));
       const host = { ...sampleHost(1), hostname: name, agentDigest: greeting.agentDigest };
       socket.emit("report", { sequence: 1, host, view: null });
     }
@@ -146,12 +146,11 @@ describe("a console with agents of an earlier release", { timeout: 60_000 }, () 
   it("updates a server whose job the upgrade interrupted, although that operation holds the server (L6)", async () => {
     const identity = await joinServer("working");
     const host = { ...sampleHost(1), packages: { ...sampleHost(1).packages, corosync: null } };
-    const socket = await connect(tested.agentPort, tested.parts.authority.certificatePem, identity);
+    const socket = await connect(tested.agentPort, ca(), identity);
     const jobStarted = new Promise((resolve) =>
-      socket.on("task", ({ id: taskId, type }, ack) => {
-        ack({ accepted: true });
-        if (type === "host.report") socket.emit("task-end", { taskId, outcome: "succeeded", result: host });
+      takeTasks(socket, ({ type }) => {
         if (type === "job.start") resolve(type);
+        return type === "host.report" && succeeded(host);
       }),
     );
     const install = { id: randomUUID(), type: "packages.install", serverIds: [identity.serverId] };

@@ -1,37 +1,29 @@
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import { ServerRegistry } from "@/server/agents/server-registry";
 import { derOf, expiryOf, fingerprintOf } from "@/server/identity/certificates";
-import { connect, joinAs, makeRequest } from "@/server/testing/agent-under-test";
-import { ConsoleUnderTest, eventually } from "@/server/testing/console-under-test";
+import { makeRequest } from "@/server/testing/agent-under-test";
+import { eventually } from "@/server/testing/console-under-test";
+import { sharedConsole } from "@/server/testing/shared-console";
 
 describe("the console, asked by an agent for its next certificate", { timeout: 30_000 }, () => {
-  let tested: ConsoleUnderTest;
-  let cookie: string;
-  let ca: string;
-  beforeAll(async () => {
-    tested = await ConsoleUnderTest.start();
-    cookie = await tested.signIn();
-    ca = tested.parts.authority.certificatePem;
-  }, 60_000);
-  afterAll(() => tested?.stop());
-  const joinNew = async (name: string) =>
-    joinAs(tested.agentPort, ca, (await tested.joinSecret(cookie)).secret, name);
+  const shared = sharedConsole();
+  const { joinNew, connectAgent } = shared;
 
   it("renews it: the one before holds until the new one was shown, and never after", async () => {
     const identity = await joinNew("renewed");
-    const before = await connect(tested.agentPort, ca, identity);
+    const before = await connectAgent(identity);
     const { keyPem, requestPem } = await makeRequest();
     const { certificate } = await before.emitWithAck("renew", { certificateRequest: requestPem });
     before.close();
     // It may have been lost on the way to the agent's disk.
-    const again = await connect(tested.agentPort, ca, identity);
+    const again = await connectAgent(identity);
     again.close();
     const renewed = { keyPem, certificatePem: certificate };
-    (await connect(tested.agentPort, ca, renewed)).close();
-    await expect(connect(tested.agentPort, ca, identity)).rejects.toThrow();
-    (await connect(tested.agentPort, ca, renewed)).close();
+    (await connectAgent(renewed)).close();
+    await expect(connectAgent(identity)).rejects.toThrow();
+    (await connectAgent(renewed)).close();
     const row = await eventually("written down", () =>
-      tested.parts.database.prisma.server.findFirst({
+      shared.parts.database.prisma.server.findFirst({
         where: { id: identity.serverId, nextFingerprint: null },
       }),
     );
@@ -40,7 +32,7 @@ describe("the console, asked by an agent for its next certificate", { timeout: 3
   });
 
   it("does not renew an old certificate after its server joined again", async () => {
-    const { authority, database } = tested.parts;
+    const { authority, database } = shared.parts;
     const servers = await ServerRegistry.open(database, {
       ...authority,
       // While the next certificate is made, the server joins again.
@@ -71,14 +63,14 @@ describe("the console, asked by an agent for its next certificate", { timeout: 3
 
   it("renews nothing for a request that will not do, nor for another server than the one that asks", async () => {
     const [identity, other] = [await joinNew("asks"), await joinNew("is-not-asked")];
-    const socket = await connect(tested.agentPort, ca, identity);
+    const socket = await connectAgent(identity);
     for (const certificateRequest of ["nothing", "", "x".repeat(9000)])
       await expect(socket.timeout(300).emitWithAck("renew", { certificateRequest })).rejects.toThrow();
     const { keyPem, requestPem } = await makeRequest(other.serverId);
     const { certificate } = await socket.emitWithAck("renew", { certificateRequest: requestPem });
-    const forged = await connect(tested.agentPort, ca, { keyPem, certificatePem: certificate });
+    const forged = await connectAgent({ keyPem, certificatePem: certificate });
     await eventually("the one who asked is replaced", () => !socket.connected);
     forged.close();
-    (await connect(tested.agentPort, ca, other)).close();
+    (await connectAgent(other)).close();
   });
 });

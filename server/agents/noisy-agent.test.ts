@@ -1,12 +1,11 @@
-import type { Socket } from "socket.io-client";
-import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import { agentRates, MESSAGE_VALUES_MAX } from "@/protocol/agent-limits";
-import { PROTOCOL_VERSION } from "@/protocol/agent-protocol";
 import type { ClusterView } from "@/protocol/cluster-view";
+import { failure } from "@/server/attention/testing/changed-reports";
 import { sampleDefinition, sampleHost, sampleView } from "@/server/clusters/sample-reports";
-import { connect } from "@/server/testing/agent-under-test";
-import { ConsoleUnderTest, eventually } from "@/server/testing/console-under-test";
-import { joinedCluster } from "@/server/testing/joined-cluster";
+import { keepPulsing, succeeded, takeTasks } from "@/server/testing/agent-under-test";
+import { eventually } from "@/server/testing/console-under-test";
+import { sharedConsole } from "@/server/testing/shared-console";
 
 const many = <T>(count: number, make: (index: number) => T): T[] =>
   Array.from({ length: count }, (_, index) => make(index));
@@ -14,36 +13,19 @@ const mounts = (count: number) => many(count, (index) => ({ mountPoint: `/${inde
 const event = { boot: "b", at: 1, kind: "other", node: null, resource: null, durationMs: null };
 
 describe("an agent that sends much, or odd values", { timeout: 60_000 }, () => {
-  let tested: ConsoleUnderTest;
-  let cookie: string;
+  const shared = sharedConsole();
+  const { call, joinCluster, connectAgent } = shared;
   let count = 0;
-  const standing: (() => void)[] = [];
-  beforeAll(async () => {
-    tested = await ConsoleUnderTest.start();
-    cookie = await tested.signIn();
-  }, 60_000);
-  afterEach(() => {
-    for (const end of standing.splice(0)) end();
-  });
-  afterAll(() => tested?.stop());
 
   /** A new cluster whose node alpha is connected and up. */
   async function node() {
     const name = `Shop${++count}`;
     const cluster = { definition: { ...sampleDefinition, name }, hostPrefix: `${name}-` };
-    const { clusterId, identities, servers } = await joinedCluster(tested, cookie, cluster);
-    const ca = tested.parts.authority.certificatePem;
-    const socket: Socket = await connect(tested.agentPort, ca, identities[0] ?? {}, {
-      protocol: PROTOCOL_VERSION,
-    });
-    const beat = setInterval(() => socket.emit("pulse", { at: Date.now(), reportSequence: 1 }), 300);
-    standing.push(() => {
-      clearInterval(beat);
-      socket.close();
-    });
+    const { clusterId, identities, servers } = await joinCluster(cluster);
+    const socket = keepPulsing(await connectAgent(identities[0]));
     const ask = (message: string, payload: unknown) => socket.timeout(30_000).emitWithAck(message, payload);
     const view: ClusterView = { ...sampleView(1), clusterName: name };
-    const state = () => tested.parts.clusters.state(clusterId);
+    const state = () => shared.parts.clusters.state(clusterId);
     const shows = (wanted: string) =>
       eventually(
         wanted,
@@ -54,10 +36,7 @@ describe("an agent that sends much, or odd values", { timeout: 60_000 }, () => {
     await shows("up");
     /** Ends every task of this type with these fields. */
     const answers = (wanted: string, end: () => object) =>
-      socket.on("task", ({ id, type }, ack) => {
-        ack({ accepted: true });
-        if (type === wanted) socket.emit("task-end", { taskId: id, ...end() });
-      });
+      takeTasks(socket, ({ type }) => type === wanted && end());
     return { clusterId, serverId: servers[0] ?? "", socket, ask, view, state, shows, answers };
   }
 
@@ -75,8 +54,8 @@ describe("an agent that sends much, or odd values", { timeout: 60_000 }, () => {
       reason: { params: { place: "report.host.fileSystems", limit: 20_000 } },
     });
     expect(state()?.attention.map(({ phrase }) => phrase.code)).toContain("attention.agent-over-limit");
-    answers("task.cancel", () => ({ outcome: "succeeded", result: { cancelled: true } }));
-    expect(await tested.parts.hub.runTask(serverId, "task.cancel", { id: serverId })).toEqual({
+    answers("task.cancel", () => succeeded({ cancelled: true }));
+    expect(await shared.parts.hub.runTask(serverId, "task.cancel", { id: serverId })).toEqual({
       cancelled: true,
     });
     await ask("report", report(5000));
@@ -86,22 +65,14 @@ describe("an agent that sends much, or odd values", { timeout: 60_000 }, () => {
   it("has its reports and events stored, with long texts cut and NUL replaced", async () => {
     const { clusterId, serverId, ask, view } = await node();
     const text = `a\0${"b".repeat(100_000)}`;
-    const failure = {
-      resource: "Address",
-      node: "beta",
-      operation: "start",
-      exitCode: 1,
-      exitText: "",
-      at: 1,
-    };
-    const pacemaker = { ...view.pacemaker, failures: [{ ...failure, reason: text }] };
+    const pacemaker = { ...view.pacemaker, failures: [failure("Address", "beta", text)] };
     await ask("report", { sequence: 2, host: null, view: { ...view, pacemaker } });
     await ask("events", { events: [{ ...event, sequence: 1, text }] });
     const recorded = await eventually("the failure is recorded", async () => {
-      const path = `/api/v1/clusters/${clusterId}/state-at?at=${Date.now()}`;
-      return (await tested.call("GET", path, cookie)).body.state?.failures[0];
+      const path = `clusters/${clusterId}/state-at?at=${Date.now()}`;
+      return (await call("GET", path)).body.state?.failures[0];
     });
-    const stored = await tested.parts.database.prisma.event.findFirst({ where: { serverId } });
+    const stored = await shared.parts.database.prisma.event.findFirst({ where: { serverId } });
     for (const kept of [recorded.reason, stored?.text]) expect(kept).toMatch(/^a\uFFFD.{2000,2046}$/);
   });
 
@@ -114,7 +85,7 @@ describe("an agent that sends much, or odd values", { timeout: 60_000 }, () => {
     ];
     answers("fence-types.list", () => ends.shift() ?? {});
     const run = () =>
-      tested.parts.hub.runTask(serverId, "fence-types.list", {}).catch(({ problem }) => problem);
+      shared.parts.hub.runTask(serverId, "fence-types.list", {}).catch(({ problem }) => problem);
     expect((await run()).detail.command.stderr.length).toBeLessThan(20_000);
     expect(await run()).toMatchObject({
       code: "task.result-over-limit",
@@ -125,9 +96,9 @@ describe("an agent that sends much, or odd values", { timeout: 60_000 }, () => {
 
   it("stays believed while it answers with more large CIBs than its rate allows", async () => {
     const { serverId, answers } = await node();
-    const { hub } = tested.parts;
+    const { hub } = shared.parts;
     const result = { xml: "x".repeat(8_000_000), epoch: "0.1.0", scores: [] };
-    answers("allocation.read", () => ({ outcome: "succeeded", result }));
+    answers("allocation.read", () => succeeded(result));
     for (let read = 0; read < 3; read++) {
       expect((await hub.runTask(serverId, "allocation.read", {}, { isOperation: true })).xml).toHaveLength(
         8e6,
@@ -156,7 +127,7 @@ describe("an agent that sends much, or odd values", { timeout: 60_000 }, () => {
     // A second batch that is not due stays with the agent.
     ask("events", batch(5000, 1)).catch(() => {});
     expect((await Promise.all(answers)).at(-1)).toEqual({ sequence: 1290 });
-    const stored = () => tested.parts.database.prisma.event.count({ where: { serverId } });
+    const stored = () => shared.parts.database.prisma.event.count({ where: { serverId } });
     expect(await stored()).toBe(1291);
     await ask("events", batch(5000, 1));
     expect(await stored()).toBe(1292);
@@ -174,7 +145,7 @@ describe("an agent that sends much, or odd values", { timeout: 60_000 }, () => {
   ])("makes only its own cluster unknown if a conclusion %s", async (_, sinceOf, cause) => {
     const [broken, other] = [await node(), await node()];
     let isBroken = true;
-    tested.parts.clusters.addTroubles(({ cluster: { id, name } }) => {
+    shared.parts.clusters.addTroubles(({ cluster: { id, name } }) => {
       if (!isBroken || id !== broken.clusterId) return [];
       const phrase = { code: "", params: {}, fallback: "" };
       const about = { kind: "cluster", name } as const;
@@ -185,7 +156,7 @@ describe("an agent that sends much, or odd values", { timeout: 60_000 }, () => {
     await broken.shows("reason.state-not-concluded");
     await other.ask("report", { sequence: 2, host: null, view: { ...other.view, engine: "stopped" } });
     await other.shows("reason.service-stopped");
-    const { clusters } = (await tested.call("GET", "/api/v1/state", cookie)).body.state;
+    const { clusters } = await shared.state();
     const reason = { params: { cause: expect.stringContaining(cause) } };
     expect(clusters[broken.clusterId]).toMatchObject({
       state: "unknown",

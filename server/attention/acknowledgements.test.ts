@@ -1,12 +1,10 @@
-import { randomBytes, randomUUID } from "node:crypto";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import type { Attention } from "@/protocol/attention";
 import { phrase } from "@/protocol/phrase";
 import { Acknowledgements } from "@/server/attention/acknowledgements";
-import { DefinitionStore } from "@/server/clusters/definition-store";
 import { sampleDefinition } from "@/server/clusters/sample-reports";
 import { createLog } from "@/server/log";
-import { openDatabaseUnderTest } from "@/server/testing/database-under-test";
+import { sharedDatabase } from "@/server/testing/database-under-test";
 
 const NOW = 1_700_000_000_000;
 const how = { by: "root", reason: "New disk on Monday", at: NOW, until: null };
@@ -25,26 +23,9 @@ const full = item("disk-full", "alpha");
 const down = item("group-down", "Web", "down");
 
 describe("acknowledgements", () => {
-  let opened: Awaited<ReturnType<typeof openDatabaseUnderTest>>;
-  const id = randomUUID();
-  beforeAll(async () => {
-    opened = await openDatabaseUnderTest(sampleDefinition.nodes);
-    const change = {
-      definition: sampleDefinition,
-      author: "root",
-      reason: "test",
-      creationOperationId: null,
-    };
-    await new DefinitionStore(opened.database, randomBytes(32)).save(id, {
-      ...change,
-      expectedRevision: null,
-    });
-  }, 60_000);
-  afterAll(async () => {
-    await opened?.close();
-  });
+  const { clusterId: id, database } = sharedDatabase(sampleDefinition);
   const acknowledged = async (one: Attention, until: number | null = null) => {
-    const acknowledgements = new Acknowledgements(opened.database, createLog("silent"));
+    const acknowledgements = new Acknowledgements(database(), createLog("silent"));
     await acknowledgements.acknowledge(id, one, { ...how, until });
     return (items: Attention[], at = NOW, known = true) =>
       acknowledgements.applyTo(id, items, at, known).map((each) => [each.id, each.acknowledged !== null]);
@@ -52,7 +33,7 @@ describe("acknowledgements", () => {
 
   it("cover the risks that follow from a cause, but not an outage", async () => {
     const cause = item("node-down", "bravo");
-    const acknowledgements = new Acknowledgements(opened.database, createLog("silent"));
+    const acknowledgements = new Acknowledgements(database(), createLog("silent"));
     await acknowledgements.acknowledge(id, cause, how);
     const items = [{ ...down, causedBy: cause.id }, cause, { ...full, causedBy: cause.id }];
     expect(acknowledgements.applyTo(id, items, NOW, true)).toEqual([
@@ -65,7 +46,7 @@ describe("acknowledgements", () => {
 
   it("put an item at the end of the list, also after the console was restarted", async () => {
     await acknowledged(down);
-    const next = new Acknowledgements(opened.database, createLog("silent"));
+    const next = new Acknowledgements(database(), createLog("silent"));
     await next.load(NOW);
     const list = next.applyTo(id, [down, full], NOW, true);
     expect(list.map((each) => each.id)).toEqual([full.id, down.id]);

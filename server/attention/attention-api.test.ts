@@ -1,31 +1,25 @@
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { beforeAll, describe, expect, it } from "vitest";
 import type { Attention } from "@/protocol/attention";
-import { ConsoleUnderTest } from "@/server/testing/console-under-test";
-import { joinedCluster } from "@/server/testing/joined-cluster";
+import { sharedConsole } from "@/server/testing/shared-console";
 
 /** No agent of this cluster is connected, which is one item on its list. */
 describe("acknowledging what needs attention", { timeout: 60_000 }, () => {
-  let tested: ConsoleUnderTest;
+  const shared = sharedConsole();
+  const { call, state, joinCluster } = shared;
   let clusterId: string;
-  let admin: string;
   let operator: string;
   let viewer: string;
 
   beforeAll(async () => {
-    tested = await ConsoleUnderTest.start();
-    admin = await tested.signIn();
-    await tested.confirmAll();
-    ({ clusterId } = await joinedCluster(tested, admin));
+    ({ clusterId } = await joinCluster());
     const rights = (role: "viewer" | "operator") => ({ console: null, clusters: { [clusterId]: role } });
-    operator = await tested.addPerson(admin, "olga", rights("operator"));
-    viewer = await tested.addPerson(admin, "vera", rights("viewer"));
+    operator = await shared.tested.addPerson(shared.cookie, "olga", rights("operator"));
+    viewer = await shared.tested.addPerson(shared.cookie, "vera", rights("viewer"));
   }, 60_000);
-  afterAll(() => tested?.stop());
 
-  const list = async (): Promise<Attention[]> =>
-    (await tested.call("GET", "/api/v1/state", admin)).body.state.clusters[clusterId].attention;
+  const list = async (): Promise<Attention[]> => (await state()).clusters[clusterId].attention;
   const acknowledge = (as: string, body: object) =>
-    tested.call("POST", `/api/v1/clusters/${clusterId}/acknowledgements`, as, body);
+    call("POST", `clusters/${clusterId}/acknowledgements`, body, as);
 
   it("is for operators, covers the item and its consequences, and is taken back", async () => {
     const [first] = await list();
@@ -36,12 +30,15 @@ describe("acknowledging what needs attention", { timeout: 60_000 }, () => {
     expect([status, body.acknowledged]).toMatchObject([200, { by: "olga", reason: "Known until Monday" }]);
     const covered = (await list()).filter(({ acknowledged }) => acknowledged?.by === "olga");
     expect(covered.map(({ id }) => id)).toEqual([item, "agent-silent:alpha", "agent-silent:beta"]);
-    const withdrawn = await tested.call(
-      ...(["POST", `/api/v1/clusters/${clusterId}/acknowledgements/withdrawal`, operator, { item }] as const),
+    const withdrawn = await call(
+      "POST",
+      `clusters/${clusterId}/acknowledgements/withdrawal`,
+      { item },
+      operator,
     );
     expect(withdrawn.status).toBe(200);
     expect((await list())[0]).toMatchObject({ id: item, acknowledged: null });
-    const { entries } = (await tested.call("GET", "/api/v1/audit", admin)).body;
+    const { entries } = (await call("GET", "audit")).body;
     const actions = entries.map((entry: { action: string; user: string }) => [entry.action, entry.user]);
     expect(actions).toContainEqual(["attention.acknowledge", "olga"]);
     expect(actions).toContainEqual(["attention.withdraw-acknowledgement", "olga"]);

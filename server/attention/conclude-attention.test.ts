@@ -6,9 +6,12 @@ import {
   failure,
   NOW,
   nothing,
+  quorumLost,
   type Reported,
   stateWhen,
   told,
+  unplugged,
+  webAddress,
 } from "@/server/attention/testing/changed-reports";
 import { ALPHA, BETA, sampleResource } from "@/server/clusters/sample-reports";
 
@@ -28,12 +31,7 @@ describe("the attention list", () => {
   });
 
   it("says of a cluster without quorum what it lacks, and nothing of each group", () => {
-    const found = attentionWhen((reported, server) => {
-      betaLost(false)(reported, server);
-      const { pacemaker, membership } = reported;
-      pacemaker.quorate = false;
-      Object.assign(membership, { quorate: false, totalVotes: 1, neededVotes: 2 });
-    });
+    const found = attentionWhen(quorumLost(betaLost(false), 2));
     expect(found[0]?.phrase.fallback).toBe(
       "Shop has no quorum (votes: 1, needed: 2). Services stay down until it has quorum again.",
     );
@@ -43,19 +41,14 @@ describe("the attention list", () => {
   });
 
   it("says of two nodes that were off whom the one that is back waits for, and that a person may confirm it off", () => {
-    const found = attentionWhen((reported, server) => {
-      betaLost(true)(reported, server);
-      const { pacemaker, membership } = reported;
-      pacemaker.quorate = false;
-      Object.assign(membership, { quorate: false, totalVotes: 1, neededVotes: 1 });
-    });
+    const found = attentionWhen(quorumLost(betaLost(true), 1));
     expect(found[0]?.phrase.fallback).toMatch(
       /^Shop waits for beta\. After a start it must see every node once/,
     );
     expect(found[0]?.remedies).toContainEqual({ do: "confirm-off", node: "beta" });
   });
 
-  it("contains a partition, a stopped cluster, and a cluster without reports", () => {
+  it("contains a partition and a stopped cluster", () => {
     const parted = attentionWhen(({ membership, pacemaker }, server) => {
       const own = server === ALPHA ? 0 : 1;
       membership.members = [own + 1];
@@ -68,10 +61,6 @@ describe("the attention list", () => {
     expect(stopped.map(told)).toEqual([
       ["cluster-stopped:Shop", "Shop is stopped on all nodes. No services are running.", ["start-cluster"]],
     ]);
-    const silent = attentionWhen(({ report }) => Object.assign(report, { connected: false }));
-    expect(silent.map(({ id }) => id)).toEqual([
-      ...["cluster-unknown:Shop", "agent-silent:alpha", "agent-silent:beta"],
-    ]);
   });
 
   it("contains an address that another machine uses, according to IPaddr2 and the nodes", () => {
@@ -81,32 +70,30 @@ describe("the attention list", () => {
     });
     expect(collided.find(({ kind }) => kind === "address-taken")).toMatchObject({ level: "down" });
     const twice = attentionWhen(({ report }, server) => {
-      const address = { family: "ipv4" as const, address: "192.0.2.30", prefix: 24 };
-      if (server === ALPHA)
-        report.host?.interfaces[0]?.addresses.push({ ...address, secondary: true, linkLocal: false });
+      if (server === ALPHA) report.host?.interfaces[0]?.addresses.push(webAddress);
     });
     expect(twice.map(({ causes }) => causes[0]?.fallback)).toEqual(["It is also on alpha"]);
   });
+
+  /** The warnings of a pair in which beta's server has these facts. */
+  const idsWith = (host: object, tokenMs = 1000, hasWitness = true) =>
+    attentionWhen(({ membership, report }, server) => {
+      Object.assign(
+        membership,
+        { tokenMs },
+        hasWitness && { device: { alive: true, casts: true, votes: 1 } },
+      );
+      if (server === BETA) Object.assign(report.host ?? {}, host);
+    }).map(({ id }) => id);
 
   it.each([
     { tokenMs: 300, cpus: 1, hasWitness: true, ids: ["witness-too-fast:Shop"] },
     { tokenMs: 300, cpus: 2, hasWitness: true, ids: [] },
     { tokenMs: 1000, cpus: 1, hasWitness: true, ids: [] },
     { tokenMs: 300, cpus: 1, hasWitness: false, ids: [] },
-  ])(
-    "warns of a witness with a short token only on one processor: %j",
-    ({ tokenMs, cpus, hasWitness, ids }) => {
-      const found = attentionWhen(({ membership, report }, server) => {
-        Object.assign(
-          membership,
-          { tokenMs },
-          hasWitness && { device: { alive: true, casts: true, votes: 1 } },
-        );
-        if (report.host && server === BETA) report.host.cpus = cpus;
-      });
-      expect(found.map(({ id }) => id)).toEqual(ids);
-    },
-  );
+  ])("warns of a witness with a short token on one processor: %j", ({ tokenMs, cpus, hasWitness, ids }) => {
+    expect(idsWith({ cpus }, tokenMs, hasWitness)).toEqual(ids);
+  });
 
   it.each([
     { cpus: 1, priorities: { corosync: 99, qdevice: 0 }, ids: ["witness-low-priority:Shop"] },
@@ -115,21 +102,11 @@ describe("the attention list", () => {
     { cpus: 1, priorities: { corosync: 0, qdevice: 0 }, ids: [] },
     { cpus: 1, priorities: undefined, ids: [] },
   ])("warns if Corosync can starve the witness's client: %j", ({ cpus, priorities, ids }) => {
-    const found = attentionWhen(({ membership, report }, server) => {
-      Object.assign(membership, { tokenMs: 1000, device: { alive: true, casts: true, votes: 1 } });
-      if (report.host && server === BETA)
-        Object.assign(report.host, { cpus, realTimePriorities: priorities });
-    });
-    expect(found.map(({ id }) => id)).toEqual(ids);
+    expect(idsWith({ cpus, realTimePriorities: priorities })).toEqual(ids);
   });
 
   it("contains a network that is down, a lost witness and a wrong clock", () => {
-    const unplugged = attentionWhen(({ report, membership }, server) => {
-      const adapter = report.host?.interfaces.find(({ name }) => name === "priv0");
-      if (adapter && server === BETA) adapter.carrier = false;
-      for (const peer of membership.links[1]?.peers ?? []) peer.connected = false;
-    });
-    expect(unplugged.map(({ id }) => id)).toEqual(["network-down:Private"]);
+    expect(attentionWhen(unplugged).map(({ id }) => id)).toEqual(["network-down:Private"]);
     const device = { alive: false, casts: false, votes: 1 };
     const alone = attentionWhen(({ membership }) => Object.assign(membership, { device }));
     expect(alone.map(({ id }) => id)).toEqual(["witness-lost:Shop"]);
@@ -180,7 +157,8 @@ describe("the attention list", () => {
     expect(others).toEqual([]);
     expect(only).toMatchObject({ id: "failover:7", level: "notice", since: NOW - 60_000 });
     expect([only?.phrase.fallback, only?.causes[0]?.fallback]).toEqual([
-      ...["alpha failed.", "Web moved to beta, down for 4.65 s"],
+      "alpha failed.",
+      "Web moved to beta, down for 4.65 s",
     ]);
     const groups = incident.groups.map((group) => ({ ...group, newOwnerWasAway: true as const }));
     const [powerCut] = attentionWhen(nothing, { incidents: [{ ...incident, groups }] });

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { applyEdit } from "@/compiler/editing/apply-edit";
 import { runningTiming } from "@/protocol/timing";
 import { profileTiming } from "@/protocol/timing-profile";
 import {
   attentionWhen,
   betaLost,
   failure,
+  isStopped,
   NOW,
   nothing,
   type Reported,
@@ -14,16 +14,12 @@ import {
 } from "@/server/attention/testing/changed-reports";
 import { BETA, sampleDefinition, sampleResource } from "@/server/clusters/sample-reports";
 import { provenTest } from "@/server/clusters/sample-state";
+import { withFenceDevice } from "@/server/clusters/testing/fence-edit";
 import { checkTiming } from "@/server/operations/checks/cluster-findings";
 
-const power = {
-  type: "set-fence-device" as const,
-  device: "Power",
-  name: "Power",
-  fenceType: "fence_ipmilan",
-  parameters: {},
-  secretParameters: [],
-  delay: null,
+const isBroken = ({ pacemaker }: Reported) => {
+  pacemaker.resources[1] = sampleResource("Power", null);
+  pacemaker.failures = [failure("Power", "alpha", "connection refused")];
 };
 
 describe("the attention list", () => {
@@ -40,10 +36,8 @@ describe("the attention list", () => {
     expect(firstAfter(27_000)).toMatchObject({ id: "node-not-fenced:beta", remedies: [] });
     const first = firstAfter(28_000);
     expect(first && told(first)).toEqual([
-      ...[
-        "node-not-fenced:beta",
-        "beta is lost and has not been fenced. If you are sure that it is off, confirm it.",
-      ],
+      "node-not-fenced:beta",
+      "beta is lost and has not been fenced. If you are sure that it is off, confirm it.",
       ["confirm-off"],
     ]);
     expect([first?.level, first?.causes[0]?.fallback]).toEqual(["down", "Down until then: Web"]);
@@ -54,11 +48,7 @@ describe("the attention list", () => {
     ["the device's own timeout", { pcmk_reboot_timeout: "600", pcmk_off_timeout: "10" }, "pending", [720]],
     ["nothing once it has failed", {}, "failed", []],
   ] as const)("says how long an attempt to fence can take: %s", (_, parameters, status, seconds) => {
-    const definition = applyEdit(sampleDefinition, {
-      ...power,
-      parameters,
-      plugs: { alpha: "1", beta: "2" },
-    });
+    const definition = withFenceDevice({ parameters });
     const attempted = (reported: Reported, server: string) => {
       betaLost(true)(reported, server);
       reported.pacemaker.fencing = [
@@ -75,7 +65,7 @@ describe("the attention list", () => {
   });
 
   it("asks at once where no device has the node", () => {
-    const without = applyEdit(sampleDefinition, { ...power, plugs: { alpha: "1" } });
+    const without = withFenceDevice({ plugs: { alpha: "1" } });
     expect(attentionWhen(nothing, { definition: without }).map(told)).toEqual([
       [
         "node-unfenceable:beta",
@@ -127,24 +117,21 @@ describe("the attention list", () => {
     });
   });
 
-  it("offers to finish an eviction that broke off after the node had lost its configuration", () => {
-    const bare = attentionWhen((reported, server) => {
+  it.each([
+    ["is off", {}, "power-on"],
+    ["has a stopped cluster service", { engine: "stopped" }, "start-service"],
+    ["lost its configuration in an eviction that broke off", { engine: "none" }, "evict"],
+  ])("offers the right repair for a node that %s", (_, view, remedy) => {
+    const down = attentionWhen((reported, server) => {
       betaLost(false)(reported, server);
+      if (server !== BETA || !("engine" in view)) return;
       reported.report.connected = true;
-      if (server === BETA) Object.assign(reported.view, { engine: "none", pacemaker: null });
-    }).find(({ kind }) => kind === "node-down");
-    expect(bare?.remedies).toEqual([{ do: "evict", node: "beta" }]);
-  });
-
-  it("distinguishes a node that is down from one whose cluster service was stopped", () => {
-    const off = attentionWhen(betaLost(false)).find(({ kind }) => kind === "node-down");
-    expect(off && told(off)).toEqual(["node-down:beta", "beta is down.", ["power-on"]]);
-    const stopped = attentionWhen((reported, server) => {
-      betaLost(false)(reported, server);
-      reported.report.connected = true;
-      if (server === BETA) Object.assign(reported.view, { engine: "stopped", pacemaker: null });
-    }).find(({ kind }) => kind === "node-down");
-    expect(stopped && told(stopped)).toEqual(["node-down:beta", "beta is down.", ["start-service"]]);
+      Object.assign(reported.view, { ...view, pacemaker: null });
+    }).find(({ id }) => id === "node-down:beta");
+    expect([down?.phrase.fallback, down?.remedies]).toEqual([
+      "beta is down.",
+      [{ do: remedy, node: "beta" }],
+    ]);
   });
 
   it("does not call a fence device broken that is stopped because all nodes are paused", () => {
@@ -191,28 +178,19 @@ describe("the attention list", () => {
   });
 
   it("gives a fence device a moment to start on another node, unless it had failed", () => {
-    const isStopped = ({ pacemaker }: Reported) => {
-      pacemaker.resources[1] = sampleResource("Power", null);
-    };
-    const moving = stateWhen(isStopped, { previous: stateWhen(nothing) });
+    const noPower = isStopped("Power");
+    const moving = stateWhen(noPower, { previous: stateWhen(nothing) });
     expect(moving.attention).toEqual([]);
     const stoppedEarlier = structuredClone(moving);
     Object.assign(stoppedEarlier.fencing.devices.Power ?? {}, { since: NOW - 5000 });
-    const failed = stateWhen((reported) => {
-      isStopped(reported);
-      reported.pacemaker.failures = [failure("Power", "alpha", "connection refused")];
-    });
+    const failed = stateWhen(isBroken);
     for (const previous of [stoppedEarlier, failed])
-      expect(attentionWhen(isStopped, { previous })).toMatchObject([{ kind: "fence-device-failed" }]);
+      expect(attentionWhen(noPower, { previous })).toMatchObject([{ kind: "fence-device-failed" }]);
   });
 
   it("contains fencing that is off, a failed device, and one that was not tested since its last change", () => {
     const off = attentionWhen(({ pacemaker }) => Object.assign(pacemaker, { fencingEnabled: false }));
     expect(off.map(({ id }) => id)).toEqual(["fencing-off:Shop"]);
-    const isBroken = ({ pacemaker }: Reported) => {
-      pacemaker.resources[1] = sampleResource("Power", null);
-      pacemaker.failures = [failure("Power", "alpha", "connection refused")];
-    };
     const broken = attentionWhen(isBroken);
     expect(broken.map(({ id, phrase }) => [id, phrase.fallback])).toEqual([
       [
@@ -220,19 +198,7 @@ describe("the attention list", () => {
         "Fence device Power does not work. If a node crashes, its groups stay down.",
       ],
     ]);
-    const second = {
-      type: "set-fence-device",
-      device: null,
-      name: "Board",
-      fenceType: "fence_ipmilan",
-    } as const;
-    const definition = applyEdit(sampleDefinition, {
-      ...second,
-      parameters: {},
-      secretParameters: [],
-      plugs: { alpha: "1", beta: "2" },
-      delay: null,
-    });
+    const definition = withFenceDevice({ device: null, name: "Board" });
     const [replaced] = attentionWhen(
       (reported) => {
         isBroken(reported);

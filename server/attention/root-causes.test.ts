@@ -1,11 +1,18 @@
 import { describe, expect, it } from "vitest";
-import { applyEdit } from "@/compiler/editing/apply-edit";
 import { featureConclusions } from "@/features/server";
 import type { Attention } from "@/protocol/attention";
 import { phrase } from "@/protocol/phrase";
 import type { Trouble } from "@/server/attention/situation";
-import { attentionWhen, betaLost, nothing, type Reported } from "@/server/attention/testing/changed-reports";
-import { BETA, sampleDefinition, sampleResource } from "@/server/clusters/sample-reports";
+import {
+  attentionWhen,
+  betaLost,
+  nothing,
+  quorumLost,
+  type Reported,
+  unplugged,
+} from "@/server/attention/testing/changed-reports";
+import { sampleResource } from "@/server/clusters/sample-reports";
+import { withFenceDevice } from "@/server/clusters/testing/fence-edit";
 
 /** What a feature says about the data of Web. */
 const aboutData = (level: Trouble["level"], clues: Partial<Trouble>) => {
@@ -58,11 +65,6 @@ describe("one cause is one row", () => {
   });
 
   it("a broken network explains a replication that is cut between running nodes, and nothing else", () => {
-    const unplugged = ({ report, membership }: Reported, server: string) => {
-      const adapter = report.host?.interfaces.find(({ name }) => name === "priv0");
-      if (adapter && server === BETA) adapter.carrier = false;
-      for (const peer of membership.links[1]?.peers ?? []) peer.connected = false;
-    };
     const when = (isDisconnected: boolean) =>
       tree(attentionWhen(unplugged, aboutData("at-risk", { lacks: ["alpha"], isDisconnected })));
     expect(when(true)).toEqual(["disk-not-protected:Address < network-down:Private", "network-down:Private"]);
@@ -80,14 +82,7 @@ describe("one cause is one row", () => {
   });
 
   it("a lost quorum explains the outages, and names their applications", () => {
-    const items = attentionWhen(
-      (reported, server) => {
-        betaDown(null)(reported, server);
-        reported.pacemaker.quorate = false;
-        Object.assign(reported.membership, { quorate: false, totalVotes: 1, neededVotes: 2 });
-      },
-      aboutData("down", {}),
-    );
+    const items = attentionWhen(quorumLost(betaDown(null), 2), aboutData("down", {}));
     expect(items.filter(({ causedBy }) => !causedBy)).toMatchObject([
       { id: "quorum-lost:Shop", applications: ["Web"] },
     ]);
@@ -95,16 +90,7 @@ describe("one cause is one row", () => {
 });
 
 it("a fencing delay that is too short for its device is on the list", () => {
-  const definition = applyEdit(sampleDefinition, {
-    type: "set-fence-device",
-    device: "Power",
-    name: "Power",
-    fenceType: "fence_ipmilan",
-    parameters: {},
-    secretParameters: [],
-    plugs: { alpha: "1", beta: "2" },
-    delay: { node: "alpha", seconds: 2 },
-  });
+  const definition = withFenceDevice({ delay: { node: "alpha", seconds: 2 } });
   const answeredIn = (tookMs: number) => {
     const answers = [{ from: "alpha", target: "beta", power: "on" as const, text: "", tookMs }];
     return attentionWhen(nothing, {

@@ -3,8 +3,10 @@ import { phrase } from "@/protocol/phrase";
 import { groupNoStandby } from "@/server/attention/kinds/group-no-standby";
 import type { Situation } from "@/server/attention/situation";
 import {
+  alphaPaused,
   attentionWhen,
   failure,
+  isStopped,
   NOW,
   nothing,
   type Reported,
@@ -22,7 +24,8 @@ describe("the attention list", () => {
     expect(state).toMatchObject({ state: "down", survives: 0, groups: { Web: { state: "failed" } } });
     const [first] = state.attention;
     expect(first && told(first)).toEqual([
-      ...["group-down:Web", "Web is down: Address failed on alpha, beta."],
+      "group-down:Web",
+      "Web is down: Address failed on alpha, beta.",
       ["show-log", "bring-online"],
     ]);
     expect(first?.causes.map(({ fallback }) => fallback)).toEqual(["alpha, beta: no such interface"]);
@@ -36,9 +39,7 @@ describe("the attention list", () => {
   });
 
   it("waits a moment before it calls a service down: each failover stops it briefly", () => {
-    const stopped = ({ pacemaker }: Reported) => {
-      pacemaker.resources[0] = sampleResource("Address", null);
-    };
+    const stopped = isStopped("Address");
     const previous = stateWhen(nothing, { now: NOW });
     const first = stateWhen(stopped, { previous });
     expect(first.attention).toEqual([]);
@@ -67,13 +68,14 @@ describe("the attention list", () => {
       for (const node of pacemaker.nodes) node.standby = true;
     });
     expect(first && told(first)).toEqual([
-      ...["group-down:Web", "Web is down: no node can run it now."],
+      "group-down:Web",
+      "Web is down: no node can run it now.",
       ["resume", "resume"],
     ]);
   });
 
   it("contains a group without a standby, with the reason, and offers to resume the node", () => {
-    const state = stateWhen(({ pacemaker }) => Object.assign(pacemaker.nodes[0] ?? {}, { standby: true }));
+    const state = stateWhen(alphaPaused);
     expect(state).toMatchObject({ state: "degraded", survives: 0 });
     expect(state.attention.map(told)).toEqual([
       ["group-no-standby:Web", "Web has no standby. If beta fails, it goes down.", ["resume"]],
@@ -82,7 +84,7 @@ describe("the attention list", () => {
   });
 
   it("offers to resume the paused standby also beside a node that is up, but lacks the data", () => {
-    const state = stateWhen(({ pacemaker }) => Object.assign(pacemaker.nodes[0] ?? {}, { standby: true }));
+    const state = stateWhen(alphaPaused);
     const cluster = {
       ...state,
       nodes: { ...state.nodes, gamma: { ...state.nodes.beta, name: "gamma" } },
@@ -133,10 +135,7 @@ describe("the attention list", () => {
     expect(attentionWhen(stopping, { previous })).toEqual([]);
     const since = { ...previous, resources: { Address: { ...Address, since: NOW - 30_000 } } };
     expect(attentionWhen(stopping, { previous: since }).map(told)).toEqual([
-      [
-        ...["group-stuck:Web", "Web is stuck: Address does not stop on beta."],
-        ["show-log", "fence", "show-why"],
-      ],
+      ["group-stuck:Web", "Web is stuck: Address does not stop on beta.", ["show-log", "fence", "show-why"]],
     ]);
   });
 });

@@ -19,7 +19,7 @@ describe("the view that is believed", () => {
     const reports = well();
     for (const report of Object.values(reports)) if (report.view) report.view.clusterName = "Next";
     expect(merge(reports).nodes.alpha?.state).toBe("down");
-    expect(merge(reports, null, NOW, true).nodes.alpha?.state).toBe("up");
+    expect(merge(reports, { changing: true }).nodes.alpha?.state).toBe("up");
   });
 
   it("believes who reads in time before the DC whose reading is overdue: its Pacemaker may hang", () => {
@@ -83,25 +83,19 @@ describe("the view that is believed", () => {
     expect(merge(reports).seenBy).toBe("alpha");
   });
 
-  it("is unknown while the best one is overdue, even if nodes without quorum report", () => {
-    for (const spoil of [
-      (reports: Record<string, NodeReport>) => silence(reports, BETA),
-      (reports: Record<string, NodeReport>) => {
-        viewOf(reports, BETA).view.overdue = true;
-      },
-      (reports: Record<string, NodeReport>) => {
-        viewOf(reports, BETA).pacemaker.quorate = false;
-      },
-    ]) {
-      const reports = well();
-      spoil(reports);
-      viewOf(reports, ALPHA).view.overdue = true;
-      const state = merge(reports);
-      const unknown = { state: "unknown", reason: phrase("reason.reading-overdue", { node: "alpha" }) };
-      expect(state).toMatchObject({ ...unknown, seenBy: null });
-      expect(state.nodes.alpha).toMatchObject(unknown);
-      expect(state.groups.Web).toMatchObject({ state: "unknown", owner: null });
-    }
+  it.each<[string, (reports: Record<string, NodeReport>) => unknown]>([
+    ["is silent", (reports) => silence(reports, BETA)],
+    ["is overdue too", (reports) => Object.assign(viewOf(reports, BETA).view, { overdue: true })],
+    ["has no quorum", (reports) => Object.assign(viewOf(reports, BETA).pacemaker, { quorate: false })],
+  ])("is unknown while the best one is overdue and the other node %s", (_, spoil) => {
+    const reports = well();
+    spoil(reports);
+    viewOf(reports, ALPHA).view.overdue = true;
+    const state = merge(reports);
+    const unknown = { state: "unknown", reason: phrase("reason.reading-overdue", { node: "alpha" }) };
+    expect(state).toMatchObject({ ...unknown, seenBy: null });
+    expect(state.nodes.alpha).toMatchObject(unknown);
+    expect(state.groups.Web).toMatchObject({ state: "unknown", owner: null });
   });
 
   it("believes nothing of an agent that is not understood, and says why", () => {

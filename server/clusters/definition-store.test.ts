@@ -6,6 +6,7 @@ import { compile } from "@/compiler/compile";
 import { applyEdits } from "@/compiler/editing/apply-edit";
 import { withoutSecrets } from "@/compiler/secret-values";
 import { everyRow } from "@/lab/stand/every-row";
+import type { Definition } from "@/protocol/definition";
 import { DefinitionStore } from "@/server/clusters/definition-store";
 import { sampleDefinition } from "@/server/clusters/sample-reports";
 import type { Database } from "@/server/database/database";
@@ -26,9 +27,9 @@ describe("the store of definitions", () => {
     database = opened.database;
     store = new DefinitionStore(database, randomBytes(32));
   }, 60_000);
-  afterAll(async () => {
-    await opened?.close();
-  });
+  afterAll(() => opened?.close());
+  const save = (clusterId: string, definition: Definition, expectedRevision: number | null = null) =>
+    store.save(clusterId, { ...change, definition, expectedRevision });
 
   it("gives back what was stored, and its secrets only on their own way", async () => {
     await store.save(id, { ...change, secrets, expectedRevision: null });
@@ -62,8 +63,8 @@ describe("the store of definitions", () => {
   it("stores what a field was emptied of", async () => {
     const described = (description: string) =>
       applyEdits(definition, [{ type: "describe", id: "Web", description }]);
-    await store.save(id, { ...change, definition: described("our shop"), expectedRevision: 2 });
-    await store.save(id, { ...change, definition: described(""), expectedRevision: 3 });
+    await save(id, described("our shop"), 2);
+    await save(id, described(""), 3);
     expect(JSON.stringify(await store.all())).not.toContain("our shop");
   });
 
@@ -101,8 +102,8 @@ describe("the store of definitions", () => {
     Object.assign(power ?? {}, {
       instanceAttributes: [{ id: "a", pairs: [{ id: "p", name: "password", value: SECRET }] }],
     });
-    await store.save(id, { ...change, definition: sampleDefinition, expectedRevision: null });
-    await store.save(id, { ...change, definition: sampleDefinition, expectedRevision: 1 });
+    await save(id, sampleDefinition);
+    await save(id, sampleDefinition, 1);
     const definition = JSON.parse(JSON.stringify(inClear));
     await prisma.definitionRevision.updateMany({ data: { definition, secrets: null } });
     expect(JSON.stringify(await prisma.definitionRevision.findMany())).toContain(SECRET);
@@ -123,7 +124,7 @@ describe("the store of definitions", () => {
       ]);
     const [older, newer] = [withPassword(`${SECRET}-1`), withPassword(`${SECRET}-2`)];
     for (const [index, old] of [older, newer].entries()) {
-      await store.save(id, { ...change, definition: sampleDefinition, expectedRevision: index || null });
+      await save(id, sampleDefinition, index || null);
       await prisma.definitionRevision.updateMany({
         where: { clusterId: id, revision: index + 1 },
         data: { definition: JSON.parse(JSON.stringify(old)), secretsApart: true, secrets: null },
@@ -159,11 +160,7 @@ describe("the store of definitions", () => {
           parameters: { test_passwd: `${SECRET}-1`, url: `db://shop:${password}@db` },
         },
       ]);
-    const { definition } = await store.save(id, {
-      ...change,
-      definition: withUrl(""),
-      expectedRevision: null,
-    });
+    const { definition } = await save(id, withUrl(""));
     const old = JSON.parse(JSON.stringify(definition).replace("shop:@", `shop:${SECRET}-2@`));
     await prisma.definitionRevision.updateMany({
       where: { clusterId: id },
@@ -181,7 +178,7 @@ describe("the store of definitions", () => {
   it("knows after an upgrade which server was off at its eviction (L5)", async () => {
     const { prisma } = database;
     const id = randomUUID();
-    await store.save(id, { ...change, definition: sampleDefinition, expectedRevision: null });
+    await save(id, sampleDefinition);
     const eviction = {
       type: "node.evict",
       clusterId: id,

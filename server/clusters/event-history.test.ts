@@ -1,37 +1,20 @@
 import { randomUUID } from "node:crypto";
-import { afterAll, beforeAll, expect, it } from "vitest";
-import { type AgentEvent, agentEventSchema } from "@/protocol/event";
+import { expect, it } from "vitest";
+import type { AgentEvent } from "@/protocol/event";
 import { EventHistory } from "@/server/clusters/event-history";
-import { ConsoleUnderTest } from "@/server/testing/console-under-test";
+import { agentEvent } from "@/server/history/testing/sample-events";
+import { sharedDatabase } from "@/server/testing/database-under-test";
 
-let tested: ConsoleUnderTest;
-beforeAll(async () => {
-  tested = await ConsoleUnderTest.start();
-}, 180_000);
-afterAll(() => tested?.stop());
+const { database } = sharedDatabase();
 
 const AT = Date.UTC(2026, 0, 2, 3, 4, 5, 678);
 
 /** Stores events of a new server whose clock is a second ahead, and reads their rows. */
 async function stored(...changes: Partial<AgentEvent>[]) {
-  const { database } = tested.parts;
   const from = { serverId: randomUUID(), reporter: "alpha", clusterId: null };
-  const events = changes.map(
-    (change, sequence): AgentEvent => ({
-      boot: "b",
-      sequence,
-      at: AT,
-      kind: "node-lost",
-      node: null,
-      resource: null,
-      durationMs: null,
-      params: {},
-      text: "",
-      ...change,
-    }),
-  );
-  await new EventHistory(database).store(events, from, 1000);
-  return database.prisma.event.findMany({ where: { serverId: from.serverId }, orderBy: { id: "asc" } });
+  const events = changes.map((change, sequence) => agentEvent({ sequence, at: AT, ...change }));
+  await new EventHistory(database()).store(events, from, 1000);
+  return database().prisma.event.findMany({ where: { serverId: from.serverId }, orderBy: { id: "asc" } });
 }
 
 it("events are stored in their order, to the millisecond, by both clocks", async () => {
@@ -47,18 +30,9 @@ it("an event with a date that could not be read back is refused", async () => {
 });
 
 it("an event that is sent again uses up no id", async () => {
-  const history = new EventHistory(tested.parts.database);
+  const history = new EventHistory(database());
   const from = { serverId: randomUUID(), reporter: "alpha", clusterId: null };
-  const event = (sequence: number) =>
-    agentEventSchema.parse({
-      boot: "b",
-      sequence,
-      at: AT,
-      kind: "other",
-      node: null,
-      resource: null,
-      durationMs: null,
-    });
+  const event = (sequence: number) => agentEvent({ sequence, at: AT });
   const first = await history.store([event(0)], from, 0);
   await history.store([event(0)], from, 0);
   expect(await history.store([event(0), event(1)], from, 0)).toBe(first + 1);

@@ -2,14 +2,12 @@ import { expect, it } from "vitest";
 import { featureConclusions } from "@/features/server";
 import { clusterSchema } from "@/protocol/console-state";
 import type { Definition } from "@/protocol/definition";
-import { mergeCluster } from "@/server/clusters/merge";
 import { ALPHA, sampleDefinition, sampleResource } from "@/server/clusters/sample-reports";
-import { NOW, viewOf, well } from "@/server/clusters/testing/merged-reports";
+import { merge, NOW, viewOf, well } from "@/server/clusters/testing/merged-reports";
 import { unknownState } from "@/server/clusters/unknown-state";
 
 const basis = {
   id: ALPHA,
-  definition: sampleDefinition,
   revision: 1,
   approval: false,
   creation: null,
@@ -41,14 +39,7 @@ function readsFor(count: number, nameOf: (index: number) => string): number {
   pacemaker.failCounts = counted((resource) => ({ resource, node: "alpha", count: 1, at: 1 }));
   pacemaker.watches = counted((resource) => ({ resource, pid: 1, since: 1, reason: null, pidFile: null }));
   const drift = { since: 1, count, changes: [] };
-  const state = mergeCluster({
-    ...basis,
-    reports,
-    drift,
-    lastFailovers: {},
-    fenceTests: {},
-    changing: false,
-  });
+  const state = merge(reports, { drift, fenceTests: {} });
   expect(state.attention.map(({ kind }) => kind)).toContain("resource-blocked");
   return reads;
 }

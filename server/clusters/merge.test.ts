@@ -1,8 +1,13 @@
 import { describe, expect, it } from "vitest";
+import type { ViewResource } from "@/protocol/cluster-view";
 import { clusterSchema } from "@/protocol/console-state";
+import { stateWhen, unplugged } from "@/server/attention/testing/changed-reports";
 import { ALPHA, BETA, sampleReports, sampleResource } from "@/server/clusters/sample-reports";
 
 import { merge, NOW, silence, viewOf, well, withoutBeta } from "@/server/clusters/testing/merged-reports";
+
+const addressIn = (reports: ReturnType<typeof well>, server = ALPHA) =>
+  viewOf(reports, server).pacemaker.resources[0] as ViewResource;
 
 describe("mergeCluster", () => {
   it("shows a healthy cluster up, and answers what the contract says", () => {
@@ -36,8 +41,7 @@ describe("mergeCluster", () => {
 
   it("calls a failure that nothing acts on failed, although Pacemaker goes on calling it started", () => {
     const reports = well();
-    const seen = viewOf(reports, ALPHA).pacemaker.resources.find(({ name }) => name === "Address");
-    if (!seen) throw new Error("the sample has another shape");
+    const seen = addressIn(reports);
     seen.failureIgnored = true;
     const state = merge(reports);
     expect(state.resources.Address).toMatchObject({
@@ -75,8 +79,7 @@ describe("mergeCluster", () => {
 
   it("shows a group as pending once its stop is ordered, without calling a waiting resource stuck", () => {
     const reports = well();
-    for (const seen of viewOf(reports, ALPHA).pacemaker.resources)
-      if (seen.name === "Address") seen.targetRole = "stopped";
+    addressIn(reports).targetRole = "stopped";
     const state = merge(reports);
     const reason = { code: "reason.to-be-stopped", params: { resource: "Address" } };
     expect(state.groups.Web).toMatchObject({ state: "pending", owner: "beta", reason });
@@ -85,8 +88,7 @@ describe("mergeCluster", () => {
 
   it("calls what runs on two nodes at once failed, unless it is migrating", () => {
     const reports = well();
-    const seen = viewOf(reports, ALPHA).pacemaker.resources.find(({ name }) => name === "Address");
-    if (!seen) throw new Error("the sample has another shape");
+    const seen = addressIn(reports);
     seen.nodes = ["alpha", "beta"];
     const twice = merge(reports);
     expect(twice.resources.Address).toMatchObject({
@@ -111,7 +113,7 @@ describe("mergeCluster", () => {
 
   it("shows where a fence device is monitored, what it fences and the result of its test", () => {
     const test = { at: NOW, by: "root", answers: [], current: true };
-    const { devices } = merge(well(), null, NOW, false, {}).fencing;
+    const { devices } = merge(well(), { fenceTests: {} }).fencing;
     expect(devices.Power).toMatchObject({
       state: "online",
       owner: "alpha",
@@ -119,13 +121,12 @@ describe("mergeCluster", () => {
       test: null,
       delay: { node: "alpha", seconds: 2 },
     });
-    expect(merge(well(), null, NOW, false, { Power: test }).fencing.devices.Power?.test).toEqual(test);
+    expect(merge(well(), { fenceTests: { Power: test } }).fencing.devices.Power?.test).toEqual(test);
   });
 
   it("survives no failure while something that runs is left alone by Pacemaker", () => {
     const reports = well();
-    const seen = viewOf(reports, ALPHA).pacemaker.resources.find(({ nodes }) => nodes.includes("beta"));
-    if (!seen?.active) throw new Error("the sample has another shape");
+    const seen = addressIn(reports);
     seen.managed = false;
     expect(merge(reports).survives).toBe(0);
     seen.managed = true;
@@ -139,19 +140,22 @@ describe("mergeCluster", () => {
     const maintained = well();
     viewOf(maintained, ALPHA).pacemaker.maintenance = true;
     expect(merge(maintained)).toMatchObject({ maintenance: true, maintenanceSince: null });
-    const begun = merge(maintained, merge(well()));
+    const begun = merge(maintained, { previous: merge(well()) });
     expect(begun).toMatchObject({ maintenance: true, maintenanceSince: NOW });
-    expect(merge(maintained, begun, NOW + 1)).toMatchObject({ maintenanceSince: NOW });
-    expect(merge(well(), begun, NOW + 1)).toMatchObject({ maintenance: false, maintenanceSince: null });
+    expect(merge(maintained, { previous: begun, now: NOW + 1 })).toMatchObject({ maintenanceSince: NOW });
+    expect(merge(well(), { previous: begun, now: NOW + 1 })).toMatchObject({
+      maintenance: false,
+      maintenanceSince: null,
+    });
   });
 
   it("counts a group as online since its move, also if no report showed it on the way", () => {
     const moved = well();
     for (const server of [ALPHA, BETA])
       viewOf(moved, server).pacemaker.resources[0] = sampleResource("Address", "alpha");
-    const state = merge(moved, merge(well()));
+    const state = merge(moved, { previous: merge(well()) });
     expect([state.groups.Web?.since, state.resources.Address?.since]).toEqual([NOW, NOW]);
-    expect(merge(moved, state, NOW + 1).groups.Web?.since).toBe(NOW);
+    expect(merge(moved, { previous: state, now: NOW + 1 }).groups.Web?.since).toBe(NOW);
   });
 
   it("says down of a node that a quorate peer sees offline, and moves its group", () => {
@@ -177,12 +181,10 @@ describe("mergeCluster", () => {
   it("calls a healthy cluster up while an operation moves a group, and degraded if a group moves without one", () => {
     const before = merge(well());
     const reports = well();
-    for (const server of [ALPHA, BETA]) {
-      const address = viewOf(reports, server).pacemaker.resources.find(({ name }) => name === "Address");
-      Object.assign(address ?? {}, { ...sampleResource("Address", null), pending: "starting" });
-    }
-    expect(merge(reports, before, NOW, true).state).toBe("up");
-    expect(merge(reports, before, NOW, false)).toMatchObject({
+    for (const server of [ALPHA, BETA])
+      Object.assign(addressIn(reports, server), { ...sampleResource("Address", null), pending: "starting" });
+    expect(merge(reports, { previous: before, changing: true }).state).toBe("up");
+    expect(merge(reports, { previous: before, changing: false })).toMatchObject({
       state: "degraded",
       reason: { code: "reason.group-not-online", params: { group: "Web" } },
     });
@@ -199,13 +201,7 @@ describe("mergeCluster", () => {
   });
 
   it("shows a cable that is out on one side, and does not blame the other side", () => {
-    const reports = well();
-    const adapter = reports[BETA]?.host?.interfaces.find(({ name }) => name === "priv0");
-    if (adapter) adapter.carrier = false;
-    for (const server of [ALPHA, BETA]) {
-      for (const peer of viewOf(reports, server).membership.links[1]?.peers ?? []) peer.connected = false;
-    }
-    const state = merge(reports);
+    const state = stateWhen(unplugged);
     expect(state.interfaces["beta/Private"]).toMatchObject({
       state: "failed",
       reason: { code: "reason.no-carrier" },
@@ -230,9 +226,9 @@ describe("mergeCluster", () => {
     const first = merge(well());
     expect(first.since).toBeNull();
     const reports = sampleReports(NOW + 100);
-    expect(merge(reports, first, NOW + 100).nodes.beta?.since).toBeNull();
-    const changed = merge({}, first, NOW + 200);
+    expect(merge(reports, { previous: first, now: NOW + 100 }).nodes.beta?.since).toBeNull();
+    const changed = merge({}, { previous: first, now: NOW + 200 });
     expect(changed.nodes.beta).toMatchObject({ state: "unknown", since: NOW + 200 });
-    expect(merge({}, changed, NOW + 900).nodes.beta?.since).toBe(NOW + 200);
+    expect(merge({}, { previous: changed, now: NOW + 900 }).nodes.beta?.since).toBe(NOW + 200);
   });
 });

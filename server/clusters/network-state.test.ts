@@ -40,7 +40,7 @@ function judge({
   marks = {},
 }: {
   unplugged?: Name[];
-  apart?: [Name, Name][];
+  apart?: `${Name}${Name}`[];
   paths?: Partial<Record<Name, PathView["state"]>>;
   silent?: Name[];
   /** The nodes that each view has marked as without the network. The view of b is the newest. */
@@ -48,7 +48,7 @@ function judge({
 }) {
   const isApart = (x: string, y: string) =>
     unplugged.some((name) => name === x || name === y) ||
-    apart.some(([p, q]) => (p === x && q === y) || (p === y && q === x));
+    apart.some((pair) => pair === x + y || pair === y + x);
   const marksOf = (name: Name) => marks[name]?.map((node) => ({ node, subnet: network.subnet, held: [] }));
   const evidence = {
     chosen: { pacemaker: { lostNetworks: marksOf("b") } },
@@ -113,32 +113,18 @@ describe("a network that a node has marked as lost in the CIB", () => {
     expect(judge({ marks: { a: [], b: ["a"] }, paths: { a: "lost" } }).states[0]).toBe("path-lost"));
 });
 
-describe("three interfaces of one network", () => {
-  it("are up together", () => expect(judge({}).states).toEqual(["up", "up", "up", "up"]));
-
-  it("with one cable out: that one failed, the others reach each other, the network is partitioned", () =>
-    expect(judge({ unplugged: ["a"] }).states).toEqual(["failed", "up", "up", "partitioned"]));
-
-  it("with two cables out no node can reach another: the network is down", () =>
-    expect(judge({ unplugged: ["a", "b"] }).states).toEqual(["failed", "failed", "up", "down"]));
-
-  it("with a break between two of them: both are unreachable to each other, the third reaches all", () =>
-    expect(judge({ apart: [["a", "b"]] }).states).toEqual([
-      "unreachable",
-      "unreachable",
-      "up",
-      "partitioned",
-    ]));
-
-  it("with one cut off by a switch, unnoticed by its kernel: it reaches no other node, so it failed", () =>
-    expect(
-      judge({
-        apart: [
-          ["a", "b"],
-          ["a", "c"],
-        ],
-      }).states,
-    ).toEqual(["failed", "unreachable", "unreachable", "partitioned"]));
+it.each<[string, Parameters<typeof judge>[0], string[]]>([
+  ["without a fault", {}, ["up", "up", "up", "up"]],
+  ["with one cable out", { unplugged: ["a"] }, ["failed", "up", "up", "partitioned"]],
+  ["with two cables out", { unplugged: ["a", "b"] }, ["failed", "failed", "up", "down"]],
+  ["with a break between two", { apart: ["ab"] }, ["unreachable", "unreachable", "up", "partitioned"]],
+  [
+    "with one cut off by a switch, unnoticed by its kernel",
+    { apart: ["ab", "ac"] },
+    ["failed", "unreachable", "unreachable", "partitioned"],
+  ],
+])("three interfaces and their network, %s", (_, fault, states) => {
+  expect(judge(fault).states).toEqual(states);
 });
 
 describe("the path beyond an interface", () => {

@@ -1,24 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { outageSince, type TimedEvent } from "@/server/clusters/outage";
+import { outageSince } from "@/server/clusters/outage";
+import { event, started, stopped } from "@/server/history/testing/sample-events";
 
-const event = (
-  at: number,
-  kind: string,
-  node: string,
-  resource: string | null = null,
-  durationMs: number | null = null,
-): TimedEvent => ({
-  at,
-  kind,
-  node,
-  resource,
-  durationMs,
-});
-const started = (at: number, node: string, resource: string) =>
-  event(at, "resource-started", node, resource, 10);
-const stopped = (at: number, node: string, resource: string, ms = 0) =>
-  event(at, "resource-stopped", node, resource, ms);
 const boot = [started(100, "alpha", "A"), started(200, "alpha", "B")];
 
 const away = (...given: Parameters<typeof outageSince>) => outageSince(...given)?.outageMs ?? null;
@@ -34,25 +18,10 @@ describe("outageSince", () => {
     expect(away([...boot, ...move], ["A", "B"], "alpha", 900)).toBe(450);
   });
   it("is unknown until everything is back", () => {
-    expect(
-      away(
-        [stopped(1000, "alpha", "A"), stopped(1010, "alpha", "B"), started(1300, "beta", "A")],
-        ["A", "B"],
-        "alpha",
-        900,
-      ),
-    ).toBeNull();
+    const half = [stopped(1000, "alpha", "A"), stopped(1010, "alpha", "B"), started(1300, "beta", "A")];
+    expect(away(half, ["A", "B"], "alpha", 900)).toBeNull();
   });
   it("is unknown if nothing stopped", () => expect(away(boot, ["A", "B"], "alpha", 0)).toBeNull());
-  it("begins with the loss of the owner when it crashed", () => {
-    const crash = [
-      event(1000, "node-lost", "alpha"),
-      event(1200, "fenced", "alpha"),
-      started(1500, "beta", "A"),
-      started(1700, "beta", "B"),
-    ];
-    expect(away(crash, ["A", "B"], "alpha", 900)).toBe(700);
-  });
   it("does not take another node's loss for this group's", () => {
     expect(away([event(1000, "node-lost", "beta"), ...boot], ["A", "B"], "alpha", 0)).toBeNull();
   });
@@ -66,7 +35,7 @@ describe("outageSince", () => {
     );
   });
 
-  it("is fixed once the service is back: what is stopped by hand later does not count", () => {
+  it("runs from the loss of the owner until the service is back: what is stopped by hand later does not count", () => {
     const crash = [event(1000, "node-lost", "alpha"), started(1500, "beta", "A"), started(1700, "beta", "B")];
     const later = [
       ...[stopped(60_000, "beta", "B"), stopped(60_100, "beta", "A")],
@@ -78,7 +47,7 @@ describe("outageSince", () => {
   const noticed = (least: number, most: number) => ({ unnoticedLeastMs: least, unnoticedMostMs: most });
   const back = [started(9000, "beta", "A")];
   it("begins with the last heartbeat of a node that crashed, not when it was declared lost", () => {
-    const lost = { ...event(5000, "node-lost", "alpha"), params: noticed(2050, 2250) };
+    const lost = event(5000, "node-lost", "alpha", null, noticed(2050, 2250));
     expect(outageSince([lost, ...back], ["A"], "alpha", 4000)).toEqual({
       from: 2850,
       outageMs: 6150,
@@ -86,7 +55,7 @@ describe("outageSince", () => {
     });
   });
   it("is a range if a service may have failed long before its check", () => {
-    const failed = { ...event(5000, "resource-failed", "alpha", "A"), params: noticed(100, 10_100) };
+    const failed = event(5000, "resource-failed", "alpha", "A", noticed(100, 10_100));
     expect(outageSince([failed, ...back], ["A"], "alpha", 4000)).toEqual({
       from: 4900,
       outageMs: 4100,
@@ -94,7 +63,7 @@ describe("outageSince", () => {
     });
   });
   it("is no range if the node noticed the lost cable before the check did", () => {
-    const failed = { ...event(5000, "resource-failed", "alpha", "A"), params: noticed(100, 10_100) };
+    const failed = event(5000, "resource-failed", "alpha", "A", noticed(100, 10_100));
     const cable = event(1200, "carrier-lost", "alpha");
     expect(outageSince([cable, failed, ...back], ["A"], "alpha", 4000)).toMatchObject({
       outageMs: 7800,
@@ -102,10 +71,7 @@ describe("outageSince", () => {
     });
   });
   it("begins with the fencing of a node that was only cut off from the others, and still served", () => {
-    const lost = {
-      ...event(5000, "node-lost", "alpha"),
-      params: { ...noticed(2050, 2250), heardAt: 4900 },
-    };
+    const lost = event(5000, "node-lost", "alpha", null, { ...noticed(2050, 2250), heardAt: 4900 });
     const fenced = { ...event(8000, "fenced", "alpha"), params: { heardAt: 7400 } };
     expect(outageSince([lost, fenced, ...back], ["A"], "alpha", 4000)).toMatchObject({
       outageMs: 1300,

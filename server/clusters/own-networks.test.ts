@@ -1,27 +1,19 @@
 import { expect, it } from "vitest";
 import { withMember } from "@/compiler/editing/edit-groups";
 import { triedDefinition } from "@/compiler/editing/testing/bad-edits";
+import { resourceDefinitionSchema } from "@/protocol/definition";
 import { isInOwnNetworks } from "@/server/clusters/own-networks";
 import { sampleHost } from "@/server/clusters/sample-reports";
+import { sampleAdapter } from "@/server/clusters/testing/sample-adapter";
 
-const definition = withMember(triedDefinition(), "Web", {
+const foreign = {
   name: "Foreign",
-  description: "",
   type: "ocf:heartbeat:IPaddr2",
-  dependsOn: [],
-  online: true,
   parameters: { ip: "10.9.9.9", nic: "public0" },
-  monitorSeconds: 10,
-  pendingTimeoutSeconds: null,
-});
+};
+const definition = withMember(triedDefinition(), "Web", resourceDefinitionSchema.parse(foreign));
 const host = sampleHost(1);
-const addresses = ["203.0.113.5", "10.9.9.9", "169.254.169.1", "127.0.0.2"].map((address) => ({
-  family: "ipv4" as const,
-  address,
-  prefix: 24,
-  secondary: false,
-  linkLocal: false,
-}));
+const { addresses } = sampleAdapter("any", "203.0.113.5", "10.9.9.9", "169.254.169.1", "127.0.0.2");
 const report = () => ({
   host: { ...host, interfaces: host.interfaces.map((each) => ({ ...each, addresses })) },
 });

@@ -1,33 +1,30 @@
-import { randomUUID } from "node:crypto";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { ConsoleUnderTest, eventually } from "@/server/testing/console-under-test";
-import { joinedCluster } from "@/server/testing/joined-cluster";
+import { beforeAll, describe, expect, it } from "vitest";
+import { eventually } from "@/server/testing/console-under-test";
+import { sharedConsole } from "@/server/testing/shared-console";
 
 describe("a cluster that has ended", { timeout: 60_000 }, () => {
-  let tested: ConsoleUnderTest;
-  let owner: string;
+  const shared = sharedConsole();
+  const { call, operate, joinCluster } = shared;
   let guest: string;
   let stranger: string;
   let id: string;
   let name: string;
   beforeAll(async () => {
-    tested = await ConsoleUnderTest.start();
-    owner = await eventually("signed in", () => tested.signIn().catch(() => null), 60);
-    await tested.confirmAll();
-    id = (await joinedCluster(tested, owner)).clusterId;
-    name = tested.parts.clusters.require(id).definition.name;
-    guest = await tested.addPerson(owner, "guest", { console: null, clusters: { [id]: "viewer" } });
-    stranger = await tested.addPerson(owner, "stranger", { console: null, clusters: {} });
-    const operation = { id: randomUUID(), type: "cluster.release", clusterId: id };
-    await tested.call("POST", "/api/v1/operations", owner, operation);
-    await eventually("released", () => tested.parts.clusters.all().length === 0, 30);
+    id = (await joinCluster()).clusterId;
+    name = shared.parts.clusters.require(id).definition.name;
+    guest = await shared.tested.addPerson(shared.cookie, "guest", {
+      console: null,
+      clusters: { [id]: "viewer" },
+    });
+    stranger = await shared.tested.addPerson(shared.cookie, "stranger", { console: null, clusters: {} });
+    await operate({ type: "cluster.release", clusterId: id });
+    await eventually("released", () => shared.parts.clusters.all().length === 0, 30);
   }, 120_000);
-  afterAll(() => tested?.stop());
 
-  const get = (path: string, as: string) => tested.call("GET", `/api/v1/${path}`, as);
+  const get = (path: string, as?: string) => call("GET", path, undefined, as);
 
   it("is listed with its end and its last revision, for those who could see it", async () => {
-    for (const who of [owner, guest]) {
+    for (const who of [shared.cookie, guest]) {
       const listed = await eventually("listed", async () => {
         const { body } = await get("past-clusters", who);
         return body.length > 0 && body;
@@ -44,10 +41,10 @@ describe("a cluster that has ended", { timeout: 60_000 }, () => {
   });
 
   it("leaves its name and its servers free, and no fence password", async () => {
-    const { prisma } = tested.parts.database;
+    const { prisma } = shared.parts.database;
     expect([await prisma.node.count(), await prisma.fenceDevice.count()]).toEqual([0, 0]);
-    const { clusterId } = await joinedCluster(tested, owner);
-    expect(tested.parts.clusters.require(clusterId).definition.name).toBe(name);
-    expect((await get("past-clusters", owner)).body).toHaveLength(1);
+    const { clusterId } = await joinCluster();
+    expect(shared.parts.clusters.require(clusterId).definition.name).toBe(name);
+    expect((await get("past-clusters")).body).toHaveLength(1);
   });
 });

@@ -1,10 +1,8 @@
 import { expect, it } from "vitest";
 import { readCib } from "@/compiler/cib-model/read";
-import { featureConclusions } from "@/features/server";
 import type { ViewResource } from "@/protocol/cluster-view";
-import { mergeCluster } from "@/server/clusters/merge";
-import { ALPHA, sampleDefinition } from "@/server/clusters/sample-reports";
-import { NOW, viewOf, well } from "@/server/clusters/testing/merged-reports";
+import { sampleDefinition } from "@/server/clusters/sample-reports";
+import { merge, NOW, viewOf, well } from "@/server/clusters/testing/merged-reports";
 
 /** The state of a healthy cluster whose nodes also report these resources. `xml`: more resources of its definition. */
 function stateWith(more: Partial<ViewResource>[], { hasDrift = false, xml = "" } = {}) {
@@ -19,18 +17,8 @@ function stateWith(more: Partial<ViewResource>[], { hasDrift = false, xml = "" }
     `<cib><configuration><resources>${xml}</resources></configuration></cib>`,
   ).configuration;
   const resources = [sampleDefinition.configuration, added].flatMap((each) => each.resources ?? []);
-  return mergeCluster({
-    id: ALPHA,
-    revision: 1,
-    creation: null,
-    reports,
-    previous: null,
-    now: NOW,
-    approval: false,
-    lastFailovers: {},
+  return merge(reports, {
     fenceTests: {},
-    changing: false,
-    features: featureConclusions,
     definition: { ...sampleDefinition, configuration: { ...sampleDefinition.configuration, resources } },
     drift: hasDrift ? { since: NOW, count: 1, changes: [] } : null,
   });

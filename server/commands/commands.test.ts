@@ -103,19 +103,16 @@ describe("the commands on the console's data", { timeout: 60_000 }, () => {
 
   it("verify the audit while no console runs, but make no link then", async () => {
     const { folder, remove } = await temporaryFolder();
-    try {
-      const small = await startSmallConsole(folder);
-      await small.database.prisma.auditEntry.createMany({ data: await prisma().auditEntry.findMany() });
-      await small.stop();
-      await keptSecret(auditKeyFile(folder), 32);
-      await expect(runResetPassword("admin", {}, { UNDERSTUDY_DATA: folder })).rejects.toThrow(
-        "No console runs",
-      );
-      expect(await runVerifyAudit({ UNDERSTUDY_DATA: folder })).toMatchObject({
-        breach: { id: 1, why: "altered" },
-      });
-    } finally {
-      await remove();
-    }
+    onTestFinished(remove);
+    const small = await startSmallConsole(folder);
+    await small.database.prisma.auditEntry.createMany({ data: await prisma().auditEntry.findMany() });
+    await small.stop();
+    await keptSecret(auditKeyFile(folder), 32);
+    await expect(runResetPassword("admin", {}, { UNDERSTUDY_DATA: folder })).rejects.toThrow(
+      "No console runs",
+    );
+    expect(await runVerifyAudit({ UNDERSTUDY_DATA: folder })).toMatchObject({
+      breach: { id: 1, why: "altered" },
+    });
   });
 });

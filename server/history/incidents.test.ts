@@ -6,6 +6,7 @@ import { sampleDefinition } from "@/server/clusters/sample-reports";
 import { noticeOf } from "@/server/history/failure-notice";
 import type { NumberedEvent } from "@/server/history/first-reports";
 import { incidentsOf } from "@/server/history/incidents";
+import { event, started, stopped } from "@/server/history/testing/sample-events";
 
 const cluster = {
   groups: [
@@ -13,18 +14,6 @@ const cluster = {
     { name: "Db", resources: ["Base"] },
   ],
 };
-let id = 0;
-const event = (at: number, kind: string, node: string, resource: string | null = null, params = {}) => ({
-  id: ++id,
-  at,
-  kind,
-  node,
-  resource,
-  params,
-  durationMs: kind === "resource-stopped" ? 50 : 10,
-});
-const started = (at: number, node: string, resource: string) => event(at, "resource-started", node, resource);
-const stopped = (at: number, node: string, resource: string) => event(at, "resource-stopped", node, resource);
 const boot = [
   started(100, "alpha", "Address"),
   started(200, "alpha", "Server"),

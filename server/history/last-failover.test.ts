@@ -3,19 +3,8 @@ import { measuredTime } from "@/features/failover-cost/server/measured-time";
 import type { NumberedEvent } from "@/server/history/first-reports";
 import { asClientsSee, incidentsOf } from "@/server/history/incidents";
 import { lastFailover } from "@/server/history/last-failover";
+import { event, started, stopped } from "@/server/history/testing/sample-events";
 
-let id = 0;
-const event = (at: number, kind: string, node: string, resource: string | null = null): NumberedEvent => ({
-  id: ++id,
-  at,
-  kind,
-  node,
-  resource,
-  params: {},
-  durationMs: kind.startsWith("resource") ? 50 : null,
-});
-const started = (at: number, node: string, resource: string) => event(at, "resource-started", node, resource);
-const stopped = (at: number, node: string, resource: string) => event(at, "resource-stopped", node, resource);
 const web = { name: "Web", resources: ["A", "B"] };
 const of = (events: NumberedEvent[]) => lastFailover(events, web, incidentsOf(events, { groups: [web] }));
 
@@ -66,16 +55,13 @@ describe("the last failover of a group", () => {
     const group = { name: "Web", resources: ["A", "Check"], checks: ["Check"] };
     const events = [
       ...[started(100, "alpha", "A"), started(600, "alpha", "Check")],
-      ...[{ ...stopped(50_000, "alpha", "Check"), durationMs: 600 }, stopped(50_100, "alpha", "A")],
-      ...[
-        started(50_350, "beta", "A"),
-        { ...started(50_400 + startMs, "beta", "Check"), durationMs: startMs },
-      ],
+      ...[stopped(50_000, "alpha", "Check", 600), stopped(50_100, "alpha", "A")],
+      ...[started(50_350, "beta", "A"), started(50_400 + startMs, "beta", "Check", startMs)],
     ];
     expect(lastFailover(asClientsSee(events, { groups: [group] }), group, [])?.outageMs).toBe(outageMs);
   });
   it("is a move also if its disk takes long to change its primary", () => {
-    const promoted = { ...started(120_000, "beta", "Disk"), durationMs: 29_000 };
+    const promoted = started(120_000, "beta", "Disk", 29_000);
     const events = [
       ...boot,
       ...offline,

@@ -1,24 +1,15 @@
 import { expect, it } from "vitest";
-import type { NumberedEvent } from "@/server/history/first-reports";
 import { incidentsOf } from "@/server/history/incidents";
 import { lastFailover } from "@/server/history/last-failover";
 import { withoutMigratedStops } from "@/server/history/live-migrations";
+import { event, started, stopped } from "@/server/history/testing/sample-events";
 
 const group = { name: "vm", resources: ["vm"] };
-const event = (at: number, kind: string, node: string, params = {}): NumberedEvent => ({
-  id: at,
-  at,
-  kind,
-  node,
-  resource: kind.startsWith("resource") ? "vm" : null,
-  params,
-  durationMs: 50,
-});
 /** As Pacemaker reports it: the old node stops its instance after the new one has taken over. */
 const migrated = [
-  event(100, "resource-started", "alpha"),
-  event(1000, "resource-started", "bravo", { task: "migrate_from" }),
-  event(1100, "resource-stopped", "alpha"),
+  started(100, "alpha", "vm"),
+  event(1000, "resource-started", "bravo", "vm", { task: "migrate_from" }),
+  stopped(1100, "alpha", "vm"),
 ];
 
 it("a live migration is a move without an outage", () => {
@@ -33,12 +24,12 @@ it("a live migration is a move without an outage", () => {
 });
 
 it("a crash after it is shown with the group that ran there", () => {
-  const crash = [event(5000, "node-lost", "bravo"), event(6000, "resource-started", "alpha")];
+  const crash = [event(5000, "node-lost", "bravo"), started(6000, "alpha", "vm")];
   const [incident] = incidentsOf(withoutMigratedStops([...migrated, ...crash]), { groups: [group] });
   expect(incident).toMatchObject({ subject: "bravo", outcome: "failed-over", groups: [{ name: "vm" }] });
 });
 
 it("a stop on its new node is one", () => {
-  const events = [...migrated, event(9000, "resource-stopped", "bravo")];
+  const events = [...migrated, stopped(9000, "bravo", "vm")];
   expect(withoutMigratedStops(events).at(-1)).toMatchObject({ kind: "resource-stopped", node: "bravo" });
 });

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { type IncidentCluster, incidentsOf } from "@/server/history/incidents";
+import { event } from "@/server/history/testing/sample-events";
 
 const cluster: IncidentCluster = {
   groups: [
@@ -14,17 +15,9 @@ const eventsOf = (text: string) =>
   text
     .trim()
     .split("\n")
-    .map((line, id) => {
+    .map((line) => {
       const [second, kind = "", node = "", resource = null] = line.trim().split(/ +/);
-      return {
-        id,
-        at: Number(second) * 1000,
-        kind: resource ? `resource-${kind}` : kind,
-        node,
-        resource,
-        params: {},
-        durationMs: 0,
-      };
+      return event(Number(second) * 1000, resource ? `resource-${kind}` : kind, node, resource);
     });
 const boot = `
   1 started alpha Database

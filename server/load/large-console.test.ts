@@ -2,7 +2,7 @@ import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { gunzipSync } from "node:zlib";
 import { io } from "socket.io-client";
-import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
+import { beforeAll, expect, it, onTestFinished, vi } from "vitest";
 import { PROTOCOL_VERSION } from "@/protocol/agent-protocol";
 import { consoleToBrowser } from "@/protocol/browser-messages";
 import { createAgentServer } from "@/server/agents/agent-server";
@@ -16,29 +16,25 @@ import { MANY_SERVERS, MAX_SERVERS } from "@/server/load/limits";
 import { LoadWatch } from "@/server/load/load-watch";
 import { createLog } from "@/server/log";
 import { closed, portOf } from "@/server/start/ports";
-import { connect, joinAs, makeRequest } from "@/server/testing/agent-under-test";
-import { ConsoleUnderTest, eventually } from "@/server/testing/console-under-test";
-import { joinedCluster } from "@/server/testing/joined-cluster";
+import { connect, makeRequest } from "@/server/testing/agent-under-test";
+import { eventually } from "@/server/testing/console-under-test";
+import { sharedConsole } from "@/server/testing/shared-console";
 
-let tested: ConsoleUnderTest;
-let cookie: string;
+const shared = sharedConsole();
+const { joinSecret, joinWith, joinNew, joinCluster } = shared;
 
 beforeAll(async () => {
-  tested = await ConsoleUnderTest.start();
-  cookie = await tested.signIn();
   for (const site of ["north", "south"]) {
     const uses = MANY_SERVERS / 2 + 1;
-    const { secret } = await tested.joinSecret(cookie, { uses });
-    for (let index = 0; index < uses; index++)
-      await joinAs(tested.agentPort, tested.parts.authority.certificatePem, secret, `${site}${index}`);
+    const { secret } = await joinSecret({ uses });
+    for (let index = 0; index < uses; index++) await joinWith(secret, `${site}${index}`);
   }
-  tested.parts.live.flush();
+  shared.parts.live.flush();
 }, 180_000);
-afterAll(() => tested?.stop());
 
 /** Adds servers to the database alone. */
 async function fillUpTo(count: number): Promise<void> {
-  const { server } = tested.parts.database.prisma;
+  const { server } = shared.parts.database.prisma;
   const ids = Array.from({ length: count - (await server.count()) }, () => randomUUID());
   await server.createMany({
     data: ids.map((id) => ({
@@ -53,7 +49,7 @@ async function fillUpTo(count: number): Promise<void> {
 
 /** Name and content of the first message. */
 function firstMessage(as: string, auth: object) {
-  const socket = io(tested.url, {
+  const socket = io(shared.tested.url, {
     path: "/live",
     extraHeaders: { cookie: as },
     auth,
@@ -67,14 +63,14 @@ function firstMessage(as: string, auth: object) {
 }
 
 it("only clients that ask for it get a packed snapshot, and nobody gets more than their rights allow", async () => {
-  const { clusterId, servers } = await joinedCluster(tested, cookie);
-  const viewer = await tested.addPerson(cookie, "viewer", {
+  const { clusterId, servers } = await joinCluster();
+  const viewer = await shared.tested.addPerson(shared.cookie, "viewer", {
     console: null,
     clusters: { [clusterId]: "viewer" },
   });
   const [plain, compact, limited] = await Promise.all([
-    firstMessage(cookie, {}),
-    firstMessage(cookie, { compact: true }),
+    firstMessage(shared.cookie, {}),
+    firstMessage(shared.cookie, { compact: true }),
     firstMessage(viewer, { compact: true }),
   ]);
   const serversIn = (snapshot: unknown) =>
@@ -90,9 +86,8 @@ it("a compact pulse never makes an agent look heard later than it was", () => {
 });
 
 it("a console that starts with over a thousand servers asks for fewer pulses, and waits longer for them", async () => {
-  const { database, authority } = tested.parts;
-  const ca = authority.certificatePem;
-  const identity = await joinAs(tested.agentPort, ca, (await tested.joinSecret(cookie)).secret, "paced");
+  const { database, authority } = shared.parts;
+  const identity = await joinNew("paced");
   await fillUpTo(1001);
   const { server } = createAgentServer(authority);
   const agents = createAgentSocket(
@@ -106,8 +101,12 @@ it("a console that starts with over a thousand servers asks for fewer pulses, an
   });
   await once(server.listen(0, "127.0.0.1"), "listening");
   const paces: unknown[] = [];
-  const socket = await connect(portOf(server), ca, identity, { protocol: PROTOCOL_VERSION }, (made) =>
-    made.on("pace", (pace) => paces.push(pace)),
+  const socket = await connect(
+    portOf(server),
+    authority.certificatePem,
+    identity,
+    { protocol: PROTOCOL_VERSION },
+    (made) => made.on("pace", (pace) => paces.push(pace)),
   );
   onTestFinished(() => void socket.close());
   expect(await eventually("the pace", () => paces[0])).toEqual({ pulseEveryMs: 2000 });
@@ -121,7 +120,7 @@ it("a console that starts with over a thousand servers asks for fewer pulses, an
 }, 60_000);
 
 it("a busy console slows its background work at once, warns after 30 seconds, and recovers", () => {
-  const live = new LiveState({ ...tested.parts.live.current, attention: [] });
+  const live = new LiveState({ ...shared.parts.live.current, attention: [] });
   const load = new LoadWatch(live);
   load.close();
   const after = (utilization: number, seconds: number) => {
@@ -135,7 +134,7 @@ it("a busy console slows its background work at once, warns after 30 seconds, an
 });
 
 it("at the limit a new server is refused without using up the join line, and a known one may join again", async () => {
-  const { database, authority } = tested.parts;
+  const { database, authority } = shared.parts;
   await fillUpTo(MAX_SERVERS);
   const parts: JoinParts = {
     authority,
@@ -145,7 +144,7 @@ it("at the limit a new server is refused without using up the join line, and a k
     servers: await ServerRegistry.open(database, authority),
     tokens: createJoinTokens(database, authority, () => ({ host: "localhost", port: 0 })),
   };
-  const { secret } = await tested.joinSecret(cookie);
+  const { secret } = await joinSecret();
   const request = { secret, machineId: null, certificateRequest: (await makeRequest()).requestPem };
   const join = (hostname: string) =>
     joinServer(parts, { ...request, hostname }, "127.0.0.1", createLog("silent"));

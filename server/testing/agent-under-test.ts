@@ -101,3 +101,22 @@ export function connect(
     });
   });
 }
+
+/** Keeps an agent heard for as long as it is connected. */
+export function keepPulsing(socket: Socket): Socket {
+  const beat = setInterval(() => socket.emit("pulse", { at: Date.now(), reportSequence: 1 }), 300);
+  return socket.once("disconnect", () => clearInterval(beat));
+}
+
+type Task = { id: string; type: string; input: Record<string, unknown> };
+
+/** Accepts every task. A task ends with what `take` returns, and keeps running if that is nothing. */
+export const takeTasks = (socket: Socket, take: (task: Task) => unknown): Socket =>
+  socket.on("task", (task: Task, ack) => {
+    ack({ accepted: true });
+    const end = take(task);
+    if (end) socket.emit("task-end", { taskId: task.id, ...end });
+  });
+
+export const succeeded = (result: unknown) => ({ outcome: "succeeded", result });
+export const failed = (code: string) => ({ outcome: "failed", problem: { code, message: "No." } });

@@ -1,7 +1,10 @@
+import { randomBytes, randomUUID } from "node:crypto";
 import { chmod, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { afterAll, beforeAll } from "vitest";
 import type { Definition } from "@/protocol/definition";
+import { DefinitionStore } from "@/server/clusters/definition-store";
 import { type Database, openDatabase } from "@/server/database/database";
 import { createLog } from "@/server/log";
 import { copyMigratedDatabase } from "@/server/testing/migrated-database";
@@ -31,4 +34,18 @@ export async function openDatabaseUnderTest(
     await rm(folder, { recursive: true, force: true });
   };
   return { database, folder, close };
+}
+
+/** Opens one database for the tests of this file or `describe`. With a definition, it has that cluster and its servers. */
+export function sharedDatabase(definition?: Definition) {
+  let opened: Awaited<ReturnType<typeof openDatabaseUnderTest>>;
+  const clusterId = randomUUID();
+  beforeAll(async () => {
+    opened = await openDatabaseUnderTest(definition?.nodes ?? []);
+    if (!definition) return;
+    const first = { author: "root", reason: "test", creationOperationId: null, expectedRevision: null };
+    await new DefinitionStore(opened.database, randomBytes(32)).save(clusterId, { ...first, definition });
+  }, 60_000);
+  afterAll(() => opened?.close());
+  return { clusterId, database: () => opened.database };
 }

@@ -2,16 +2,15 @@ import { describe, expect, it } from "vitest";
 import { dataCopy } from "@/protocol/application";
 import type { ClusterState } from "@/protocol/console-state";
 import {
+  alphaPaused,
   betaLost,
+  type Change,
   failure,
   NOW,
   nothing,
-  type Reported,
   stateWhen,
 } from "@/server/attention/testing/changed-reports";
 import { sampleResource } from "@/server/clusters/sample-reports";
-
-type Change = (reported: Reported, server: string) => void;
 
 const beingFenced: Change = betaLost(true);
 const fenced =
@@ -99,7 +98,7 @@ describe("a failover that is under way", () => {
   });
 
   it("is not shown where no node can take over", () => {
-    const drained = fenced({}, ({ pacemaker }) => Object.assign(pacemaker.nodes[0] ?? {}, { standby: true }));
+    const drained = fenced({}, alphaPaused);
     expect(idsAfter([1, drained], [5, drained])).not.toContain("failing-over:beta");
   });
 });

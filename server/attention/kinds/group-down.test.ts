@@ -1,13 +1,11 @@
 import { expect, it } from "vitest";
 import { groupDown } from "@/server/attention/kinds/group-down";
-import { NOW, stateWhen } from "@/server/attention/testing/changed-reports";
-import { sampleDefinition, sampleResource } from "@/server/clusters/sample-reports";
+import { isStopped, NOW, stateWhen } from "@/server/attention/testing/changed-reports";
+import { sampleDefinition } from "@/server/clusters/sample-reports";
 
 /** The item of Web, which has been stopped for a minute, while its application's disk is in this state. */
 function whileDiskIs(state: string) {
-  const stopped = stateWhen(({ pacemaker }) => {
-    pacemaker.resources[0] = sampleResource("Address", null);
-  });
+  const stopped = stateWhen(isStopped("Address"));
   const cluster = {
     ...stopped,
     applications: { Web: { name: "Web", groups: ["Web", "Web-Copies"] } },

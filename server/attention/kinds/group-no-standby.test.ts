@@ -1,11 +1,11 @@
 import { expect, it } from "vitest";
 import { groupNoStandby } from "@/server/attention/kinds/group-no-standby";
 import type { Situation } from "@/server/attention/situation";
-import { stateWhen } from "@/server/attention/testing/changed-reports";
+import { alphaPaused, stateWhen } from "@/server/attention/testing/changed-reports";
 import { sampleDefinition } from "@/server/clusters/sample-reports";
 
 it("an application without a standby is named once, without its parts", () => {
-  const state = stateWhen(({ pacemaker }) => Object.assign(pacemaker.nodes[0] ?? {}, { standby: true }));
+  const state = stateWhen(alphaPaused);
   const namedWith = (parts: string[]) => {
     const cluster = {
       ...state,

@@ -1,7 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { withNetworkWatch } from "@/compiler/editing/network-watch";
 import { networkDown } from "@/server/attention/kinds/network-down";
-import { attentionWhen, type Reported, stateWhen } from "@/server/attention/testing/changed-reports";
+import {
+  attentionWhen,
+  type Reported,
+  stateWhen,
+  webAddress,
+} from "@/server/attention/testing/changed-reports";
 import { ALPHA, BETA, sampleDefinition, sampleResource } from "@/server/clusters/sample-reports";
 
 /** The warnings at second `now` about a network that is down since second `since`. Beta began to join at second 100. */
@@ -75,14 +80,7 @@ describe("beta has lost the cable of its clients and its agent", () => {
   it("its last report of the address is no sign of another machine", () => {
     const found = attentionWhen((reported, server) => {
       cut("alpha", server === ALPHA ? [] : null)(reported, ALPHA);
-      const address = {
-        family: "ipv4",
-        address: "192.0.2.30",
-        prefix: 24,
-        secondary: true,
-        linkLocal: false,
-      } as const;
-      if (server === BETA) reported.report.host?.interfaces[0]?.addresses.push(address);
+      if (server === BETA) reported.report.host?.interfaces[0]?.addresses.push(webAddress);
     }, watching("Public"));
     expect(found.map(({ kind }) => kind)).toEqual(["network-down"]);
   });

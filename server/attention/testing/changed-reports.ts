@@ -1,49 +1,21 @@
 import { expect } from "vitest";
-import { featureConclusions } from "@/features/server";
 import type { Attention } from "@/protocol/attention";
 import { clusterSchema } from "@/protocol/console-state";
 import type { NodeReport } from "@/server/clusters/evidence";
-import { type MergeInput, mergeCluster } from "@/server/clusters/merge";
-import { ALPHA, BETA, sampleDefinition, sampleReports } from "@/server/clusters/sample-reports";
-import { provenTest } from "@/server/clusters/sample-state";
+import type { MergeInput } from "@/server/clusters/merge";
+import { BETA, sampleReports, sampleResource } from "@/server/clusters/sample-reports";
+import { merge, viewOf } from "@/server/clusters/testing/merged-reports";
 
 export const NOW = 10_000_000;
-type View = NonNullable<NodeReport["view"]>;
-type Pacemaker = NonNullable<View["pacemaker"]>;
-export interface Reported {
-  pacemaker: Pacemaker;
-  membership: NonNullable<View["membership"]>;
-  view: View;
-  report: NodeReport;
-}
+export type Reported = ReturnType<typeof viewOf> & { report: NodeReport };
+export type Change = (reported: Reported, server: string) => void;
 
 /** The state of a healthy cluster after `change` was applied to each agent's report. */
-export function stateWhen(
-  change: (reported: Reported, server: string) => void,
-  input: Partial<MergeInput> = {},
-) {
+export function stateWhen(change: Change, input: Partial<MergeInput> = {}) {
   const reports = sampleReports(NOW);
-  for (const [server, report] of Object.entries(reports)) {
-    const { view } = report;
-    if (!view?.pacemaker || !view.membership) throw new Error("the sample has another shape");
-    change({ pacemaker: view.pacemaker, membership: view.membership, view, report }, server);
-  }
-  const state = mergeCluster({
-    id: ALPHA,
-    definition: sampleDefinition,
-    revision: 1,
-    creation: null,
-    reports,
-    previous: null,
-    now: NOW,
-    approval: false,
-    lastFailovers: {},
-    drift: null,
-    changing: false,
-    fenceTests: { Power: provenTest },
-    features: featureConclusions,
-    ...input,
-  });
+  for (const [server, report] of Object.entries(reports))
+    change({ ...viewOf(reports, server), report }, server);
+  const state = merge(reports, { now: NOW, ...input });
   expect(clusterSchema.parse(state)).toEqual(state);
   return state;
 }
@@ -71,3 +43,33 @@ export const betaLost =
     Object.assign(pacemaker.nodes[1] ?? {}, { online: false, unclean });
     membership.members = [1];
   };
+/** Nothing runs this resource of the sample. */
+export const isStopped =
+  (name: "Address" | "Power") =>
+  ({ pacemaker }: Reported) => {
+    pacemaker.resources[name === "Address" ? 0 : 1] = sampleResource(name, null);
+  };
+export const alphaPaused: Change = ({ pacemaker }) =>
+  Object.assign(pacemaker.nodes[0] ?? {}, { standby: true });
+/** Beta's cable of the network Private is out. */
+export const unplugged: Change = ({ report, membership }, server) => {
+  const adapter = report.host?.interfaces.find(({ name }) => name === "priv0");
+  if (adapter && server === BETA) adapter.carrier = false;
+  for (const peer of membership.links[1]?.peers ?? []) peer.connected = false;
+};
+/** After `lost`, alpha has only its own vote. */
+export const quorumLost =
+  (lost: Change, neededVotes: number): Change =>
+  (reported, server) => {
+    lost(reported, server);
+    reported.pacemaker.quorate = false;
+    Object.assign(reported.membership, { quorate: false, totalVotes: 1, neededVotes });
+  };
+/** Web's address, as a host reports it. */
+export const webAddress = {
+  family: "ipv4",
+  address: "192.0.2.30",
+  prefix: 24,
+  secondary: true,
+  linkLocal: false,
+} as const;

@@ -6,27 +6,22 @@ import { ALPHA, sampleDefinition, sampleReports } from "@/server/clusters/sample
 import { provenTest } from "@/server/clusters/sample-state";
 
 export const NOW = 1_000_000;
-export const merge = (
-  reports: Record<string, NodeReport>,
-  previous: ReturnType<typeof mergeCluster> | null = null,
-  now = NOW,
-  changing = false,
-  fenceTests: MergeInput["fenceTests"] = { Power: provenTest },
-) =>
+export const merge = (reports: Record<string, NodeReport>, input: Partial<MergeInput> = {}) =>
   mergeCluster({
     id: ALPHA,
     definition: sampleDefinition,
     revision: 1,
     creation: null,
     reports,
-    previous,
-    now,
+    previous: null,
+    now: NOW,
     approval: false,
     lastFailovers: {},
-    fenceTests,
+    fenceTests: { Power: provenTest },
     drift: null,
-    changing,
+    changing: false,
     features: featureConclusions,
+    ...input,
   });
 export const well = () => sampleReports(NOW);
 export const viewOf = (reports: Record<string, NodeReport>, server: string) => {

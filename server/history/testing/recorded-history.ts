@@ -1,13 +1,8 @@
 import { randomUUID } from "node:crypto";
-import { chmod, mkdtemp, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { afterAll, beforeAll } from "vitest";
 import type { ClusterState } from "@/protocol/console-state";
 import type { Access } from "@/server/access/access";
 import { RequestAudit } from "@/server/audit/request-audit";
 import { sampleDefinition } from "@/server/clusters/sample-reports";
-import { type Database, openDatabase } from "@/server/database/database";
 import { historyHandlers } from "@/server/history/cluster-history";
 import { type HistoryCluster, readIncidents } from "@/server/history/incident-reader";
 import { StateRecorder } from "@/server/history/state-recorder";
@@ -15,28 +10,18 @@ import { createApiRoutes, type Handlers } from "@/server/http/api-routes";
 import { storageGuard } from "@/server/http/storage-guard";
 import type { CallerGuard } from "@/server/identity/caller-guard";
 import { createLog } from "@/server/log";
-import { copyMigratedDatabase } from "@/server/testing/migrated-database";
+import { sharedDatabase } from "@/server/testing/database-under-test";
 
 const log = createLog("silent");
 export const START = Date.UTC(2026, 0, 1, 12);
 
 /** Starts a database for the tests of this file. Each `scene` is a cluster in it. */
 export function recordedHistory() {
-  let folder: string;
-  let database: Database;
-  beforeAll(async () => {
-    folder = await mkdtemp(join(tmpdir(), "understudy-test-"));
-    await chmod(folder, 0o711);
-    await copyMigratedDatabase(folder);
-    database = await openDatabase({ dataDir: folder, databaseUrl: null }, "prisma/migrations", log);
-  }, 60_000);
-  afterAll(async () => {
-    await database?.close();
-    await rm(folder, { recursive: true, force: true });
-  });
+  const shared = sharedDatabase();
 
   /** A recorder whose clock only moves when a test sets it, and the API of a new cluster. */
   function scene() {
+    const database = shared.database();
     const clusterId = randomUUID();
     const clock = { now: START };
     const recorder = new StateRecorder(database, log, () => clock.now);
@@ -72,7 +57,7 @@ export function recordedHistory() {
 
   return {
     get database() {
-      return database;
+      return shared.database();
     },
     scene,
   };
