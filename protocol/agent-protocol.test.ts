@@ -24,7 +24,7 @@ describe("the version of the protocol between agent and console", () => {
       tasksOfEveryVersion.map((type) => [type, z.tuple([agentTasks[type].input, agentTasks[type].result])]),
     );
     const all = { ...forms, taskEnd, taskAckSchema, envelope, ...tasks };
-    const said = Object.entries(all).map(([name, schema]) => `${name} ${JSON.stringify(fieldsOf(schema))}`);
+    const said = Object.entries(all).map(([name, schema]) => `${name} ${fieldsOf(schema)}`);
     expect(said).toMatchInlineSnapshot(`
       [
         "hello {"type":"object","properties":{"hostname":{"type":"string"},"agentVersion":{"type":"string"},"bootId":{"type":"string"},"instance":{"type":"string","format":"uuid"}},"required":["hostname","agentVersion","bootId"],"additionalProperties":false}",
@@ -45,13 +45,8 @@ describe("the version of the protocol between agent and console", () => {
 });
 
 /** Names and kinds of what a schema takes, without limits and descriptions. */
-function fieldsOf(schema: z.ZodType): unknown {
+function fieldsOf(schema: z.ZodType): string {
   const left = ["$schema", "description", "pattern", "minimum", "maximum"];
-  const bare = (value: unknown): unknown => {
-    if (Array.isArray(value)) return value.map(bare);
-    if (typeof value !== "object" || value === null) return value;
-    const entries = Object.entries(value).filter(([key]) => !left.includes(key));
-    return Object.fromEntries(entries.map(([key, each]) => [key, bare(each)]));
-  };
-  return bare(z.toJSONSchema(schema, { io: "input", unrepresentable: "any" }));
+  const described = z.toJSONSchema(schema, { io: "input", unrepresentable: "any" });
+  return JSON.stringify(described, (key, value) => (left.includes(key) ? undefined : value));
 }

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { exampleState } from "@/components/console/testing/example-state";
+import { exampleCluster as example } from "@/components/console/testing/example-state";
 import { type Application, type DataSet, dataCopy, type Standing } from "@/protocol/application";
 import {
   allApplications,
@@ -9,7 +9,6 @@ import {
 } from "@/protocol/application-health";
 import type { ClusterState } from "@/protocol/console-state";
 
-const example = Object.values(exampleState.clusters)[0] as ClusterState;
 const web = example.groups.Web as ClusterState["groups"][string];
 
 const dataSet = (standby: Standing): DataSet => ({

@@ -1,10 +1,8 @@
 import { expect, test } from "vitest";
-import { exampleState } from "@/components/console/testing/example-state";
+import { exampleCluster as example } from "@/components/console/testing/example-state";
 import { type DataItem, dataItemsOf, spaceOf } from "@/components/data-sets/data-items";
 import type { Application } from "@/protocol/application";
 import type { ClusterState } from "@/protocol/console-state";
-
-const example = Object.values(exampleState.clusters)[0] as ClusterState;
 
 function itemsOf(dataSets: object[], otherMounts: string[] = []) {
   const resources = Object.fromEntries(

@@ -1,9 +1,8 @@
 import { expect, test } from "vitest";
-import { exampleState } from "@/components/console/testing/example-state";
+import { exampleCluster as example } from "@/components/console/testing/example-state";
 import { moveTargets } from "@/components/groups/move-targets";
 import type { ClusterState, NodeState } from "@/protocol/console-state";
 
-const example = Object.values(exampleState.clusters)[0] as ClusterState;
 const cluster = (
   states: Record<string, NodeState["state"]>,
   preferredOwners: string[] = [],

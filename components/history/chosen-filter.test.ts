@@ -1,9 +1,6 @@
 import { expect, test } from "vitest";
-import { exampleState } from "@/components/console/testing/example-state";
+import { exampleCluster as cluster } from "@/components/console/testing/example-state";
 import { anything, filterOf } from "@/components/history/chosen-filter";
-import type { ClusterState } from "@/protocol/console-state";
-
-const cluster = Object.values(exampleState.clusters)[0] as ClusterState;
 
 test("nothing chosen asks for everything", () => {
   expect(filterOf(anything, cluster, { fenced: "Node fenced" })).toEqual({});

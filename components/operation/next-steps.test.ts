@@ -1,14 +1,9 @@
 import { expect, test } from "vitest";
-import { exampleState } from "@/components/console/testing/example-state";
+import { exampleCluster as cluster } from "@/components/console/testing/example-state";
 import { nextSteps } from "@/components/operation/next-steps";
 import type { Operation } from "@/protocol/operation";
 
-const cluster = Object.values(exampleState.clusters)[0];
-if (!cluster) throw new Error("the example has a cluster");
-const [group] = Object.keys(cluster.groups);
-const [resource] = Object.keys(cluster.resources);
-const [node] = Object.keys(cluster.nodes);
-if (!group || !resource || !node) throw new Error("the example has a group, a resource and a node");
+const [group, resource, node] = ["Web", "Web-Address", "alpha"];
 
 const common = {
   id: "6f6f4a62-6a0c-4f0f-8b35-4f9a4b1f0001",

@@ -1,11 +1,9 @@
 import { expect, test } from "vitest";
 import { silenced } from "@/components/console/silence";
-import { exampleState } from "@/components/console/testing/example-state";
+import { exampleCluster as example, exampleState } from "@/components/console/testing/example-state";
 import { chipsOf } from "@/components/picture/picture-chips";
 import { dataCopy, type Standing } from "@/protocol/application";
 import type { ClusterState } from "@/protocol/console-state";
-
-const example = Object.values(exampleState.clusters)[0] as ClusterState;
 
 function database(standby: Standing, main: object = {}): ClusterState {
   const web = example.groups.Web;

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { exampleState } from "@/components/console/testing/example-state";
+import { exampleCluster, exampleState, exampleStateWith } from "@/components/console/testing/example-state";
 import { iconOf } from "@/components/tree/place-icons";
 import {
   branchesAbove,
@@ -10,21 +10,20 @@ import {
   TREE_ROOT,
   treeReader,
 } from "@/components/tree/tree-items";
-import type { ConsoleState } from "@/protocol/console-state";
 
-const [clusterId = "", cluster] = Object.entries(exampleState.clusters)[0] ?? [];
-const withCluster = (change: object): ConsoleState =>
-  ({ ...exampleState, clusters: { [clusterId]: { ...cluster, ...change } } }) as ConsoleState;
+const clusterId = exampleCluster.id;
 const label = (place: Parameters<typeof nameOf>[0]) => nameOf(place, exampleState, (key) => key);
 
 test("the tree stays the same while states change, and is another when an object comes", () => {
   const read = treeReader();
   const tree = read(exampleState);
   expect(
-    read(withCluster({ state: "down", groups: { Web: { ...cluster?.groups.Web, state: "failed" } } })),
+    read(
+      exampleStateWith({ state: "down", groups: { Web: { ...exampleCluster.groups.Web, state: "failed" } } }),
+    ),
   ).toBe(tree);
-  const more = { ...cluster?.groups, Db: { ...cluster?.groups.Web, name: "Db" } };
-  expect([...read(withCluster({ groups: more })).keys()]).toContain(`/clusters/${clusterId}/groups/Db`);
+  const more = { ...exampleCluster.groups, Db: { ...exampleCluster.groups.Web, name: "Db" } };
+  expect([...read(exampleStateWith({ groups: more })).keys()]).toContain(`/clusters/${clusterId}/groups/Db`);
 });
 
 test("the filter leaves what holds the text, and what leads to it", () => {
@@ -65,9 +64,12 @@ test("every kind of line has an icon of its own", () => {
 });
 
 test("an application is one line, with its parts below it", () => {
-  const groups = { ...cluster?.groups, "Web-Copies": { ...cluster?.groups.Web, name: "Web-Copies" } };
+  const groups = {
+    ...exampleCluster.groups,
+    "Web-Copies": { ...exampleCluster.groups.Web, name: "Web-Copies" },
+  };
   const applications = { Web: { name: "Web", groups: ["Web", "Web-Copies"] } };
-  const tree = treeReader()(withCluster({ groups, applications }));
+  const tree = treeReader()(exampleStateWith({ groups, applications }));
   const list = `/clusters/${clusterId}/groups`;
   expect(tree.get(list)?.children).toEqual([`${list}/Web`]);
   expect(tree.get(`${list}/Web`)?.children).toEqual([`${list}/Web-Copies`]);

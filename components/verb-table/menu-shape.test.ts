@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { exampleState } from "@/components/console/testing/example-state";
+import { exampleCluster, exampleState, exampleStateWith } from "@/components/console/testing/example-state";
 import type { Place } from "@/components/place/place";
 import {
   barMenu,
@@ -11,10 +11,8 @@ import {
 import { verbTable } from "@/components/verb-table/verbs";
 import type { BarMenu, MenuName } from "@/components/verbs/menu-names";
 
-const [clusterId = "", cluster] = Object.entries(exampleState.clusters)[0] ?? [];
-const stateWith = (change: object) =>
-  ({ ...exampleState, clusters: { [clusterId]: { ...cluster, ...change } } }) as typeof exampleState;
-const unfinished = stateWith({ creation: { operationId: "o" } });
+const clusterId = exampleCluster.id;
+const unfinished = exampleStateWith({ creation: { operationId: "o" } });
 const named = { clusterId: "c", name: "x" };
 const objects: Place[] = [
   { kind: "cluster", clusterId: "c" },
@@ -91,7 +89,7 @@ test("only a database has the commands of databases", () => {
   const web = { kind: "group", clusterId, name: "Web" } as const;
   expect(all(objectMenu(web, exampleState)).join()).not.toMatch(/database|standby|disk|folder/);
   const databases = [{ name: "Web-Database", groups: ["Web"] }];
-  expect(all(objectMenu(web, stateWith({ databases })))).toContain("switch-database");
+  expect(all(objectMenu(web, exampleStateWith({ databases })))).toContain("switch-database");
 });
 
 test("a cluster's menu has nothing that concerns its storage, or only opens a page", () => {

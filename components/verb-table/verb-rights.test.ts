@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { exampleState } from "@/components/console/testing/example-state";
 import type { Place } from "@/components/place/place";
+import { verbNamed } from "@/components/verb-table/testing/verb-named";
 import { verbTable } from "@/components/verb-table/verbs";
 import { draftOf, type Verb, whyNot } from "@/components/verbs/verb";
 import { targetOf } from "@/components/verbs/verb-target";
@@ -63,19 +64,9 @@ test("a viewer can request nothing, and sees why; commands that only show someth
 test("an operator moves and pauses, and neither defines nor fences; an administrator does, and only owners see people and audit", () => {
   const may = (you: You) =>
     verbTable.filter((verb) => verb.asks && !isRole(why(verb, you))).map(({ id }) => id);
-  const operator = may(all("operator"));
-  for (const id of [
-    "move-group",
-    "bring-online",
-    "take-offline",
-    "pause",
-    "drain",
-    "resume",
-    "clean",
-    "fail",
-  ])
-    expect(operator).toContain(id);
-  for (const id of [
+  const operator: string[] = may(all("operator"));
+  const daily = ["move-group", "bring-online", "take-offline", "pause", "drain", "resume", "clean", "fail"];
+  const others = [
     "fence",
     "evict",
     "new-group",
@@ -84,8 +75,8 @@ test("an operator moves and pauses, and neither defines nor fences; an administr
     "join-server",
     "audit",
     "people",
-  ])
-    expect(operator).not.toContain(id);
+  ];
+  expect([...daily, ...others].filter((id) => operator.includes(id))).toEqual(daily);
   expect(verbTable.filter((verb) => isRole(why(verb, all("administrator")))).map(({ id }) => id)).toEqual([
     "audit",
     "people",
@@ -97,9 +88,7 @@ test("an operator moves and pauses, and neither defines nor fences; an administr
 test("a role on one cluster counts there alone", () => {
   const here = someone({ console: null, clusters: { [clusterId]: "administrator" } });
   const elsewhere = someone({ console: "viewer", clusters: { other: "administrator" } });
-  const move = verbTable.find(({ id }) => id === "move-group");
-  const join = verbTable.find(({ id }) => id === "join-server");
-  if (!move || !join) throw new Error("no such verbs");
+  const [move, join] = [verbNamed("move-group"), verbNamed("join-server")];
   expect(why(move, here)).toBeNull();
   expect(why(move, elsewhere)).toBe("needs-operator-here");
   expect(why(join, here)).toBe("needs-administrator");

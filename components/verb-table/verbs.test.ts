@@ -1,25 +1,23 @@
 import { expect, test } from "vitest";
 import { silenced } from "@/components/console/silence";
-import { exampleState } from "@/components/console/testing/example-state";
+import { exampleCluster, exampleState, exampleStateWith } from "@/components/console/testing/example-state";
 import { verbs as en } from "@/components/i18n/en/verbs";
 import { verbs as zh } from "@/components/i18n/zh/verbs";
 import { addressOf, type Place, placeOf } from "@/components/place/place";
+import { verbNamed } from "@/components/verb-table/testing/verb-named";
 import { verbTable } from "@/components/verb-table/verbs";
 import { whyNot } from "@/components/verbs/verb";
 import { targetOf } from "@/components/verbs/verb-target";
 import { featureWords as enFeatures } from "@/features/words.en";
 import { featureWords as zhFeatures } from "@/features/words.zh";
-import type { ConsoleState, NodeState, ServerState } from "@/protocol/console-state";
 import { chosenServer } from "@/protocol/testing/chosen-server";
 
-const clusterId = Object.keys(exampleState.clusters)[0] ?? "";
+const clusterId = exampleCluster.id;
+const cluster: Place = { kind: "cluster", clusterId };
 const web: Place = { kind: "group", clusterId, name: "Web" };
 const alpha: Place = { kind: "node", clusterId, name: "alpha" };
-const why = (id: string, place: Place | null, state = exampleState, live = true) => {
-  const verb = verbTable.find((each) => each.id === id);
-  if (!verb) throw new Error(`no verb ${id}`);
-  return whyNot(verb, targetOf(state, live, place));
-};
+const why = (id: string, place: Place | null, state = exampleState, live = true) =>
+  whyNot(verbNamed(id), targetOf(state, live, place));
 
 /** Keys of the labels that the platform and the features have texts for. */
 const labelsIn = (platform: typeof en, features: Record<string, object>) => [
@@ -54,103 +52,58 @@ test("a node that is up can be paused and not resumed", () => {
 });
 
 test("maintenance ends where it was started, and commands that it prevents are disabled", () => {
-  const cluster = exampleState.clusters[clusterId];
-  const group = cluster?.groups.Web;
-  const member = cluster?.resources["Web-Address"];
-  if (!cluster || !group || !member) throw new Error("the example has another shape");
   const address: Place = { kind: "resource", clusterId, name: "Web-Address" };
-  const changed = (change: Partial<typeof cluster>) => ({
-    ...exampleState,
-    clusters: { [clusterId]: { ...cluster, ...change } },
-  });
   expect(why("end-maintenance", web)).toBe("not-in-maintenance");
-  const offline = { ...group, maintenance: true, state: "offline" as const, owner: null };
-  const ofGroup = changed({ groups: { Web: offline } });
+  const offline = { ...exampleCluster.groups.Web, maintenance: true, state: "offline", owner: null };
+  const ofGroup = exampleStateWith({ groups: { Web: offline } });
   expect(why("end-maintenance", web, ofGroup)).toBeNull();
   expect(why("begin-maintenance", web, ofGroup)).toBe("in-maintenance");
   expect(why("end-maintenance", address, ofGroup)).toBe("maintenance-above");
   expect(why("bring-online", web, ofGroup)).toBe("maintained");
   expect(why("move-group", web, ofGroup)).toBe("maintained");
-  const ofCluster = changed({ maintenance: true });
+  const ofCluster = exampleStateWith({ maintenance: true });
   expect(why("end-maintenance", alpha, ofCluster)).toBe("maintenance-above");
-  expect(why("end-maintenance", { kind: "cluster", clusterId }, ofCluster)).toBeNull();
+  expect(why("end-maintenance", cluster, ofCluster)).toBeNull();
   expect(why("take-offline", web, ofCluster)).toBe("maintained");
 });
 
 test("failures are cleaned up where there are any", () => {
-  const cluster: Place = { kind: "cluster", clusterId };
-  const known = exampleState.clusters[clusterId];
-  const member = known?.resources["Web-Address"];
-  if (!known || !member) throw new Error("the example has another shape");
   expect(why("clean-all", cluster)).toBe("no-failures");
-  const failed = { ...member, failCounts: [{ node: "alpha", count: 1, at: null, last: null }] };
-  const clusters = { [clusterId]: { ...known, resources: { "Web-Address": failed } } };
-  expect(why("clean-all", cluster, { ...exampleState, clusters })).toBeNull();
+  const failCounts = [{ node: "alpha", count: 1, at: null, last: null }];
+  const resources = { "Web-Address": { ...exampleCluster.resources["Web-Address"], failCounts } };
+  expect(why("clean-all", cluster, exampleStateWith({ resources }))).toBeNull();
 });
 
 test("agents can be updated if all report their version, and one differs from the console's", () => {
-  const cluster: Place = { kind: "cluster", clusterId };
-  const known = exampleState.clusters[clusterId];
-  if (!known) throw new Error("the example has another shape");
-  const ids = Object.values(known.nodes).map(({ serverId }) => serverId);
-  const [first = ""] = ids;
-  const { report } = chosenServer("any", 1, {});
-  const having = (...digests: (string | null)[]) => ({
-    ...exampleState,
-    servers: Object.fromEntries(
-      ids.map((id, i) => [
-        id,
-        {
-          id,
-          hostname: id,
-          clusterId,
-          heardAt: 0,
-          joinedAt: 0,
-          connection: "connected" as const,
-          reason: null,
-          greeting: null,
-          joinedFor: null,
-          report: report && { ...report, agentDigest: digests[i] ?? null },
-        },
-      ]),
-    ),
-  });
+  const having = (...digests: (string | null)[]) => {
+    const servers = digests.map((agentDigest, i) => {
+      const { report, ...server } = chosenServer("any", i + 1, {});
+      return [server.id, { ...server, clusterId, report: report && { ...report, agentDigest } }] as const;
+    });
+    return { ...exampleState, servers: Object.fromEntries(servers) };
+  };
   const [own, other] = [exampleState.agent?.digest ?? "", "b".repeat(64)];
   expect(why("update-agents", cluster, having(own, own))).toBe("agent-current");
   expect(why("update-agents", cluster, having(other, null))).toBe("agent-unknown");
   expect(why("update-agents", cluster, { ...having(other, own), agent: null })).toBe("agent-unknown");
   expect(why("update-agents", cluster, having(other, own))).toBeNull();
   expect(why("update-agent", alpha, having(other, own))).toBeNull();
-  const verb = verbTable.find(({ id }) => id === "update-agents");
-  expect(verb?.run(targetOf(having(other, own), true, cluster))).toMatchObject({
-    dialog: { draft: { type: "agents.update", serverIds: [first] } },
+  expect(verbNamed("update-agents").run(targetOf(having(other, own), true, cluster))).toMatchObject({
+    dialog: { draft: { type: "agents.update", serverIds: [exampleCluster.nodes.alpha?.serverId] } },
   });
   const silent = having(other, own);
-  for (const server of Object.values(silent.servers)) server.connection = "silent" as never;
+  for (const server of Object.values(silent.servers)) Object.assign(server, { connection: "silent" });
   expect(why("update-agents", cluster, silent)).toBe("agent-silent");
 });
 
 test("agents that are not understood can be updated and nothing else, by what they said when they connected", () => {
-  const cluster: Place = { kind: "cluster", clusterId };
-  const known = exampleState.clusters[clusterId];
-  if (!known) throw new Error("the example has another shape");
   const greeting = { protocol: 0, agentVersion: "0", agentDigest: "b".repeat(64) };
   const refused = { connection: "not-understood" as const, greeting };
-  const entries = Object.values(known.nodes).map((node) => [
-    [node.name, { ...node, state: "unknown" as const, agent: refused.connection }] as const,
-    [node.serverId, { ...exampleState.servers[node.serverId], ...refused } as ServerState] as const,
-  ]);
-  const state: ConsoleState = {
-    ...exampleState,
-    servers: Object.fromEntries(entries.map(([, server]) => server as [string, ServerState])),
-    clusters: {
-      [clusterId]: {
-        ...known,
-        state: "unknown",
-        nodes: Object.fromEntries(entries.map(([node]) => node as [string, NodeState])),
-      },
-    },
-  };
+  const state = structuredClone(exampleStateWith({ state: "unknown" }));
+  for (const node of Object.values(state.clusters[clusterId]?.nodes ?? {})) {
+    Object.assign(node, { state: "unknown", agent: refused.connection });
+    Object.assign(state.servers[node.serverId] ?? {}, refused);
+  }
   expect(why("update-agents", cluster, state)).toBeNull();
   expect(why("update-agent", alpha, state)).toBeNull();
   expect(why("stop-service", alpha, state)).toBe("agent-not-understood");
@@ -159,10 +112,8 @@ test("agents that are not understood can be updated and nothing else, by what th
 
 test("nothing can be changed while the console is silent or its database is down", () => {
   for (const verb of verbTable.filter((each) => each.section === "make")) {
-    expect(why(verb.id, { kind: "cluster", clusterId }, silenced(exampleState), false)).toBe("silent");
-    expect(why(verb.id, { kind: "cluster", clusterId }, { ...exampleState, database: "down" })).toBe(
-      "database",
-    );
+    expect(why(verb.id, cluster, silenced(exampleState), false)).toBe("silent");
+    expect(why(verb.id, cluster, { ...exampleState, database: "down" })).toBe("database");
   }
 });
 
@@ -177,8 +128,7 @@ test("nothing can be commanded while the past is on the screen; looking goes on"
 });
 
 test("what a verb does to a group names that group", () => {
-  const move = verbTable.find((verb) => verb.id === "move-group");
-  expect(move?.run(targetOf(exampleState, true, web))).toMatchObject({
+  expect(verbNamed("move-group").run(targetOf(exampleState, true, web))).toMatchObject({
     do: "dialog",
     dialog: { kind: "move-group", element: { props: { clusterId, group: "Web", node: null } } },
   });

@@ -1,14 +1,12 @@
 import { expect, test } from "vitest";
-import { exampleState } from "@/components/console/testing/example-state";
-import { verbTable } from "@/components/verb-table/verbs";
+import { exampleCluster as cluster, exampleState } from "@/components/console/testing/example-state";
+import { verbNamed } from "@/components/verb-table/testing/verb-named";
 import { whyNot } from "@/components/verbs/verb";
 import { targetOf } from "@/components/verbs/verb-target";
 import { whyNotNode } from "@/components/wizard/servers-page";
 import { chosenServer } from "@/protocol/testing/chosen-server";
 import { witnessServers } from "@/protocol/witness-servers";
 
-const [cluster] = Object.values(exampleState.clusters);
-if (!cluster) throw new Error("the example has another shape");
 const other = "00000000-0000-4000-8000-0000000000ff";
 const joinedFor = (clusterId: string | null) => ({ ...chosenServer("delta", 4, {}), joinedFor: clusterId });
 
@@ -27,11 +25,10 @@ test("a server that joined for one cluster is offered to that one, as node and a
 });
 
 test("a node can be added where a server is free for that cluster", () => {
-  const addNode = verbTable.find(({ id }) => id === "add-node");
   const why = (id: string | null) => {
     const server = joinedFor(id);
     const state = { ...exampleState, servers: { [server.id]: server } };
-    return addNode && whyNot(addNode, targetOf(state, true, { kind: "cluster", clusterId: cluster.id }));
+    return whyNot(verbNamed("add-node"), targetOf(state, true, { kind: "cluster", clusterId: cluster.id }));
   };
   expect([why(null), why(cluster.id), why(other)]).toEqual([null, null, "needs-servers"]);
 });

@@ -1,5 +1,6 @@
-import type { ConsoleState } from "@/protocol/console-state";
+import type { ClusterState, ConsoleState } from "@/protocol/console-state";
 import type { You } from "@/protocol/people";
+import { chosenServer } from "@/protocol/testing/chosen-server";
 
 /** For tests only: a cluster of two with one group. */
 const id = (n: number) => `00000000-0000-4000-8000-00000000000${n}`;
@@ -43,15 +44,9 @@ const link = (node: string, network: string) => ({
   ...common,
 });
 const server = (hostname: string, n: number) => ({
-  id: id(n),
-  hostname,
+  ...chosenServer(hostname, n, {}),
   clusterId: id(9),
-  connection: "connected" as const,
-  reason: null,
-  greeting: null,
-  joinedFor: null,
   heardAt: 999_000,
-  joinedAt: 1000,
   report: null,
 });
 
@@ -161,6 +156,14 @@ export const exampleState: ConsoleState = {
   newestEventId: 0,
   attention: [],
 };
+
+export const exampleCluster = exampleState.clusters[id(9)] as ClusterState;
+
+/** The example with these fields of its cluster replaced. */
+export const exampleStateWith = (change: object): ConsoleState => ({
+  ...exampleState,
+  clusters: { [exampleCluster.id]: { ...exampleCluster, ...change } },
+});
 
 export const exampleOwner: You = {
   user: { id: "00000000-0000-4000-8000-0000000000aa", name: "admin" },

@@ -1,13 +1,11 @@
-import { exampleState } from "@/components/console/testing/example-state";
+import { exampleCluster, exampleStateWith } from "@/components/console/testing/example-state";
 import type { Place } from "@/components/place/place";
 import type { Verb, VerbAction } from "@/components/verbs/verb";
 import { targetOf } from "@/components/verbs/verb-target";
 import { applicationSchema } from "@/protocol/application";
 import { attentionSchema } from "@/protocol/attention";
-import type { ClusterState } from "@/protocol/console-state";
 
-const clusterId = Object.keys(exampleState.clusters)[0] ?? "";
-const cluster = exampleState.clusters[clusterId] as ClusterState;
+const clusterId = exampleCluster.id;
 const application = applicationSchema.parse({
   name: "Database",
   kinds: ["database"],
@@ -30,12 +28,7 @@ const undecidedSites = attentionSchema.parse({
   remedies: [{ do: "choose-site" }],
   acknowledged: null,
 });
-const state = {
-  ...exampleState,
-  clusters: {
-    [clusterId]: { ...cluster, applications: { Database: application }, attention: [undecidedSites] },
-  },
-};
+const state = exampleStateWith({ applications: { Database: application }, attention: [undecidedSites] });
 
 /** What a verb does with an object of each kind that it acts on. */
 export function actionsOf(verb: Verb): (VerbAction | null)[] {
