@@ -1,4 +1,3 @@
-import { readFileSync } from "node:fs";
 import fc from "fast-check";
 import { XMLParser, XMLValidator } from "fast-xml-parser";
 import { describe, expect, it } from "vitest";
@@ -6,19 +5,11 @@ import { compile } from "@/compiler/compile";
 import { isCarriedWhole } from "@/compiler/pacemaker-text";
 import { definitionOfPlan } from "@/compiler/plan/definition-of-plan";
 import { validatePlan } from "@/compiler/plan/validate-plan";
-import { type ClusterPlan, clusterPlanSchema } from "@/protocol/cluster-plan";
+import { confOf, goldenDefinition, goldenPlan } from "@/compiler/testing/definitions";
 import { MASK } from "@/protocol/secret-name";
+import { put } from "@/protocol/testing/bad-values";
 
-const plan = clusterPlanSchema.parse(
-  JSON.parse(readFileSync(new URL("golden/two-nodes.json", import.meta.url), "utf8")),
-);
-const golden = definitionOfPlan(plan);
 const secrets = { Power: { password: "s3cret" } };
-const change = (alter: (plan: ClusterPlan) => void) => {
-  const copy = structuredClone(plan);
-  alter(copy);
-  return validatePlan(copy);
-};
 
 const parser = new XMLParser({
   ignoreAttributes: false,
@@ -40,24 +31,24 @@ const text = fc.string({
 
 describe("compile", () => {
   it("writes the corosync.conf and the CIB of the golden definition", async () => {
-    const compiled = compile(golden, secrets);
+    const compiled = compile(goldenDefinition, secrets);
     await expect(compiled.corosyncConf).toMatchFileSnapshot("golden/two-nodes.conf");
     await expect(compiled.configuration).toMatchFileSnapshot("golden/two-nodes.xml");
   });
 
   it("never shows a secret where it is masked", () => {
-    const { configuration } = compile(golden, "masked");
+    const { configuration } = compile(goldenDefinition, "masked");
     expect(configuration).toContain(MASK);
     expect(configuration).not.toContain("s3cret");
   });
 
   it("keeps link numbers when priorities change", () => {
-    const swapped = structuredClone(golden);
+    const swapped = structuredClone(goldenDefinition);
     for (const network of swapped.networks) network.priority = 3 - network.priority;
     const ring = (conf: string) => conf.match(/ring\d_addr: .*/g);
-    const after = compile(swapped, "masked").corosyncConf;
-    expect(ring(after)).toEqual(ring(compile(golden, "masked").corosyncConf));
-    expect(after).not.toBe(compile(golden, "masked").corosyncConf);
+    const after = confOf(swapped);
+    expect(ring(after)).toEqual(ring(confOf(goldenDefinition)));
+    expect(after).not.toBe(confOf(goldenDefinition));
   });
 
   it("makes well-formed XML with unique ids of any valid definition, and every text comes back whole", () => {
@@ -67,7 +58,7 @@ describe("compile", () => {
         text,
         text,
         (names, words, value) => {
-          const altered = structuredClone(plan);
+          const altered = structuredClone(goldenPlan);
           const [first = "", ...others] = names;
           altered.groups = [
             {
@@ -104,74 +95,46 @@ describe("compile", () => {
 });
 
 describe("validatePlan", () => {
-  it("accepts the golden plan", () => expect(validatePlan(plan)).toEqual({}));
+  it("accepts the golden plan", () => expect(validatePlan(goldenPlan)).toEqual({}));
 
-  it.each<[string, (plan: ClusterPlan) => void, string, string]>([
-    [
-      "a name used twice",
-      (d) => {
-        if (d.groups[1]) d.groups[1].name = "Power";
-      },
-      "fencing.devices.0.name",
-      "name.taken",
-    ],
-    [
-      "a circle of dependencies",
-      (d) => {
-        d.groups[0]?.resources[1]?.dependsOn.push("Server");
-      },
-      "groups.0.resources",
-      "dependency.circle",
-    ],
-    [
-      "a dependency in another group",
-      (d) => {
-        d.groups[0]?.resources[1]?.dependsOn.push("Mailer");
-      },
-      "groups.0.resources.1.dependsOn.0",
-      "resource.not-in-group",
-    ],
+  /** The golden plan's problems with these values, by their paths. */
+  function problemsWith(values: Record<string, unknown>) {
+    const plan = structuredClone(goldenPlan);
+    for (const [path, value] of Object.entries(values)) put(plan, path.split("."), value);
+    return validatePlan(plan);
+  }
+  const dependsOn = "groups.0.resources.1.dependsOn.0";
+
+  it.each<[string, Record<string, unknown>, string, string]>([
+    ["a name used twice", { "groups.1.name": "Power" }, "fencing.devices.0.name", "name.taken"],
+    ["a circle of dependencies", { [dependsOn]: "Server" }, "groups.0.resources", "dependency.circle"],
+    ["a dependency in another group", { [dependsOn]: "Mailer" }, dependsOn, "resource.not-in-group"],
     [
       "an address outside its subnet",
-      (d) => {
-        if (d.address) d.address.address = "198.51.100.20";
-      },
+      { "address.address": "198.51.100.20" },
       "address.address",
       "address.not-in-subnet",
     ],
     [
       "no network for the heartbeat",
-      (d) => {
-        for (const n of d.networks) n.role = "public";
-      },
+      { "networks.0.role": "public", "networks.1.role": "public" },
       "networks",
       "network.no-heartbeat",
     ],
     [
       "a node missing on a network",
-      (d) => {
-        d.networks[1]?.interfaces.pop();
-      },
+      { "networks.1.interfaces.length": 1 },
       "networks.1.interfaces",
       "network.interface-missing",
     ],
     [
       "a node that nothing can fence",
-      (d) => {
-        delete d.fencing.devices[0]?.plugs.beta;
-      },
+      { "fencing.devices.0.plugs": { alpha: "1" } },
       "fencing.devices",
       "fencing.node-without-plug",
     ],
-    [
-      "equal priorities",
-      (d) => {
-        for (const n of d.networks) n.priority = 1;
-      },
-      "networks.1.priority",
-      "priority.taken",
-    ],
-  ])("refuses %s", (_what, alter, path, code) => {
-    expect(change(alter)).toMatchObject({ [path]: code });
+    ["equal priorities", { "networks.0.priority": 1 }, "networks.1.priority", "priority.taken"],
+  ])("refuses %s", (_what, values, path, code) => {
+    expect(problemsWith(values)).toMatchObject({ [path]: code });
   });
 });

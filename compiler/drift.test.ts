@@ -1,14 +1,8 @@
-import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { compile } from "@/compiler/compile";
 import { driftOf, withLiveConfiguration } from "@/compiler/live-configuration";
-import { definitionOfPlan } from "@/compiler/plan/definition-of-plan";
-import { clusterPlanSchema } from "@/protocol/cluster-plan";
+import { goldenDefinition as definition } from "@/compiler/testing/definitions";
 
-const plan = clusterPlanSchema.parse(
-  JSON.parse(readFileSync(new URL("golden/two-nodes.json", import.meta.url), "utf8")),
-);
-const definition = definitionOfPlan(plan);
 const secrets = { Power: { password: "s3cret" } };
 const live = `<cib>${compile(definition, secrets).configuration}<status/></cib>`;
 const drift = (from: string, to: string) => {

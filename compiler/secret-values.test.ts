@@ -1,14 +1,8 @@
-import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { compile } from "@/compiler/compile";
 import { driftOf, withLiveConfiguration } from "@/compiler/live-configuration";
-import { definitionOfPlan } from "@/compiler/plan/definition-of-plan";
-import { clusterPlanSchema } from "@/protocol/cluster-plan";
+import { goldenDefinition as definition } from "@/compiler/testing/definitions";
 
-const plan = clusterPlanSchema.parse(
-  JSON.parse(readFileSync(new URL("golden/two-nodes.json", import.meta.url), "utf8")),
-);
-const definition = definitionOfPlan(plan);
 const known = { Power: { password: "first-of-all" } };
 const live = (resources: string) =>
   `<cib>${compile(definition, known).configuration.replace("</resources>", `${resources}</resources>`)}</cib>`;
@@ -127,14 +121,9 @@ describe("a fence agent's secret", () => {
     const cib = live(device("F", sets.join("")));
     const taken = withLiveConfiguration(definition, cib);
     expect(JSON.stringify(taken.definition)).not.toContain("hid");
-    expect(
-      driftOf(
-        taken.definition,
-        taken.secrets,
-        `<cib>${compile(taken.definition, taken.secrets).configuration}</cib>`,
-      ),
-    ).toEqual([]);
-    expect(compile(taken.definition, taken.secrets).configuration).toMatch(/hid-one[\s\S]*hid-two/);
+    const { configuration } = compile(taken.definition, taken.secrets);
+    expect(driftOf(taken.definition, taken.secrets, `<cib>${configuration}</cib>`)).toEqual([]);
+    expect(configuration).toMatch(/hid-one[\s\S]*hid-two/);
   });
 
   it("that stands in a definition of old in clear is no drift, and not shown", () => {

@@ -1,30 +1,18 @@
 import { describe, expect, it } from "vitest";
 import { adopt } from "@/compiler/adopt/adopt";
 import { takeOverConf } from "@/compiler/adopt/take-over-conf";
-import { adoptedPair, foundPair } from "@/compiler/adopt/testing/found-pair";
-import { afterCompiling, compile } from "@/compiler/compile";
+import { adoptedPair, foundPair, withCharlie } from "@/compiler/adopt/testing/found-pair";
+import { afterCompiling } from "@/compiler/compile";
 import { clusterNameIn, engineNameOf } from "@/compiler/corosync-conf/engine-name";
 import { applyEdits } from "@/compiler/editing/apply-edit";
 import { clusterProperties, notedName, withNotedName } from "@/compiler/editing/cluster-properties";
-import { withNode, withoutNode } from "@/compiler/editing/edit-nodes";
+import { withoutNode } from "@/compiler/editing/edit-nodes";
 import { withWitness } from "@/compiler/editing/edit-witness";
 import { goBack } from "@/compiler/safety/go-back";
+import { confOf, exampleWitness } from "@/compiler/testing/definitions";
 import { requireValid } from "@/compiler/validate-definition";
 import { type Definition, definitionSchema } from "@/protocol/definition";
-
-const confOf = (definition: Definition) => compile(definition, "masked").corosyncConf;
-const charlie = {
-  node: {
-    name: "charlie",
-    nodeId: 3,
-    serverId: "6f6f4a62-6a0c-4f0f-8b35-4f9a4b1f0003",
-    description: "",
-    paused: null,
-  },
-  interfaces: { link0: { adapter: "eth0", address: "192.0.2.13" } },
-  plugs: {},
-};
-const witness = { serverId: "0f6f4a62-6a0c-4f0f-8b35-4f9a4b1f0077", address: "203.0.113.7" };
+import { problemOf } from "@/protocol/testing/problem-of";
 
 describe.each([
   ["a taken name", "hacluster"],
@@ -55,7 +43,7 @@ describe.each([
   });
 
   it("keeps it when a node is added, and when the node is evicted", () => {
-    const grown = afterCompiling(withNode(definition, charlie));
+    const grown = afterCompiling(withCharlie(definition));
     expect(confOf(grown)).toContain("charlie");
     expect(namesIn(grown)).toEqual(kept);
     expect(namesIn(afterCompiling(withoutNode(grown, "charlie")))).toEqual(kept);
@@ -82,18 +70,15 @@ describe.each([
 
 describe("a witness, which identifies clusters by their name in corosync.conf,", () => {
   it("knows an adopted cluster by that name, so the cluster can still be renamed in the console", () => {
-    const witnessed = withWitness(adoptedPair("hacluster", "berlin"), witness);
+    const witnessed = withWitness(adoptedPair("hacluster", "berlin"), exampleWitness);
     const renamed = applyEdits(witnessed, [{ type: "rename-cluster", name: "munich" }]);
     expect(clusterNameIn(confOf(renamed))).toBe("hacluster");
     expect(confOf(renamed)).toContain("model: net");
   });
 
   it.each(["My Shop (Berlin)", null])("is refused for the name %j, with the reason", (found) => {
-    expect(() => withWitness(adoptedPair(found, "berlin"), witness)).toThrow(
-      expect.objectContaining({
-        problem: expect.objectContaining({ detail: { fields: { witness: "witness.engine-name" } } }),
-      }),
-    );
+    const problem = problemOf(() => withWitness(adoptedPair(found, "berlin"), exampleWitness));
+    expect(problem?.detail).toEqual({ fields: { witness: "witness.engine-name" } });
   });
 });
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { adopt } from "@/compiler/adopt/adopt";
 import { readMembers } from "@/compiler/adopt/corosync-members";
+import { foundServers } from "@/compiler/adopt/testing/found-pair";
 import { newlyUnderstood } from "@/compiler/cib-model/newly-understood";
-import { compile } from "@/compiler/compile";
 import { applyEdits } from "@/compiler/editing/apply-edit";
 import { checkAddedNode } from "@/compiler/editing/check-added-node";
 import { fenceDevicesOf, fencePrimitivesOf, groupsOf } from "@/compiler/editing/cluster-objects";
@@ -12,25 +12,22 @@ import { valuesOf } from "@/compiler/editing/name-values";
 import { possibleOwnersOf, withPossibleOwners } from "@/compiler/editing/possible-owners";
 import { problemsOf } from "@/compiler/field-problems";
 import { unfenceableNodes } from "@/compiler/safety/unfenceable-nodes";
+import { addedNode, confOf, withSections } from "@/compiler/testing/definitions";
+import { deviceEdit } from "@/compiler/testing/edits";
 import { requireValid } from "@/compiler/validate-definition";
 import { foundFile as read } from "@/lab/found/found-file";
 import { type Definition, definitionSchema } from "@/protocol/definition";
 import type { Edit } from "@/protocol/edit";
 import { fencingEdits } from "@/protocol/fencing";
 
-const servers = ["alpha", "bravo"].map((hostname, place) => ({
-  serverId: `6f6f4a62-6a0c-4f0f-8b35-4f9a4b1f000${place + 1}`,
-  hostname,
-  resolved: {},
-  interfaces: [{ name: "eth0", addresses: [{ address: `192.0.2.${11 + place}`, prefix: 24 }] }],
-}));
+const servers = foundServers("192.0.2");
 
 /** Adopted, and written back as it was found. */
 function adopted({ conf = "transport-udpu.conf", cib = "dot-in-group-name.xml", of = servers }): Definition {
   const corosyncConf = read(conf);
   const { definition } = adopt({ corosyncConf, cib: read(cib), servers: of });
   requireValid(definition);
-  expect(compile(definition, "masked").corosyncConf).toBe(corosyncConf);
+  expect(confOf(definition)).toBe(corosyncConf);
   return definition;
 }
 
@@ -78,16 +75,10 @@ describe("a corosync.conf of others is understood as Corosync does", () => {
     const found = adopted({ conf, of: zones });
     const addresses = found.networks.map(({ interfaces }) => interfaces.map(({ address }) => address));
     expect(addresses).toEqual([["192.0.2.11", "198.51.100.12"]]);
-    const server = { serverId: "6f6f4a62-6a0c-4f0f-8b35-4f9a4b1f0003", description: "", paused: null };
-    const charlie = { name: "charlie", ...server };
-    const added = (address: string) =>
-      problemsOf((report) =>
-        checkAddedNode(
-          found,
-          { node: { ...charlie, nodeId: 3 }, interfaces: { link0: { adapter: "eth0", address } }, plugs: {} },
-          report,
-        ),
-      );
+    const added = (address: string) => {
+      const charlie = addedNode("charlie", { interfaces: { link0: { adapter: "eth0", address } } });
+      return problemsOf((report) => checkAddedNode(found, charlie, report));
+    };
     expect(added("203.0.113.13")).toEqual({});
     expect(added("192.0.2.11")).toMatchObject({ "interfaces.link0.address": "address.taken" });
     const second = ["alpha", "bravo"].map((node, place) => ({
@@ -154,7 +145,7 @@ describe("a CIB of others", () => {
     expect(groupsIn(found)).toEqual([["ms_disk", "promotable", "disk"]]);
     const [, master = ""] = /(<master.*<\/master>)/s.exec(read(cib)) ?? [];
     const resources = [{ element: "native" as const, xml: master }];
-    const stored = { ...found, configuration: { ...found.configuration, resources } };
+    const stored = withSections(found, { resources });
     expect(groupsIn(stored)).toEqual([]);
     expect(groupsIn(newlyUnderstood(stored))).toEqual(groupsIn(found));
   });
@@ -167,16 +158,8 @@ describe("a CIB of others", () => {
   it("shows a fence device in a clone as a fence device, which can be changed there", () => {
     const found = adopted({ cib: "fence-device-in-clone.xml" });
     expect(groupsIn(found)).toEqual([]);
-    const changed = applyFencingEdit(found, {
-      type: "set-fence-device",
-      device: "power",
-      name: "power",
-      fenceType: "fence_ipmilan",
-      parameters: { ip: "192.0.2.99" },
-      secretParameters: [],
-      plugs: { alpha: "1" },
-      delay: null,
-    });
+    const edit = deviceEdit({ device: "power", parameters: { ip: "192.0.2.99" }, plugs: { alpha: "1" } });
+    const changed = applyFencingEdit(found, edit);
     expect(fenceDevicesOf(changed)).toMatchObject([
       { name: "power", parameters: { ip: "192.0.2.99" }, plugs: { alpha: "1" } },
     ]);
@@ -196,18 +179,10 @@ describe("a CIB of others", () => {
     const found = adopted({ cib: "fence-devices.xml" });
     for (const { name } of fenceDevicesOf(found)) {
       const { fenceType, plugs, delay } = fenceDeviceProperties(found, name);
-      const edit = fencingEdits[0].parse({
-        type: "set-fence-device",
-        device: name,
-        name,
-        fenceType,
-        plugs,
-        delay,
-        parameters: { hostname: "power.example.com" },
-        secretParameters: [],
-      });
+      const parameters = { hostname: "power.example.com" };
+      const edit = fencingEdits[0].parse(deviceEdit({ device: name, fenceType, plugs, delay, parameters }));
       const changed = fenceDeviceProperties(applyFencingEdit(found, edit), name);
-      expect(changed).toMatchObject({ fenceType, plugs, parameters: { hostname: "power.example.com" } });
+      expect(changed).toMatchObject({ fenceType, plugs, parameters });
     }
   });
 
@@ -219,29 +194,20 @@ describe("a CIB of others", () => {
     const parametersOf = (values: Record<string, string>, plug?: string) => {
       const cib = read("fence-devices.xml").replace(/<nvpair id="pdu-map".*?\/>/, pairs(values));
       const { definition } = adopt({ corosyncConf: read("transport-udpu.conf"), cib, servers });
-      const node = {
-        name: "charlie",
-        nodeId: 3,
-        serverId: crypto.randomUUID(),
-        description: "",
-        paused: null,
-      };
       const plugs: Record<string, string> = plug === undefined ? {} : { pdu: plug };
-      const joined = withNode(definition, { node, interfaces: {}, plugs });
+      const joined = withNode(definition, addedNode("charlie", { plugs }));
       return [joined, withoutNode(joined, "alpha")].map((each) =>
         valuesOf(fencePrimitivesOf(each)[0]?.instanceAttributes ?? []),
       );
     };
+    const dynamic = { pcmk_host_check: "dynamic-list", pcmk_delay_base: "5s" };
     const leftAlone: Record<string, string>[] = [
-      { pcmk_host_check: "dynamic-list", pcmk_delay_base: "5s" },
+      dynamic,
       { pcmk_host_check: "none" },
       { pcmk_host_check: "static-list", pcmk_host_list: "bravo,charlie", pcmk_delay_base: "5s" },
     ];
     for (const own of leftAlone) expect(parametersOf(own)[0]).toEqual(own);
-    expect(parametersOf({ pcmk_host_check: "dynamic-list", pcmk_delay_base: "5s" })[1]).toEqual({
-      pcmk_host_check: "dynamic-list",
-      pcmk_delay_base: "5s",
-    });
+    expect(parametersOf(dynamic)[1]).toEqual(dynamic);
     // The list alone would have the device switch off a machine named charlie.
     expect(parametersOf({ pcmk_host_list: "alpha bravo" }, "3")).toEqual([
       { pcmk_host_list: "alpha bravo charlie", pcmk_host_map: "alpha:alpha;bravo:bravo;charlie:3" },

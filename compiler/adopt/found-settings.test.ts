@@ -11,6 +11,8 @@ import { failbackOf, withFailback } from "@/compiler/editing/failback";
 import { applyFencingEdit } from "@/compiler/editing/fence-devices";
 import { addedNodeId } from "@/compiler/editing/next-node-id";
 import { groupsWithoutOwner } from "@/compiler/safety/groups-without-owner";
+import { addedNode, confOf, exampleWitness } from "@/compiler/testing/definitions";
+import { deviceEdit } from "@/compiler/testing/edits";
 import { foundFile } from "@/lab/found/found-file";
 import { resourceDefinitionSchema } from "@/protocol/definition";
 import { fencingEdits } from "@/protocol/fencing";
@@ -36,24 +38,17 @@ it("a new resource may depend on one with a dot in its id", () => {
 });
 
 it.each(["shop.example.com", "2node"])("a cluster named %s can get a witness", (name) => {
-  const witness = { serverId: crypto.randomUUID(), address: "192.0.2.50" };
-  expect(withWitness(adoptedPair(name, "shop"), witness).witness).toEqual(witness);
+  expect(withWitness(adoptedPair(name, "shop"), exampleWitness).witness).toEqual(exampleWitness);
 });
 
 it("a file without node ids stays without when a node is added", () => {
   const before = found(web, "", foundFile("no-nodeid.conf"));
   const interfaces = { link0: { adapter: "eth0", address: "192.0.2.13" } };
-  const node = {
-    name: "charlie",
-    nodeId: addedNodeId(before, interfaces),
-    serverId: crypto.randomUUID(),
-    description: "",
-    paused: null,
-  };
-  const after = withNode(before, { node, interfaces, plugs: {} });
+  const nodeId = addedNodeId(before, interfaces);
+  const after = withNode(before, addedNode("charlie", { interfaces }, nodeId));
   requireAsDecided(after, before);
-  expect(node.nodeId).toBe(3_221_225_997);
-  expect(compile(after, "masked").corosyncConf).not.toContain("nodeid");
+  expect(nodeId).toBe(3_221_225_997);
+  expect(confOf(after)).not.toContain("nodeid");
 });
 
 it("a node without a name gets one with its second link, as Corosync demands", () => {
@@ -97,17 +92,8 @@ it("a fence device made from a template is one, follows the nodes and keeps its 
   const before = found(`${template}<primitive id="pdu" template="t"/>`);
   expect(groupsOf(before)).toEqual([]);
   expect(fenceDevicesOf(withoutNode(before, "bravo"))[0]?.plugs).toEqual({ alpha: "1" });
-  const edit = fencingEdits[0].parse({
-    type: "set-fence-device",
-    device: "pdu",
-    name: "pdu",
-    fenceType: "apcmastersnmp",
-    plugs: { alpha: "3" },
-    delay: null,
-    parameters: {},
-    secretParameters: [],
-  });
-  const after = applyFencingEdit(before, edit);
+  const edit = deviceEdit({ device: "pdu", fenceType: "apcmastersnmp", plugs: { alpha: "3" } });
+  const after = applyFencingEdit(before, fencingEdits[0].parse(edit));
   expect(fenceDevicesOf(after)[0]?.plugs).toEqual({ alpha: "3" });
   expect(compile(after, "masked").configuration).toContain('<primitive id="pdu" template="t">');
 });

@@ -5,6 +5,7 @@ import { cibFaults } from "@/compiler/adopt/cib-faults";
 import { confFaults } from "@/compiler/adopt/conf-faults";
 import { findingsOf } from "@/compiler/adopt/findings";
 import { adoptFiles, previewAdoption } from "@/compiler/adopt/preview";
+import { foundServers } from "@/compiler/adopt/testing/found-pair";
 import { compile } from "@/compiler/compile";
 import { confChanges } from "@/compiler/corosync-conf/conf-changes";
 import { foundFile } from "@/lab/found/found-file";
@@ -51,15 +52,7 @@ it.each([
 });
 
 it("without a list of nodes, each server's own addresses in the bound networks are used", () => {
-  const servers = ["alpha", "bravo"].map((hostname, n) => ({
-    serverId: `00000000-0000-4000-8000-00000000000${n}`,
-    hostname,
-    resolved: {},
-    interfaces: ["203.0.113", "198.51.100", "192.0.2"].map((network, place) => ({
-      name: `eth${place}`,
-      addresses: [{ address: `${network}.1${n + 1}`, prefix: 24 }],
-    })),
-  }));
+  const servers = foundServers("203.0.113", "198.51.100", "192.0.2");
   const { networks } = adopt({ corosyncConf: unlisted, cib: cibFor(unlisted), servers }).definition;
   expect(networks.map(({ interfaces }) => interfaces.map(({ address }) => address))).toEqual([
     ["192.0.2.11", "192.0.2.12"],

@@ -1,51 +1,28 @@
 import { describe, expect, it } from "vitest";
 import { takeOverConf } from "@/compiler/adopt/take-over-conf";
-import { compile } from "@/compiler/compile";
+import { foundServers } from "@/compiler/adopt/testing/found-pair";
 import { confChanges } from "@/compiler/corosync-conf/conf-changes";
+import { confOf, pairNetwork, serverIdOf } from "@/compiler/testing/definitions";
 import { definitionSchema } from "@/protocol/definition";
+import { problemOf } from "@/protocol/testing/problem-of";
 
-const server = (index: number) => `6f6f4a62-6a0c-4f0f-8b35-4f9a4b1f000${index}`;
-const subnets = ["192.0.2", "198.51.100", "203.0.113"];
-const interfaces = (subnet: number) =>
-  ["alpha", "bravo"].map((node, index) => ({
-    node,
-    adapter: `eth${subnet}`,
-    address: `${subnets[subnet]}.${11 + index}`,
-  }));
+const second = pairNetwork("private", "198.51.100", { role: "private", priority: 1, link: 1 });
 const ours = definitionSchema.parse({
   name: "shop",
-  nodes: ["alpha", "bravo"].map((name, index) => ({ name, nodeId: index + 1, serverId: server(index) })),
+  nodes: ["alpha", "bravo"].map((name, index) => ({
+    name,
+    nodeId: index + 1,
+    serverId: serverIdOf(index + 1),
+  })),
   networks: [
-    {
-      name: "public",
-      role: "mixed",
-      priority: 2,
-      subnet: "192.0.2.0/24",
-      interfaces: interfaces(0),
-      link: 0,
-    },
-    {
-      name: "private",
-      role: "private",
-      priority: 1,
-      subnet: "198.51.100.0/24",
-      interfaces: interfaces(1),
-      link: 1,
-    },
+    pairNetwork("public", "192.0.2", { priority: 2, link: 0 }),
+    { ...second, interfaces: second.interfaces.map((each) => ({ ...each, adapter: "eth1" })) },
   ],
   timing: { tokenMs: 1000 },
   configuration: {},
 });
-const servers = [0, 1].map((index) => ({
-  serverId: server(index),
-  hostname: ["alpha", "bravo"][index] ?? "",
-  resolved: {},
-  interfaces: subnets.map((subnet, adapter) => ({
-    name: `eth${adapter}`,
-    addresses: [{ address: `${subnet}.${11 + index}`, prefix: 24 }],
-  })),
-}));
-const conf = compile(ours, "masked").corosyncConf;
+const servers = foundServers("192.0.2", "198.51.100", "203.0.113");
+const conf = confOf(ours);
 const edited = (change: (text: string) => string) => takeOverConf(ours, change(conf), servers);
 
 describe("a corosync.conf that was changed by hand", () => {
@@ -63,7 +40,7 @@ describe("a corosync.conf that was changed by hand", () => {
     ["a comment", (text) => `# mine\n${text}`],
   ])("is what the definition becomes, once taken over: %s", (_, change) => {
     const taken = edited(change);
-    expect(confChanges("corosync.conf", compile(taken, "masked").corosyncConf, change(conf))).toEqual([]);
+    expect(confChanges("corosync.conf", confOf(taken), change(conf))).toEqual([]);
     expect(definitionSchema.parse(taken)).toEqual(taken);
   });
 
@@ -82,9 +59,8 @@ describe("a corosync.conf that was changed by hand", () => {
   });
 
   it("with other nodes is not taken over", () => {
-    expect(() => edited((text) => text.replace("nodeid: 2", "nodeid: 7"))).toThrow(
-      expect.objectContaining({ problem: expect.objectContaining({ code: "conf.other-members" }) }),
-    );
+    const problem = problemOf(() => edited((text) => text.replace("nodeid: 2", "nodeid: 7")));
+    expect(problem?.code).toBe("conf.other-members");
   });
 });
 

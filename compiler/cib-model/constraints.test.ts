@@ -1,14 +1,7 @@
 import { expect, test } from "vitest";
-import { difference } from "@/compiler/cib-model/difference";
-import { readCib } from "@/compiler/cib-model/read";
-import { adopted, cibOf } from "@/compiler/cib-model/testing/sections";
-import { writeCib } from "@/compiler/cib-model/write";
+import { adoptedWhole } from "@/compiler/cib-model/testing/sections";
 
-const constraintsOf = (xml: string) => {
-  const original = cibOf(`<constraints>${xml}</constraints>`);
-  expect(difference(original, writeCib(readCib(original)))).toBeNull();
-  return adopted(`<constraints>${xml}</constraints>`).constraints;
-};
+const constraintsOf = (xml: string) => adoptedWhole(`<constraints>${xml}</constraints>`).constraints;
 
 test("a location by node and score, by pattern, or by rules", () => {
   expect(

@@ -4,9 +4,9 @@ import { parseCibModel } from "@/compiler/cib-model/parse-model";
 import { readCib } from "@/compiler/cib-model/read";
 import { cibOf } from "@/compiler/cib-model/testing/sections";
 import { writeCib } from "@/compiler/cib-model/write";
+import { put } from "@/protocol/testing/bad-values";
 
 const resources = '<resources><primitive id="a" class="lsb" type="a"/></resources>';
-const json = () => JSON.parse(JSON.stringify(readCib(cibOf(resources))));
 
 test("XML that is no CIB, or not a whole one, is refused by name", () => {
   expect(() => readCib("<html/>")).toThrow("not a CIB: its root element is html");
@@ -35,27 +35,19 @@ test("a native part cannot reach out of its place, nor be nothing or several", (
 
 test("JSON that is no definition is refused with the place of its first fault", () => {
   expect(() => parseCibModel(null)).toThrow("This is not a valid definition: (all of it): ");
-  const wrong = (change: (model: ReturnType<typeof json>) => void) => () => {
-    const model = json();
-    change(model);
+  const wrong = (path: string, value: unknown) => () => {
+    const model = readCib(cibOf(resources));
+    put(model.configuration, path.split("."), value);
     parseCibModel(model);
   };
-  expect(wrong((model) => (model.configuration.resources[0].id = 7))).toThrow(
-    "configuration.resources.0.id:",
+  expect(wrong("resources.0.id", 7)).toThrow("configuration.resources.0.id:");
+  expect(wrong("resources.0.element", "thing")).toThrow("configuration.resources.0.element:");
+  expect(wrong("nodes", [{ id: "1", name: "alpha", score: "much" }])).toThrow(
+    "configuration.nodes.0.score: a score is a whole number, INFINITY or -INFINITY",
   );
-  expect(wrong((model) => (model.configuration.resources[0].element = "thing"))).toThrow(
-    "configuration.resources.0.element:",
+  expect(wrong("tags", [{ id: "t", objects: [], surprise: 1 }])).toThrow(
+    'configuration.tags.0: Unrecognized key: "surprise"',
   );
-  expect(
-    wrong((model) => {
-      model.configuration.nodes = [{ id: "1", name: "alpha", score: "much" }];
-    }),
-  ).toThrow("configuration.nodes.0.score: a score is a whole number, INFINITY or -INFINITY");
-  expect(
-    wrong((model) => {
-      model.configuration.tags = [{ id: "t", objects: [], surprise: 1 }];
-    }),
-  ).toThrow('configuration.tags.0: Unrecognized key: "surprise"');
 });
 
 test("lists that a hand-written definition leaves out are empty", () => {

@@ -1,14 +1,7 @@
 import { expect, test } from "vitest";
-import { difference } from "@/compiler/cib-model/difference";
-import { readCib } from "@/compiler/cib-model/read";
-import { adopted, cibOf } from "@/compiler/cib-model/testing/sections";
-import { writeCib } from "@/compiler/cib-model/write";
+import { adoptedWhole } from "@/compiler/cib-model/testing/sections";
 
-const resourcesOf = (xml: string) => {
-  const original = cibOf(`<resources>${xml}</resources>`);
-  expect(difference(original, writeCib(readCib(original)))).toBeNull();
-  return adopted(`<resources>${xml}</resources>`).resources;
-};
+const resourcesOf = (xml: string) => adoptedWhole(`<resources>${xml}</resources>`).resources ?? [];
 
 test("a primitive says its agent, its parameters, its operations and what it uses", () => {
   expect(
@@ -116,18 +109,17 @@ test("an outdated, unknown or half-understood element is carried at its place, w
 });
 
 test("a master of Pacemaker 1 is a clone, and is written as it was", () => {
-  const [master] =
-    resourcesOf('<master id="m"><primitive id="p" class="ocf" provider="linbit" type="drbd"/></master>') ??
-    [];
+  const [master] = resourcesOf(
+    '<master id="m"><primitive id="p" class="ocf" provider="linbit" type="drbd"/></master>',
+  );
   expect(master).toMatchObject({ element: "clone", id: "m", master: true, member: { id: "p" } });
 });
 
 test("one odd part does not take the whole resource with it", () => {
-  const [group] =
-    resourcesOf(`<group id="g"><primitive id="a" class="lsb" type="a">
+  const [group] = resourcesOf(`<group id="g"><primitive id="a" class="lsb" type="a">
       <operations><op id="o" name="monitor" interval="1s" on-fail="explode"/></operations>
       <meta_attributes id="m"><nvpair id="n" name="x" value="1" secret="1"/><nvpair id="o2" name="y"/></meta_attributes>
-    </primitive><primitive id="b" class="lsb" type="b" surprise="1"/></group>`) ?? [];
+    </primitive><primitive id="b" class="lsb" type="b" surprise="1"/></group>`);
   expect(group).toMatchObject({
     members: [
       {
@@ -152,10 +144,9 @@ test("numbers and truths in another spelling than ours are carried, not rewritte
 });
 
 test("of several children where one may be, none is chosen", () => {
-  const [clone] =
-    resourcesOf(
-      '<clone id="c"><primitive id="a" class="lsb" type="a"/><primitive id="b" class="lsb" type="b"/></clone>',
-    ) ?? [];
+  const [clone] = resourcesOf(
+    '<clone id="c"><primitive id="a" class="lsb" type="a"/><primitive id="b" class="lsb" type="b"/></clone>',
+  );
   expect(clone).not.toHaveProperty("member");
   expect(clone).toMatchObject({ other: [{ xml: expect.stringContaining('"a"') }, { element: "native" }] });
 });

@@ -1,9 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { afterCompiling, compile } from "@/compiler/compile";
+import { afterCompiling } from "@/compiler/compile";
 import { settleLinks } from "@/compiler/corosync-conf/links";
 import { timingOf, withTiming } from "@/compiler/corosync-conf/timing-values";
 import { withoutWitness } from "@/compiler/editing/edit-witness";
-import { type Definition, definitionSchema, networkDefinitionSchema } from "@/protocol/definition";
+import { confOf, pairNetwork, serverIdOf } from "@/compiler/testing/definitions";
+import { type Definition, definitionSchema } from "@/protocol/definition";
 import { timingSchema } from "@/protocol/timing";
 import { profileTiming } from "@/protocol/timing-profile";
 
@@ -34,40 +35,30 @@ quorum {
   two_node: 1
 }
 `;
-const network = (name: string, link: number | null, priority: number, start: string) =>
-  networkDefinitionSchema.parse({
-    name,
-    role: "mixed",
-    priority,
-    link,
-    subnet: `${start}.0/24`,
-    interfaces: ["alpha", "bravo"].map((node, index) => ({
-      node,
-      adapter: "eth0",
-      address: `${start}.${11 + index}`,
-    })),
-  });
 const adopted = definitionSchema.parse({
   name: "shop",
   nodes: ["alpha", "bravo"].map((name, index) => ({
     name,
     nodeId: index + 1,
-    serverId: `6f6f4a62-6a0c-4f0f-8b35-4f9a4b1f000${index}`,
+    serverId: serverIdOf(index + 1),
   })),
-  networks: [network("link0", 0, 1, "198.51.100"), network("link1", 1, 2, "192.0.2")],
+  networks: [
+    pairNetwork("link0", "198.51.100", { priority: 1, link: 0 }),
+    pairNetwork("link1", "192.0.2", { priority: 2, link: 1 }),
+  ],
   timing: { tokenMs: 3000 },
   configuration: {},
   foreignCorosyncConf: byHand,
 });
-const compiledWith = (wanted: Definition) => compile(settleLinks(adopted, wanted), "masked").corosyncConf;
+const compiledWith = (wanted: Definition) => confOf(settleLinks(adopted, wanted));
 
 describe("a corosync.conf made elsewhere", () => {
   it("is left as it is, to the letter, while nothing of ours differs", () => {
-    expect(compile(adopted, "masked").corosyncConf).toBe(byHand);
+    expect(confOf(adopted)).toBe(byHand);
   });
 
   it("gets a new network's link beside its own, and the order among them", () => {
-    const networks = [...adopted.networks, network("third", null, 3, "203.0.113")];
+    const networks = [...adopted.networks, pairNetwork("third", "203.0.113", { priority: 3 })];
     const conf = compiledWith({ ...adopted, networks });
     expect(conf).toContain("ring0_addr: alpha-private");
     expect(conf).toContain("ring2_addr: 203.0.113.11");
@@ -77,7 +68,7 @@ describe("a corosync.conf made elsewhere", () => {
 
   it("gives a new link the ping times of the others", () => {
     const safe = withTiming(adopted, profileTiming("lan-safe", 2));
-    const networks = [...safe.networks, network("third", null, 3, "203.0.113")];
+    const networks = [...safe.networks, pairNetwork("third", "203.0.113", { priority: 3 })];
     expect(compiledWith({ ...safe, networks }).match(/knet_ping_timeout: 1200/g)).toHaveLength(3);
   });
 
@@ -91,7 +82,7 @@ describe("a corosync.conf made elsewhere", () => {
   it("loses a removed network's link, with what was said of it", () => {
     const swapped = adopted.networks.map((each, index) => ({ ...each, priority: 2 - index }));
     const sorted = afterCompiling(settleLinks(adopted, { ...adopted, networks: swapped }));
-    const conf = compile({ ...sorted, networks: sorted.networks.slice(1) }, "masked").corosyncConf;
+    const conf = confOf({ ...sorted, networks: sorted.networks.slice(1) });
     expect(conf).not.toContain("ring0_addr");
     expect(conf).not.toContain("linknumber: 0");
     expect(conf).toContain("ring1_addr: 192.0.2.12");
@@ -102,30 +93,26 @@ describe("a corosync.conf made elsewhere", () => {
     const theirs = { ...adopted, foreignCorosyncConf: ofMaker };
     expect(timingOf(theirs)).toEqual(timingSchema.parse({ tokenMs: 5000, consensusMs: 7000 }));
     // An old definition knows less of it than the file.
-    expect(compile({ ...theirs, timing: timingSchema.parse({ tokenMs: 3000 }) }, "masked").corosyncConf).toBe(
-      ofMaker,
-    );
+    expect(confOf({ ...theirs, timing: timingSchema.parse({ tokenMs: 3000 }) })).toBe(ofMaker);
     expect(withTiming(theirs, timingOf(theirs))).toBe(theirs);
     const fast = withTiming(theirs, profileTiming("lan-fast", 2));
-    const conf = compile(fast, "masked").corosyncConf;
+    const conf = confOf(fast);
     expect(timingOf({ ...fast, foreignCorosyncConf: conf })).toEqual(profileTiming("lan-fast", 2));
     expect(conf.match(/ token: \d+/g)).toEqual([" token: 300"]);
     expect(conf.match(/consensus: \d+/g)).toEqual(["consensus: 150"]);
     expect(conf.match(/knet_ping_timeout: 600/g)).toHaveLength(2);
     expect(conf).toContain("max_messages: 20");
-    const safe = compile(withTiming(fast, profileTiming("lan-safe", 2)), "masked").corosyncConf;
+    const safe = confOf(withTiming(fast, profileTiming("lan-safe", 2)));
     expect(safe).toContain("consensus: 200");
     expect(safe).not.toMatch(/coefficient/);
-    expect(compile(withTiming(fast, profileTiming("cloud", 2)), "masked").corosyncConf).not.toContain(
-      "knet_ping",
-    );
+    expect(confOf(withTiming(fast, profileTiming("cloud", 2)))).not.toContain("knet_ping");
     expect(timingOf({ ...fast, foreignCorosyncConf: safe })).toEqual(profileTiming("lan-safe", 2));
   });
 
   it("gets only the token's values over UDP, which has no pings and one link", () => {
     const overUdp = byHand.replace("version: 2", "version: 2\n  transport: udpu");
     const fast = withTiming({ ...adopted, foreignCorosyncConf: overUdp }, profileTiming("lan-fast", 2));
-    const conf = compile(fast, "masked").corosyncConf;
+    const conf = confOf(fast);
     expect(conf).toMatch(/token: 300\n/);
     expect(conf).toMatch(/consensus: 150\n/);
     expect(conf).not.toMatch(/interface|knet|link_mode/);
@@ -136,10 +123,10 @@ describe("a corosync.conf made elsewhere", () => {
     const gap = byHand.replace("nodeid: 2", "nodeid: 7");
     const [alpha, bravo] = adopted.nodes as [Definition["nodes"][number], Definition["nodes"][number]];
     const numbered = { ...adopted, foreignCorosyncConf: gap, nodes: [alpha, { ...bravo, nodeId: 7 }] };
-    expect(compile(numbered, "masked").corosyncConf).toBe(gap);
+    expect(confOf(numbered)).toBe(gap);
     const without = { ...adopted, foreignCorosyncConf: byHand.replace(/ *nodeid: \d\n/g, "") };
-    expect(compile(without, "masked").corosyncConf).toBe(without.foreignCorosyncConf);
-    expect(compile({ ...without, nodes: [bravo] }, "masked").corosyncConf).not.toMatch(/nodeid|alpha/);
+    expect(confOf(without)).toBe(without.foreignCorosyncConf);
+    expect(confOf({ ...without, nodes: [bravo] })).not.toMatch(/nodeid|alpha/);
   });
 
   describe("that says how many votes there are", () => {
@@ -150,7 +137,6 @@ describe("a corosync.conf made elsewhere", () => {
     const charlie = { ...adopted.nodes[0], name: "charlie", nodeId: 3 } as Definition["nodes"][number];
     const grown = { ...counted, nodes: [...counted.nodes, charlie] };
     const witness = { serverId: charlie.serverId, address: "192.0.2.99" };
-    const confOf = (definition: Definition) => compile(definition, "masked").corosyncConf;
 
     it("keeps them while the same nodes vote", () => {
       expect(confOf(counted)).toBe(counted.foreignCorosyncConf);
@@ -193,8 +179,8 @@ describe("a corosync.conf made elsewhere", () => {
     const without = afterCompiling({ ...adopted, networks: adopted.networks.slice(1) });
     const again = settleLinks(without, {
       ...without,
-      networks: [...without.networks, network("other", null, 1, "203.0.113")],
+      networks: [...without.networks, pairNetwork("other", "203.0.113", { priority: 1 })],
     });
-    expect(compile(again, "masked").corosyncConf).toContain("ring0_addr: 203.0.113.11");
+    expect(confOf(again)).toContain("ring0_addr: 203.0.113.11");
   });
 });

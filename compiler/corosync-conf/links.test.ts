@@ -1,25 +1,12 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { heartbeatLinks, linkNumbers, linkStages, settleLinks } from "@/compiler/corosync-conf/links";
-import { type NetworkDefinition, networkDefinitionSchema } from "@/protocol/definition";
+import { pairNetwork } from "@/compiler/testing/definitions";
+import type { NetworkDefinition } from "@/protocol/definition";
+import { problemOf } from "@/protocol/testing/problem-of";
 
-const nodes = ["alpha", "bravo"];
-
-function network(name: string, third: number, more: Partial<NetworkDefinition> = {}): NetworkDefinition {
-  const interfaces = nodes.map((node, index) => ({
-    node,
-    adapter: "eth0",
-    address: `192.0.${third}.${11 + index}`,
-  }));
-  return networkDefinitionSchema.parse({
-    name,
-    role: "mixed",
-    priority: third,
-    subnet: `192.0.${third}.0/24`,
-    interfaces,
-    ...more,
-  });
-}
+const network = (name: string, third: number, more: Partial<NetworkDefinition> = {}) =>
+  pairNetwork(name, `192.0.${third}`, { priority: third, ...more });
 
 const live = { networks: [network("a", 1, { link: 0 }), network("b", 2, { link: 1 })] };
 const numbered = (networks: NetworkDefinition[]) =>
@@ -58,9 +45,7 @@ describe("the numbers of links", () => {
   it("run out when all eight are in use", () => {
     const all = { networks: [1, 2, 3, 4, 5, 6, 7, 8].map((n) => network(`n${n}`, n, { link: n - 1 })) };
     const other = { networks: [...all.networks.slice(1), network("n1", 9, { link: 0 })] };
-    expect(() => settleLinks(all, other)).toThrow(
-      expect.objectContaining({ problem: expect.objectContaining({ code: "definition.invalid" }) }),
-    );
+    expect(problemOf(() => settleLinks(all, other))?.code).toBe("definition.invalid");
   });
 });
 

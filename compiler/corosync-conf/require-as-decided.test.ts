@@ -1,33 +1,20 @@
 import { describe, expect, it } from "vitest";
 import { adopt } from "@/compiler/adopt/adopt";
-import { foundPair } from "@/compiler/adopt/testing/found-pair";
-import { afterCompiling, compile } from "@/compiler/compile";
+import { foundPair, withCharlie } from "@/compiler/adopt/testing/found-pair";
+import { afterCompiling } from "@/compiler/compile";
 import { engineVotes } from "@/compiler/corosync-conf/engine-votes";
 import { requireAsDecided } from "@/compiler/corosync-conf/require-as-decided";
 import { readSections } from "@/compiler/corosync-conf/sections";
-import { withNode, withoutNode } from "@/compiler/editing/edit-nodes";
+import { withoutNode } from "@/compiler/editing/edit-nodes";
+import { confOf } from "@/compiler/testing/definitions";
 import type { Definition } from "@/protocol/definition";
 
 const found = foundPair("shop");
 /** Two nodes with this in the quorum section. */
 const adopted = (quorum: string): Definition =>
   adopt({ ...found, corosyncConf: found.corosyncConf.replace("two_node: 1", quorum) }).definition;
-const grown = (definition: Definition) =>
-  afterCompiling(
-    withNode(definition, {
-      node: {
-        name: "charlie",
-        nodeId: 3,
-        serverId: "6f6f4a62-6a0c-4f0f-8b35-4f9a4b1f0003",
-        description: "",
-        paused: null,
-      },
-      interfaces: { link0: { adapter: "eth0", address: "192.0.2.13" } },
-      plugs: {},
-    }),
-  );
-const votesOf = (definition: Definition) =>
-  engineVotes(readSections(compile(definition, "masked").corosyncConf));
+const grown = (definition: Definition) => afterCompiling(withCharlie(definition));
+const votesOf = (definition: Definition) => engineVotes(readSections(confOf(definition)));
 const problem = (code: string, params: object) =>
   expect.objectContaining({ problem: expect.objectContaining({ code, params }) });
 
@@ -70,17 +57,14 @@ describe("a found corosync.conf, before it is distributed,", () => {
 
   it("is refused if it has other nodes or addresses", () => {
     const before = adopted("two_node: 1");
-    const edited = (from: string, to: string) => ({
-      ...before,
-      networks: before.networks.map((network) => ({
-        ...network,
-        interfaces: network.interfaces.map((each) => ({
-          ...each,
-          address: each.address === from ? to : each.address,
-        })),
+    const networks = before.networks.map((network) => ({
+      ...network,
+      interfaces: network.interfaces.map((each) => ({
+        ...each,
+        address: each.address.replace(".12", ".99"),
       })),
-    });
-    expect(() => requireAsDecided(edited("192.0.2.12", "192.0.2.99"))).toThrow(
+    }));
+    expect(() => requireAsDecided({ ...before, networks })).toThrow(
       problem("corosync-conf.not-as-decided", { difference: "bravo, ring0_addr: 192.0.2.12" }),
     );
   });

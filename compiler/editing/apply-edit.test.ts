@@ -1,4 +1,3 @@
-import { readFileSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { compile } from "@/compiler/compile";
@@ -7,14 +6,9 @@ import { applyEdit, groupProperties, resourceProperties } from "@/compiler/editi
 import { changePrimitive } from "@/compiler/editing/find-resource";
 import { withValue } from "@/compiler/editing/name-values";
 import { secondsOf } from "@/compiler/editing/seconds-of";
-import { definitionOfPlan } from "@/compiler/plan/definition-of-plan";
-import { clusterPlanSchema } from "@/protocol/cluster-plan";
+import { goldenDefinition as definition, withSections } from "@/compiler/testing/definitions";
 import type { Edit, Failback } from "@/protocol/edit";
 
-const plan = clusterPlanSchema.parse(
-  JSON.parse(readFileSync(new URL("../golden/two-nodes.json", import.meta.url), "utf8")),
-);
-const definition = definitionOfPlan(plan);
 const changes = (edit: Edit) =>
   changesBetween(definition.configuration, applyEdit(definition, edit).configuration);
 
@@ -91,8 +85,7 @@ describe("an edit", () => {
   });
 
   it("of failback is read as the cluster will do it, also if another tool set it", () => {
-    const { configuration } = definition;
-    const found = { ...definition, configuration: { ...configuration, resourceDefaults: [] } };
+    const found = withSections(definition, { resourceDefaults: [] });
     const owners = [definition.nodes[0]?.name ?? ""];
     const preferred = applyEdit(found, { type: "set-preferred-owners", group: "Web", owners });
     const when = (of: typeof definition) => groupProperties(of, "Web").failback.when;

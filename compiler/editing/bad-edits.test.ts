@@ -7,8 +7,8 @@ import { phrases as zh } from "@/components/i18n/zh/phrases/all";
 import { featureBadEdits } from "@/features/testing";
 import { type Edit, editSchema } from "@/protocol/edit";
 import { phrases as en } from "@/protocol/phrases/all";
-import { type Problem, toProblem } from "@/protocol/problem";
 import { tellsField, tries } from "@/protocol/testing/bad-values";
+import { problemOf } from "@/protocol/testing/problem-of";
 import { schemaFields } from "@/protocol/testing/schema-fields";
 
 const definition = triedDefinition();
@@ -17,16 +17,12 @@ const allBadEdits: typeof badEdits = { ...badEdits, ...featureBadEdits };
 const schemas = editSchema.options.map((schema) => [schema.shape.type.value, schema] as const);
 
 /** What the schema or the compiler says against an edit; null: it is taken. */
-function refusal(edit: unknown): Problem | null {
-  try {
+const refusal = (edit: unknown) =>
+  problemOf(() => {
     const wanted = applyEdits(definition, [editSchema.parse(edit) as Edit]);
     requireValid(wanted);
     compile(wanted, "masked");
-    return null;
-  } catch (thrown) {
-    return toProblem(thrown);
-  }
-}
+  });
 
 test("there is a table for every edit, and none for what is no edit", () => {
   expect(Object.keys(allBadEdits).sort()).toEqual(schemas.map(([type]) => type).sort());

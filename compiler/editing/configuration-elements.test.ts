@@ -1,4 +1,3 @@
-import { readFileSync } from "node:fs";
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { readCib } from "@/compiler/cib-model/read";
@@ -6,14 +5,11 @@ import { arbitraryCib } from "@/compiler/cib-model/testing/arbitrary-xml";
 import { adopted } from "@/compiler/cib-model/testing/sections";
 import { changesBetween } from "@/compiler/drift";
 import { applyElementEdit, elementXml, listElements } from "@/compiler/editing/configuration-elements";
-import { definitionOfPlan } from "@/compiler/plan/definition-of-plan";
-import { clusterPlanSchema } from "@/protocol/cluster-plan";
+import { goldenDefinition } from "@/compiler/testing/definitions";
+import { withElement } from "@/compiler/testing/edits";
 import type { Definition } from "@/protocol/definition";
+import { problemOf } from "@/protocol/testing/problem-of";
 
-const plan = clusterPlanSchema.parse(
-  JSON.parse(readFileSync(new URL("../golden/two-nodes.json", import.meta.url), "utf8")),
-);
-const base = definitionOfPlan(plan);
 const { nodes: _nodes, ...foreign } = adopted(`
   <resources>
     <primitive id="A" class="ocf" provider="pacemaker" type="Dummy"/>
@@ -24,15 +20,9 @@ const { nodes: _nodes, ...foreign } = adopted(`
     <rsc_colocation id="together" score="INFINITY"><resource_set id="together-0"><resource_ref id="A"/><resource_ref id="B"/></resource_set></rsc_colocation>
   </constraints>
   <tags><tag id="both"><obj_ref id="A"/><obj_ref id="B"/></tag></tags>`);
-const definition: Definition = { ...base, configuration: foreign };
-const refusal = (edit: Parameters<typeof applyElementEdit>[1]) => {
-  try {
-    applyElementEdit(definition, edit);
-    return null;
-  } catch (error) {
-    return (error as { problem?: { code: string } }).problem?.code ?? String(error);
-  }
-};
+const definition: Definition = { ...goldenDefinition, configuration: foreign };
+const refusal = (edit: Parameters<typeof applyElementEdit>[1]) =>
+  problemOf(() => applyElementEdit(definition, edit))?.code;
 
 describe("the elements of a configuration", () => {
   it("are all listed, those carried as they stand marked", () => {
@@ -48,12 +38,7 @@ describe("the elements of a configuration", () => {
 
   it("are changed one by one, the rest to the letter", () => {
     const xml = elementXml(definition, "constraints", "by-ticket").replace('ticket="site"', 'ticket="other"');
-    const edited = applyElementEdit(definition, {
-      type: "set-element",
-      section: "constraints",
-      id: "by-ticket",
-      xml,
-    });
+    const edited = withElement(definition, "constraints", xml, "by-ticket");
     expect(changesBetween(definition.configuration, edited.configuration)).toEqual([
       {
         object: "by-ticket",
@@ -68,12 +53,7 @@ describe("the elements of a configuration", () => {
 
   it("come and go", () => {
     const xml = '<rsc_location id="away" rsc="A" node="alpha" score="-INFINITY"/>';
-    const added = applyElementEdit(definition, {
-      type: "set-element",
-      section: "constraints",
-      id: null,
-      xml,
-    });
+    const added = withElement(definition, "constraints", xml);
     expect(listElements(added).map(({ id }) => id)).toContain("away");
     const removed = applyElementEdit(added, { type: "remove-element", section: "constraints", id: "away" });
     expect(removed.configuration).toEqual(definition.configuration);
@@ -96,14 +76,10 @@ describe("the elements of a configuration", () => {
     fc.assert(
       fc.property(arbitraryCib, (xml) => {
         const { nodes: _, ...configuration } = readCib(xml).configuration;
-        const whatever: Definition = { ...base, configuration };
+        const whatever: Definition = { ...goldenDefinition, configuration };
         for (const { section, id } of listElements(whatever)) {
-          const same = applyElementEdit(whatever, {
-            type: "set-element",
-            section,
-            id,
-            xml: elementXml(whatever, section, id),
-          });
+          const saved = elementXml(whatever, section, id);
+          const same = applyElementEdit(whatever, { type: "set-element", section, id, xml: saved });
           expect(changesBetween(whatever.configuration, same.configuration)).toEqual([]);
         }
       }),

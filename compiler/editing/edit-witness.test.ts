@@ -1,26 +1,16 @@
 import { describe, expect, it } from "vitest";
-import { afterCompiling, compile } from "@/compiler/compile";
+import { afterCompiling } from "@/compiler/compile";
 import { readSections, sameConf, sectionsNamed, valueIn } from "@/compiler/corosync-conf/sections";
 import { applyEdit } from "@/compiler/editing/apply-edit";
 import { withNode, withoutNode } from "@/compiler/editing/edit-nodes";
 import { withoutWitness, withWitness } from "@/compiler/editing/edit-witness";
 import { triedDefinition } from "@/compiler/editing/testing/bad-edits";
+import { addedNode, confOf, serverIdOf, exampleWitness as witness } from "@/compiler/testing/definitions";
 import type { Definition } from "@/protocol/definition";
+import { problemOf } from "@/protocol/testing/problem-of";
 
-const witness = { serverId: "0f6f4a62-6a0c-4f0f-8b35-4f9a4b1f0077", address: "203.0.113.7" };
 const two = triedDefinition();
-const three = withNode(two, {
-  node: {
-    name: "gamma",
-    nodeId: 9,
-    serverId: "0f6f4a62-6a0c-4f0f-8b35-4f9a4b1f0099",
-    description: "",
-    paused: null,
-  },
-  interfaces: {},
-  plugs: {},
-});
-const confOf = (definition: Definition) => compile(definition, "masked").corosyncConf;
+const three = withNode(two, addedNode("gamma", {}, 9));
 const quorumOf = (definition: Definition) => sectionsNamed(readSections(confOf(definition)), "quorum")[0];
 const deviceOf = (definition: Definition) => sectionsNamed(quorumOf(definition), "device")[0];
 
@@ -54,23 +44,16 @@ describe("a witness", () => {
   it("holds the cluster's name, which its nodes keep in memory", () => {
     const definition = withWitness(two, witness);
     const rename = (name: string) => applyEdit(definition, { type: "rename-cluster", name });
-    expect(() => rename("other")).toThrow(
-      expect.objectContaining({
-        problem: expect.objectContaining({ detail: { fields: { name: "cluster.has-witness" } } }),
-      }),
-    );
+    expect(problemOf(() => rename("other"))?.detail).toEqual({ fields: { name: "cluster.has-witness" } });
     expect(rename(definition.name)).toEqual(definition);
   });
 
-  it("is no node of the cluster", () => {
-    const node = { serverId: two.nodes[0]?.serverId ?? "", address: witness.address };
-    expect(() => withWitness(two, node)).toThrow(
-      expect.objectContaining({ problem: fieldProblem("serverId") }),
-    );
-    const address = { ...witness, address: "198.51.100.10" };
-    expect(() => withWitness(two, address)).toThrow(
-      expect.objectContaining({ problem: fieldProblem("address") }),
-    );
+  it.each([
+    ["serverId", serverIdOf(1)],
+    ["address", "198.51.100.10"],
+  ])("does not have the %s of a node", (field, value) => {
+    const problem = problemOf(() => withWitness(two, { ...witness, [field]: value }));
+    expect(problem?.detail).toEqual({ fields: { [`witness.${field}`]: "witness.is-node" } });
   });
 });
 
@@ -97,11 +80,6 @@ describe("in a corosync.conf made elsewhere", () => {
       foreignCorosyncConf: foreign.foreignCorosyncConf.replace("two_node: 1\n", device),
     };
     expect(confOf(theirs)).toContain("203.0.113.9");
-    expect(() => withWitness(theirs, witness)).toThrow(
-      expect.objectContaining({ problem: expect.objectContaining({ code: "witness.made-elsewhere" }) }),
-    );
+    expect(problemOf(() => withWitness(theirs, witness))?.code).toBe("witness.made-elsewhere");
   });
 });
-
-const fieldProblem = (field: string) =>
-  expect.objectContaining({ detail: { fields: { [`witness.${field}`]: "witness.is-node" } } });

@@ -1,15 +1,11 @@
 import { expect, it } from "vitest";
 import { applyEdits, groupProperties, resourceProperties } from "@/compiler/editing/apply-edit";
 import { withGroup, withMember } from "@/compiler/editing/edit-groups";
-import { definitionOfPlan } from "@/compiler/plan/definition-of-plan";
-import { threeNodes } from "@/compiler/safety/testing/three-nodes";
-import { clusterPlanSchema } from "@/protocol/cluster-plan";
+import { threeNodeDefinition } from "@/compiler/safety/testing/three-nodes";
 import { type Definition, groupDefinitionSchema, resourceDefinitionSchema } from "@/protocol/definition";
 import type { Edit } from "@/protocol/edit";
 
-const cluster = applyEdits(definitionOfPlan(clusterPlanSchema.parse(threeNodes)), [
-  { type: "set-network-watch", group: "Web", networks: [] },
-]);
+const cluster = applyEdits(threeNodeDefinition, [{ type: "set-network-watch", group: "Web", networks: [] }]);
 const address = { type: "ocf:heartbeat:IPaddr2", parameters: { ip: "192.0.2.51" } };
 const adding = (resource: object, to = cluster) =>
   withMember(to, "Web", resourceDefinitionSchema.parse({ name: "New", ...resource }));

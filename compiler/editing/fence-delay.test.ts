@@ -1,31 +1,22 @@
 import { expect, it } from "vitest";
-import { compile } from "@/compiler/compile";
 import { applyEdit } from "@/compiler/editing/apply-edit";
 import { withoutNode } from "@/compiler/editing/edit-nodes";
 import { fenceDeviceProperties } from "@/compiler/editing/fence-devices";
 import { triedDefinition } from "@/compiler/editing/testing/bad-edits";
+import { denseCibOf } from "@/compiler/testing/definitions";
+import { deviceEdit, refusalOfEdit } from "@/compiler/testing/edits";
 import type { Definition } from "@/protocol/definition";
-import type { Edit } from "@/protocol/edit";
 import type { FenceDelay } from "@/protocol/fencing";
 import { DELAY_WRAPPER, delayOfMilliseconds } from "@/protocol/head-start";
 
 const inSeconds = { node: "alpha", seconds: 3 };
 const exact = delayOfMilliseconds("alpha", 1300);
-const device = (delay: FenceDelay | null, changes: object = {}): Edit => ({
-  type: "set-fence-device",
-  device: null,
-  name: "Switch",
-  fenceType: "fence_apc",
-  delay,
-  parameters: { ip: "192.0.2.9" },
-  secretParameters: ["password"],
-  plugs: { alpha: "1", beta: "2" },
-  ...changes,
-});
+const apc = { fenceType: "fence_apc", parameters: { ip: "192.0.2.9" }, secretParameters: ["password"] };
+const device = (delay: FenceDelay | null, changes: object = {}) =>
+  deviceEdit({ ...apc, plugs: { alpha: "1", beta: "2" }, delay, ...changes });
 const plain = applyEdit(triedDefinition(), device(inSeconds));
 const delayed = (definition: Definition, delay: FenceDelay | null) =>
   applyEdit(definition, { type: "set-fence-delay", device: "Switch", delay });
-const xmlOf = (definition: Definition) => compile(definition, "masked").configuration;
 
 it.each([
   ["a new device", applyEdit(triedDefinition(), device(exact))],
@@ -33,7 +24,7 @@ it.each([
   ["the delay alone", delayed(plain, exact)],
   ["a device that has one", applyEdit(delayed(plain, exact), device(exact, { device: "Switch" }))],
 ])("a delay in milliseconds for %s wraps the agent in the CIB, and nowhere else", (_, definition) => {
-  const xml = xmlOf(definition);
+  const xml = denseCibOf(definition);
   expect(xml).toContain(`<primitive id="Switch" class="stonith" type="${DELAY_WRAPPER}">`);
   expect(xml).toContain('name="understudy_agent" value="fence_apc"');
   expect(xml).toContain('name="understudy_delay" value="alpha:1300ms"');
@@ -52,7 +43,7 @@ it("the wrapper is removed with its delay, and when a node leaves", () => {
     applyEdit(wrapped, device(inSeconds, { device: "Switch" })),
     withoutNode(wrapped, "beta"),
   ];
-  for (const xml of unwrapped.map(xmlOf)) {
+  for (const xml of unwrapped.map(denseCibOf)) {
     expect(xml).toContain('<primitive id="Switch" class="stonith" type="fence_apc">');
     expect(xml).not.toContain("understudy_");
   }
@@ -60,7 +51,5 @@ it("the wrapper is removed with its delay, and when a node leaves", () => {
 
 it.each(["fence_sbd", "fence_scsi"])("%s cannot be wrapped", (fenceType) => {
   const fields = { "delay.milliseconds": "fencing.whole-seconds-only" };
-  expect(() => applyEdit(triedDefinition(), device(exact, { fenceType }))).toThrow(
-    expect.objectContaining({ problem: expect.objectContaining({ detail: { fields } }) }),
-  );
+  expect(refusalOfEdit(triedDefinition(), device(exact, { fenceType }))).toEqual(fields);
 });

@@ -1,43 +1,31 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { compile } from "@/compiler/compile";
 import { applyEdit, applyEdits } from "@/compiler/editing/apply-edit";
 import { clusterOptionsOf, fenceDevicesOf } from "@/compiler/editing/cluster-objects";
 import { withOnline } from "@/compiler/editing/edit-groups";
 import { fenceDeviceProperties } from "@/compiler/editing/fence-devices";
 import { fenceAttemptSeconds } from "@/compiler/editing/fence-timeouts";
 import { triedDefinition } from "@/compiler/editing/testing/bad-edits";
+import { denseCibOf } from "@/compiler/testing/definitions";
+import { deviceEdit, refusalOfEdit } from "@/compiler/testing/edits";
 import type { Edit } from "@/protocol/edit";
-import { ProblemError } from "@/protocol/problem";
 
 const definition = triedDefinition();
-const xmlOf = (edited: typeof definition) => compile(edited, "masked").configuration.replace(/>\s+</g, "><");
-type DeviceEdit = Extract<Edit, { type: "set-fence-device" }>;
-const device = (changes: Partial<DeviceEdit> = {}): DeviceEdit => ({
-  type: "set-fence-device",
-  device: null,
-  name: "Switch",
-  fenceType: "fence_ipmilan",
-  parameters: { ip: "192.0.2.9" },
-  secretParameters: ["password"],
-  plugs: { alpha: "1", beta: "2" },
-  delay: { node: "alpha", seconds: 3 },
-  ...changes,
-});
-const fieldsOf = (edit: Edit, on = definition) => {
-  try {
-    applyEdit(on, edit);
-    return null;
-  } catch (error) {
-    if (error instanceof ProblemError) return error.problem.detail.fields ?? error.problem.code;
-    throw error;
-  }
-};
+const device = (changes: Parameters<typeof deviceEdit>[0] = {}) =>
+  deviceEdit({
+    name: "Switch",
+    parameters: { ip: "192.0.2.9" },
+    secretParameters: ["password"],
+    plugs: { alpha: "1", beta: "2" },
+    delay: { node: "alpha", seconds: 3 },
+    ...changes,
+  });
+const fieldsOf = (edit: Edit, on = definition) => refusalOfEdit(on, edit);
 
 describe("a fence device", () => {
   it("reaches Pacemaker with its plug for each node, and is read back as it was set", () => {
     const edited = applyEdit(definition, device());
-    const xml = xmlOf(edited);
+    const xml = denseCibOf(edited);
     expect(xml).toContain('<primitive id="Switch" class="stonith" type="fence_ipmilan">');
     expect(xml).toContain('name="pcmk_host_map" value="alpha:1;beta:2"');
     expect(xml).toContain('name="pcmk_delay_base" value="alpha:3s"');
@@ -51,7 +39,7 @@ describe("a fence device", () => {
   });
 
   it("is started after the groups, which need it less than their clients need them", () => {
-    const xml = xmlOf(applyEdit(definition, device()));
+    const xml = denseCibOf(applyEdit(definition, device()));
     const made = xml.slice(xml.indexOf('<primitive id="Switch"'));
     const meta = /<meta_attributes id="Switch\.meta">(.*?)<\/meta_attributes>/.exec(made)?.[1];
     expect(meta).toContain('name="priority" value="-1"');
@@ -93,7 +81,7 @@ describe("a fence device", () => {
   it("keeps its monitor and what else is said of it when it is changed", () => {
     const before = applyEdit(definition, device());
     const after = applyEdit(before, device({ device: "Switch", fenceType: "fence_apc" }));
-    expect(xmlOf(after)).toBe(xmlOf(before).replace("fence_ipmilan", "fence_apc"));
+    expect(denseCibOf(after)).toBe(denseCibOf(before).replace("fence_ipmilan", "fence_apc"));
   });
 
   it("that finds out by itself which nodes it fences goes on so, until it is given plugs", () => {
@@ -103,9 +91,9 @@ describe("a fence device", () => {
       parameters: { ip: "192.0.2.9" },
       plugs: {},
     });
-    expect(xmlOf(edited)).not.toContain("pcmk_host");
+    expect(denseCibOf(edited)).not.toContain("pcmk_host");
     const plugged = applyEdit(edited, { ...power, plugs: { beta: "2" } });
-    expect(xmlOf(plugged)).toContain('name="pcmk_host_list" value="beta"');
+    expect(denseCibOf(plugged)).toContain('name="pcmk_host_list" value="beta"');
     expect(fieldsOf(power, plugged)).toEqual({ plugs: "fencing.no-plug" });
   });
 
@@ -129,7 +117,7 @@ describe("a head start", () => {
     const given = delayOf({ node: "alpha", seconds: 2 });
     const without = delayOf(null, given);
     expect(fenceDeviceProperties(without, "Power").delay).toBeNull();
-    expect(xmlOf(without)).not.toContain("pcmk_delay_base");
+    expect(denseCibOf(without)).not.toContain("pcmk_delay_base");
     const back = delayOf({ node: "beta", seconds: 4 }, without);
     expect(fenceDeviceProperties(back, "Power")).toEqual({
       ...fenceDeviceProperties(definition, "Power"),
@@ -162,7 +150,7 @@ describe("a cluster without fencing", () => {
     const without = applyEdit(definition, { ...remove, ...named });
     expect(fenceDevicesOf(without)).toEqual([]);
     expect(clusterOptionsOf(without)["stonith-enabled"]).toBe("false");
-    expect(xmlOf(without)).not.toContain("Power");
+    expect(denseCibOf(without)).not.toContain("Power");
     const off = { type: "set-fencing", enabled: false, confirmNoFencing: "other" } as const;
     expect(fieldsOf(off)).toEqual({ confirmNoFencing: "name.not-confirmed" });
   });
@@ -215,7 +203,7 @@ describe("levels of a node", () => {
     const set = { type: "set-fencing-levels", node: "alpha", levels: [["Switch"]] } as const;
     const edited = applyEdit(both, { ...set, levels: [["Switch"]] });
     expect(fenceDeviceProperties(edited, "Switch").levels).toEqual({ alpha: [["Switch"]], beta: [] });
-    expect(xmlOf(edited)).toContain('target="alpha" index="1" devices="Switch"');
+    expect(denseCibOf(edited)).toContain('target="alpha" index="1" devices="Switch"');
     const other = applyEdit(definition, device({ plugs: { beta: "2" }, delay: null }));
     expect(fieldsOf({ ...set, levels: [["Switch"]] }, other)).toEqual({
       "levels.0.0": "fencing.cannot-fence-node",

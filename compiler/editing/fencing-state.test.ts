@@ -5,6 +5,7 @@ import { applyFencingEdit } from "@/compiler/editing/fence-devices";
 import { fencingState } from "@/compiler/editing/fencing-state";
 import { withValue } from "@/compiler/editing/name-values";
 import { shopDefinition } from "@/compiler/editing/testing/shop-definition";
+import { withSections } from "@/compiler/testing/definitions";
 
 const pair = (value: string) => `<nvpair id="p-${value}" name="stonith-enabled" value="${value}"/>`;
 const set = (id: string, score: string, inside: string) =>
@@ -13,8 +14,7 @@ const rule = '<rule id="r" score="1"><date_expression id="d" operation="gt" star
 const [on, off] = [pair("true"), pair("false")];
 const shop = (sets: string) => {
   const { clusterOptions } = adopted(`<crm_config>${sets}</crm_config>`);
-  const definition = shopDefinition();
-  return { ...definition, configuration: { ...definition.configuration, clusterOptions } };
+  return withSections(shopDefinition(), { clusterOptions });
 };
 
 describe("whether Pacemaker fences", () => {
@@ -89,7 +89,5 @@ it("of several sets the one with the highest score says an option, and is the on
   expect(clusterOptionsOf(definition)["stonith-enabled"]).toBe("false");
   const { clusterOptions = [] } = definition.configuration;
   const changed = withValue(clusterOptions, "new", "stonith-enabled", "true");
-  expect(
-    fencingState({ ...definition, configuration: { ...definition.configuration, clusterOptions: changed } }),
-  ).toBe("on");
+  expect(fencingState(withSections(definition, { clusterOptions: changed }))).toBe("on");
 });

@@ -1,10 +1,12 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { fenceDevicesOf } from "@/compiler/editing/cluster-objects";
+import { fencePrimitivesOf } from "@/compiler/editing/cluster-objects";
 import { withNode, withoutNode } from "@/compiler/editing/edit-nodes";
+import { changePrimitive } from "@/compiler/editing/find-resource";
 import { readHostMap, writeHostMap } from "@/compiler/editing/host-map";
 import { valuesOf, withValue } from "@/compiler/editing/name-values";
 import { triedDefinition } from "@/compiler/editing/testing/bad-edits";
+import { addedNode } from "@/compiler/testing/definitions";
 import type { Definition } from "@/protocol/definition";
 import { isPlug } from "@/protocol/names";
 
@@ -36,45 +38,15 @@ describe("pcmk_host_map", () => {
   });
 
   it("with escaped blanks still fences every node after one was added and one evicted", () => {
-    const tried = triedDefinition();
-    const [first, second] = tried.nodes;
-    const found = withMap(tried, `${first?.name}:VM\\ one;${second?.name}:VM\\ two`);
-    const [device] = fenceDevicesOf(found);
-    const added = withNode(found, {
-      node: { ...(first ?? never()), name: "later", nodeId: 9, serverId: crypto.randomUUID() },
-      interfaces: {},
-      plugs: { [device?.name ?? ""]: "VM later" },
-    });
-    expect(mapOf(added)).toBe(`${first?.name}:VM\\ one;${second?.name}:VM\\ two;later:VM\\ later`);
-    expect(mapOf(withoutNode(added, first?.name ?? ""))).toBe(`${second?.name}:VM\\ two;later:VM\\ later`);
+    const map = "alpha:VM\\ one;beta:VM\\ two";
+    const found = changePrimitive(triedDefinition(), "Power", (power) => ({
+      ...power,
+      instanceAttributes: withValue(power.instanceAttributes, "Power.attributes", "pcmk_host_map", map),
+    }));
+    const mapOf = (definition: Definition) =>
+      valuesOf(fencePrimitivesOf(definition)[0]?.instanceAttributes ?? []).pcmk_host_map;
+    const added = withNode(found, addedNode("later", { plugs: { Power: "VM later" } }));
+    expect(mapOf(added)).toBe(`${map};later:VM\\ later`);
+    expect(mapOf(withoutNode(added, "alpha"))).toBe("beta:VM\\ two;later:VM\\ later");
   });
 });
-
-const never = (): never => {
-  throw new Error("the tried definition has no nodes");
-};
-
-const isDevice = (resource: NonNullable<Definition["configuration"]["resources"]>[number]) =>
-  resource.element === "primitive" && resource.class === "stonith";
-
-function withMap(definition: Definition, map: string): Definition {
-  const resources = (definition.configuration.resources ?? []).map((each) =>
-    each.element === "primitive" && isDevice(each)
-      ? {
-          ...each,
-          instanceAttributes: withValue(
-            each.instanceAttributes,
-            `${each.id}.attributes`,
-            "pcmk_host_map",
-            map,
-          ),
-        }
-      : each,
-  );
-  return { ...definition, configuration: { ...definition.configuration, resources } };
-}
-
-function mapOf(definition: Definition): string | undefined {
-  const device = (definition.configuration.resources ?? []).find(isDevice);
-  return device?.element === "primitive" ? valuesOf(device.instanceAttributes).pcmk_host_map : undefined;
-}

@@ -1,17 +1,16 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { compile } from "@/compiler/compile";
 import { applyEdit, applyEdits } from "@/compiler/editing/apply-edit";
 import { clusterProperties } from "@/compiler/editing/cluster-properties";
 import { networkPathOf } from "@/compiler/editing/network-path";
 import { triedDefinition } from "@/compiler/editing/testing/bad-edits";
+import { denseCibOf } from "@/compiler/testing/definitions";
+import { refusalOfEdit } from "@/compiler/testing/edits";
 import type { Definition } from "@/protocol/definition";
 import type { Edit } from "@/protocol/edit";
 import { formatPath, parsePath, pathOption, subnetOfOption } from "@/protocol/network-path";
-import { toProblem } from "@/protocol/problem";
 
 const definition = triedDefinition();
-const xmlOf = (edited: Definition) => compile(edited, "masked").configuration.replace(/>\s+</g, "><");
 const path = (network: string, targets: string[], patienceSeconds = 3): Edit => ({
   type: "set-network-path",
   network,
@@ -21,14 +20,7 @@ const path = (network: string, targets: string[], patienceSeconds = 3): Edit => 
 const networkOf = (of: Definition, name: string) =>
   of.networks.find((network) => network.name === name) ?? expect.fail(`no network ${name}`);
 const pathOf = (of: Definition, name: string) => networkPathOf(of, networkOf(of, name));
-const refused = (edit: Edit, of = definition) => {
-  try {
-    applyEdit(of, edit);
-    return null;
-  } catch (thrown) {
-    return toProblem(thrown).detail.fields;
-  }
-};
+const refused = (edit: Edit, of = definition) => refusalOfEdit(of, edit);
 
 const targets = fc.uniqueArray(
   fc.integer({ min: 20, max: 250 }).map((n) => `192.0.2.${n}`),
@@ -38,7 +30,7 @@ const patience = fc.integer({ min: 2, max: 60 });
 
 it("a path is an option of the cluster that the agents read, and none where nothing is to be pinged", () => {
   const edited = applyEdit(definition, path("Public", ["192.0.2.1", "203.0.113.9"], 5));
-  expect(xmlOf(edited)).toMatch(
+  expect(denseCibOf(edited)).toMatch(
     /<cluster_property_set[^>]*>.*<nvpair id="[^"]+" name="understudy-path-192.0.2.0_24" value="5s 192.0.2.1 203.0.113.9"/,
   );
   expect(pathOf(definition, "Public")).toEqual({ targets: [], patienceSeconds: 3 });
@@ -57,7 +49,7 @@ it("is read back as it was set, whatever was set before, and leaves nothing when
         patienceSeconds: last.length > 0 ? seconds : 3,
       });
       expect(pathOf(edited, "Private").targets).toEqual([]);
-      expect(xmlOf(applyEdit(edited, path("Public", [])))).toBe(xmlOf(definition));
+      expect(denseCibOf(applyEdit(edited, path("Public", [])))).toBe(denseCibOf(definition));
     }),
   );
 });
@@ -77,9 +69,9 @@ it("follows its network to another subnet and name, and goes with it", () => {
     interfaces: values.interfaces.map((each, i) => ({ ...each, address: `203.0.113.${i + 1}` })),
   });
   expect(pathOf(moved, "Clients")).toEqual({ targets: ["192.0.2.1"], patienceSeconds: 7 });
-  expect(xmlOf(moved)).not.toContain("understudy-path-192.0.2.0_24");
+  expect(denseCibOf(moved)).not.toContain("understudy-path-192.0.2.0_24");
   const without = applyEdit(moved, { type: "remove-network", network: "Clients" });
-  expect(xmlOf(without)).not.toContain("understudy-path-203");
+  expect(denseCibOf(without)).not.toContain("understudy-path-203");
   expect(pathOf(without, "Private").targets).toEqual(["198.51.100.1"]);
 });
 

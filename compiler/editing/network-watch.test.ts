@@ -1,19 +1,19 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { compile } from "@/compiler/compile";
 import { applyEdit, applyEdits, groupProperties } from "@/compiler/editing/apply-edit";
 import { triedDefinition } from "@/compiler/editing/testing/bad-edits";
+import { denseCibOf } from "@/compiler/testing/definitions";
+import { withElement } from "@/compiler/testing/edits";
 import type { Edit } from "@/protocol/edit";
 import { networkAttribute, subnetOfAttribute } from "@/protocol/network-watch";
 
 const definition = triedDefinition();
 const names = definition.networks.map(({ name }) => name);
-const xmlOf = (edited: typeof definition) => compile(edited, "masked").configuration.replace(/>\s+</g, "><");
 const watch = (...networks: string[]): Edit => ({ type: "set-network-watch", group: "Web", networks });
 const watched = (edited: typeof definition) => groupProperties(edited, "Web").watchedNetworks;
 
 it("a group prefers nodes that have the network, and is forbidden none", () => {
-  const xml = xmlOf(applyEdit(definition, watch("Public")));
+  const xml = denseCibOf(applyEdit(definition, watch("Public")));
   expect(xml).toMatch(
     /<rsc_location id="network-watch.Web.192.0.2.0_24" rsc="Web"><rule [^>]*score="50000"[^>]*boolean-op="or"/,
   );
@@ -30,7 +30,7 @@ it("is read back as it was set, whatever was set before, and leaves nothing when
         changes.map((networks) => watch(...networks)),
       );
       expect(watched(edited)).toEqual(changes.at(-1));
-      expect(xmlOf(applyEdit(edited, watch()))).toBe(xmlOf(definition));
+      expect(denseCibOf(applyEdit(edited, watch()))).toBe(denseCibOf(definition));
     }),
   );
 });
@@ -50,7 +50,7 @@ it("follows its network to another subnet and name, and goes with it", () => {
   expect(watched(moved).sort()).toEqual(["Clients", "Private"]);
   const without = applyEdit(moved, { type: "remove-network", network: "Clients" });
   expect(watched(without)).toEqual(["Private"]);
-  expect(xmlOf(without)).not.toContain("203.0.113");
+  expect(denseCibOf(without)).not.toContain("203.0.113");
 });
 
 it("a subnet is recognized by its attribute, for IPv4 and IPv6", () => {
@@ -62,9 +62,6 @@ it("a subnet is recognized by its attribute, for IPv4 and IPv6", () => {
 
 it("outweighs a rule that prefers a node strongly, as an old read-only address of a database has", () => {
   const xml = `<rsc_location id="strong" rsc="Web"><rule id="strong.rule" score="100000"><expression id="strong.role" attribute="role" operation="defined"/></rule></rsc_location>`;
-  const preferring = applyEdits(definition, [
-    watch(),
-    { type: "set-element", section: "constraints", id: null, xml },
-  ]);
-  expect(xmlOf(applyEdit(preferring, watch("Public")))).toContain('score="150000"');
+  const preferring = withElement(applyEdit(definition, watch()), "constraints", xml);
+  expect(denseCibOf(applyEdit(preferring, watch("Public")))).toContain('score="150000"');
 });

@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { fenceDevicesOf } from "@/compiler/editing/cluster-objects";
 import { withNode, withoutNode } from "@/compiler/editing/edit-nodes";
 import { triedDefinition } from "@/compiler/editing/testing/bad-edits";
+import { addedNode } from "@/compiler/testing/definitions";
 
 const two = triedDefinition();
 const plugsOf = (definition: ReturnType<typeof triedDefinition>) =>
@@ -14,16 +15,10 @@ const board = {
   secretParameters: ["password"],
   plugs: { gamma: "gamma" },
 };
-const added = {
-  node: { name: "gamma", nodeId: 9, serverId: crypto.randomUUID(), description: "", paused: null },
-  interfaces: {},
-  plugs: {},
-  fenceDevices: [board],
-};
 
 test("a node that joins brings its own management board, which goes with it", () => {
   const before = plugsOf(two);
-  const joined = withNode(two, added);
+  const joined = withNode(two, addedNode("gamma", { fenceDevices: [board] }));
   expect(plugsOf(joined)).toEqual({ ...before, "fence-gamma": ["gamma"] });
   expect(joined.secretParameters["fence-gamma"]).toEqual(["password"]);
   const left = withoutNode(joined, "gamma");

@@ -1,4 +1,3 @@
-import { readFileSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { compile } from "@/compiler/compile";
@@ -7,33 +6,21 @@ import { applyEdit, groupProperties, resourceProperties } from "@/compiler/editi
 import { withoutResource } from "@/compiler/editing/deletion";
 import { withGroup, withMember } from "@/compiler/editing/edit-groups";
 import { definitionOfPlan } from "@/compiler/plan/definition-of-plan";
-import { clusterPlanSchema } from "@/protocol/cluster-plan";
+import { denseCibOf, goldenPlan, withSections } from "@/compiler/testing/definitions";
+import { refusalOfEdit } from "@/compiler/testing/edits";
 import { groupDefinitionSchema, resourceDefinitionSchema } from "@/protocol/definition";
 import type { Detection } from "@/protocol/detection";
 import { type Edit, editSchema } from "@/protocol/edit";
-import { ProblemError } from "@/protocol/problem";
 
-const plan = clusterPlanSchema.parse(
-  JSON.parse(readFileSync(new URL("../golden/two-nodes.json", import.meta.url), "utf8")),
-);
 const definition = definitionOfPlan({
-  ...plan,
-  groups: plan.groups.map((group) => ({ ...group, failoverLimit: null })),
+  ...goldenPlan,
+  groups: goldenPlan.groups.map((group) => ({ ...group, failoverLimit: null })),
 });
 const nodes = definition.nodes.map(({ name }) => name);
 const changes = (edit: Edit) =>
   changesBetween(definition.configuration, applyEdit(definition, edit).configuration);
-const dense = (edited: typeof definition) => compile(edited, "masked").configuration.replace(/>\s+</g, "><");
-const xmlAfter = (...edits: Edit[]) => dense(edits.reduce(applyEdit, definition));
-const fieldsOf = (edit: Edit, on = definition) => {
-  try {
-    applyEdit(on, edit);
-  } catch (error) {
-    if (error instanceof ProblemError) return error.problem.detail.fields ?? error.problem.code;
-    throw error;
-  }
-  return null;
-};
+const xmlAfter = (...edits: Edit[]) => denseCibOf(edits.reduce(applyEdit, definition));
+const fieldsOf = (edit: Edit, on = definition) => refusalOfEdit(on, edit);
 
 describe("a limit on failovers", () => {
   const limit = { threshold: 3, periodHours: 6 };
@@ -70,15 +57,9 @@ describe("a limit on failovers", () => {
   });
 
   it("without its rule is none: nothing would enforce it", () => {
-    const edited = applyEdit(definition, set(limit));
-    const { constraints = [] } = edited.configuration;
-    const configuration = {
-      ...edited.configuration,
-      constraints: constraints.filter(
-        (each) => each.element === "native" || each.id !== "failover-limit.Web",
-      ),
-    };
-    expect(groupProperties({ ...edited, configuration }, "Web").failoverLimit).toBeNull();
+    const remove: Edit = { type: "remove-element", section: "constraints", id: "failover-limit.Web" };
+    const edited = [set(limit), remove].reduce(applyEdit, definition);
+    expect(groupProperties(edited, "Web").failoverLimit).toBeNull();
   });
 
   it("takes another attribute where a group that was called so before still has this one", () => {
@@ -98,10 +79,10 @@ describe("a limit on failovers", () => {
     const edited = applyEdit(waiting, { type: "set-failover-limit", group: "Later", limit: more });
     const resource = resourceDefinitionSchema.parse({ name: "First", type: "ocf:pacemaker:Dummy" });
     const full = withMember(edited, "Later", resource);
-    expect(dense(full)).toContain('attribute="understudy-failed-Later"');
+    expect(denseCibOf(full)).toContain('attribute="understudy-failed-Later"');
     expect(groupProperties(full, "Later").failoverLimit).toEqual(more);
     const emptied = withoutResource(full, "First");
-    expect(dense(emptied)).not.toContain("understudy-failed-Later");
+    expect(denseCibOf(emptied)).not.toContain("understudy-failed-Later");
     expect(groupProperties(emptied, "Later").failoverLimit).toEqual(more);
   });
 
@@ -109,7 +90,7 @@ describe("a limit on failovers", () => {
     const { resources = [] } = definition.configuration;
     const [web] = resources.filter((each) => each.element === "group" && each.id === "Web");
     const clone = { ...(web as object), element: "clone", id: "Everywhere", member: web } as never;
-    const cloned = { ...definition, configuration: { ...definition.configuration, resources: [clone] } };
+    const cloned = withSections(definition, { resources: [clone] });
     expect(() => applyEdit(cloned, { ...set(limit), group: "Everywhere" } as Edit)).toThrow(/several nodes/);
     expect(fieldsOf({ ...set(limit), group: "Gone" } as Edit)).toEqual({ group: "group.unknown" });
   });
@@ -195,21 +176,8 @@ describe("possible owners", () => {
   });
 
   it("of an opt-in cluster are what its rules say", () => {
-    const options = definition.configuration.clusterOptions ?? [];
-    const optIn = {
-      ...definition,
-      configuration: {
-        ...definition.configuration,
-        clusterOptions: [
-          {
-            id: "opt",
-            pairs: [{ id: "opt-1", name: "symmetric-cluster", value: "false" }],
-            other: [],
-          },
-          ...options,
-        ],
-      },
-    };
+    const options = { "symmetric-cluster": "false" };
+    const optIn = applyEdit(definition, { type: "set-cluster-options", options });
     expect(() => applyEdit(optIn, set([nodes[0] ?? ""]))).toThrow(/symmetric-cluster/);
   });
 });
@@ -251,11 +219,11 @@ describe("how a failure is noticed", () => {
 
   it("watched only makes every check's failure ignored, and going back brings Pacemaker's default", () => {
     expect(shown(set("watched-only"))).toEqual({ detection: "watched-only", pidFile: null });
-    const cib = dense(edited(set("fast", "/run/x.pid"), set("watched-only")));
+    const cib = denseCibOf(edited(set("fast", "/run/x.pid"), set("watched-only")));
     expect(cib).toContain('on-fail="ignore"');
     expect(cib).not.toContain("understudy-detection");
     expect(cib).not.toContain("understudy-pid-file");
-    expect(dense(edited(set("watched-only"), set("normal")))).toBe(dense(definition));
+    expect(denseCibOf(edited(set("watched-only"), set("normal")))).toBe(denseCibOf(definition));
   });
 
   it("cannot be set without a regular check", () => {
@@ -271,34 +239,15 @@ describe("how a failure is noticed", () => {
   });
 });
 
-it("values out of range are refused by the schema, from any client", () => {
-  const limit = (threshold: unknown, periodHours: unknown) => ({
-    type: "set-failover-limit",
-    group: "Web",
-    limit: { threshold, periodHours },
-  });
-  const checks = (looksAlive: unknown, isAlive: unknown = null) => ({
+it.each<Edit>([
+  { type: "set-failover-limit", group: "Web", limit: { threshold: 0, periodHours: 0 } },
+  { type: "set-failover-limit", group: "Web", limit: { threshold: 1000, periodHours: 1193 } },
+  {
     type: "set-health-checks",
     resource: "Server",
-    looksAlive,
-    isAlive,
-  });
-  const good = [limit(0, 0), limit(1000, 1193), checks({ seconds: 1, timeoutSeconds: 86_400 })];
-  for (const edit of good) expect(editSchema.safeParse(edit).success).toBe(true);
-  const bad = [
-    ...[limit(-1, 6), limit(1001, 6), limit(1.5, 6), limit("3", 6), limit(3, 1194), limit(3, -1)],
-    ...[
-      checks({ seconds: 0, timeoutSeconds: 1 }),
-      checks({ seconds: 1, timeoutSeconds: 86_401 }),
-      checks({ seconds: 1 }),
-    ],
-    ...[
-      checks(null, { seconds: 60, timeoutSeconds: 30 }),
-      checks(null, { seconds: 60, timeoutSeconds: 30, depth: 0 }),
-    ],
-    { type: "set-possible-owners", id: "Web", owners: ["no node!"] },
-    { type: "set-possible-owners", id: "1 2", owners: [] },
-    { type: "set-critical", resource: "Server", critical: "no" },
-  ];
-  for (const edit of bad) expect(editSchema.safeParse(edit).success, JSON.stringify(edit)).toBe(false);
+    looksAlive: { seconds: 1, timeoutSeconds: 86_400 },
+    isAlive: null,
+  },
+])("the schema accepts the ends of its ranges: %j", (edit) => {
+  expect(editSchema.safeParse(edit).success).toBe(true);
 });

@@ -2,13 +2,11 @@ import { expect, it } from "vitest";
 import { applyEdits } from "@/compiler/editing/apply-edit";
 import { withGroup } from "@/compiler/editing/edit-groups";
 import { propertyChanges } from "@/compiler/editing/property-changes";
-import { definitionOfPlan } from "@/compiler/plan/definition-of-plan";
-import { threeNodes } from "@/compiler/safety/testing/three-nodes";
-import { clusterPlanSchema } from "@/protocol/cluster-plan";
+import { threeNodeDefinition } from "@/compiler/safety/testing/three-nodes";
 import { groupDefinitionSchema } from "@/protocol/definition";
 import type { Edit } from "@/protocol/edit";
 
-const before = definitionOfPlan(clusterPlanSchema.parse(threeNodes));
+const before = threeNodeDefinition;
 const lines = (edits: Edit[]) =>
   propertyChanges(before, applyEdits(before, edits)).map(
     ({ object, field, ours, theirs }) => `${object} ${field}: ${ours} → ${theirs}`,

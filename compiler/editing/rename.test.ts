@@ -5,8 +5,7 @@ import { applyEdit, groupProperties, resourceProperties } from "@/compiler/editi
 import { groupsOf } from "@/compiler/editing/cluster-objects";
 import { shopDefinition } from "@/compiler/editing/testing/shop-definition";
 import type { Definition } from "@/protocol/definition";
-import type { Edit } from "@/protocol/edit";
-import { ProblemError } from "@/protocol/problem";
+import { problemOf } from "@/protocol/testing/problem-of";
 
 const definition = shopDefinition();
 const rename = (of: Definition, id: string, name: string) => applyEdit(of, { type: "rename", id, name });
@@ -23,15 +22,7 @@ const dangling = (of: Definition) => {
   const known = new Set(ids(xmlOf(of)));
   return references(xmlOf(of)).filter((id) => !known.has(id));
 };
-const problemOf = (edit: Edit, of = definition) => {
-  try {
-    applyEdit(of, edit);
-  } catch (thrown) {
-    if (thrown instanceof ProblemError) return thrown.problem;
-    throw thrown;
-  }
-  throw new Error("nothing was refused");
-};
+const refusalOf = (id: string, name: string, of = definition) => problemOf(() => rename(of, id, name));
 
 describe("a rename", () => {
   it("follows every reference, the parts named after it, and the notes", () => {
@@ -93,26 +84,25 @@ describe("a rename", () => {
 
   it("to a name that is taken, reserved or no name is refused at the field", () => {
     for (const name of ["Address", "Power", "near", "Later", "Tagged"])
-      expect([name, problemOf({ type: "rename", id: "Server", name })]).toMatchObject([
+      expect([name, refusalOf("Server", name)]).toMatchObject([
         name,
         { code: "name.in-use", detail: { fields: { name: "name.taken" } } },
       ]);
     for (const name of ["Cluster-Address", "understudy-alert", "cib-bootstrap-options"])
-      expect(problemOf({ type: "rename", id: "Server", name })).toMatchObject({
+      expect(refusalOf("Server", name)).toMatchObject({
         code: "name.reserved",
         detail: { fields: { name: "name.reserved" } },
       });
   });
 
   it("of what is known by its very name is refused", () => {
-    expect(problemOf({ type: "rename", id: "Power", name: "Other" }).code).toBe("rename.is-fence-device");
-    expect(problemOf({ type: "rename", id: "Far", name: "Other" }).code).toBe("rename.is-node");
-    expect(problemOf({ type: "rename", id: "Gone", name: "Other" }).code).toBe("object.unknown");
+    expect(refusalOf("Power", "Other")?.code).toBe("rename.is-fence-device");
+    expect(refusalOf("Far", "Other")?.code).toBe("rename.is-node");
+    expect(refusalOf("Gone", "Other")?.code).toBe("object.unknown");
   });
 
   it("that could not follow a reference is refused, and says where it is", () => {
-    const within = (more: string) =>
-      problemOf({ type: "rename", id: "Server", name: "Nginx" }, shopDefinition(more));
+    const within = (more: string) => refusalOf("Server", "Nginx", shopDefinition(more));
     expect(within('<rsc_location id="odd" rsc="Server" node="a" score="1" foreign="x"/>')).toMatchObject({
       code: "rename.referred",
     });

@@ -8,8 +8,9 @@ import { dependenciesOf } from "@/compiler/editing/dependencies";
 import { circleThrough } from "@/compiler/editing/dependency-path";
 import { shopDefinition } from "@/compiler/editing/testing/shop-definition";
 import type { Definition } from "@/protocol/definition";
-import { type Edit, editSchema } from "@/protocol/edit";
+import type { Edit } from "@/protocol/edit";
 import { ProblemError } from "@/protocol/problem";
+import { problemOf } from "@/protocol/testing/problem-of";
 
 const definition = shopDefinition();
 const members = (of: Definition, group: string) =>
@@ -18,15 +19,7 @@ const members = (of: Definition, group: string) =>
     ?.resources.map(({ name }) => name);
 const xmlOf = (of: Definition) => writeConfiguration(of.configuration);
 const edited = (...edits: Edit[]) => edits.reduce(applyEdit, definition);
-const problemOf = (...edits: Edit[]) => {
-  try {
-    edited(...edits);
-  } catch (thrown) {
-    if (thrown instanceof ProblemError) return thrown.problem;
-    throw thrown;
-  }
-  throw new Error("nothing was refused");
-};
+const refusalOf = (edit: Edit) => problemOf(() => edited(edit)) ?? expect.fail("nothing was refused");
 const changeGroup = (resource: string, group: string | null, before: string | null = null): Edit => ({
   type: "change-group",
   resource,
@@ -72,19 +65,19 @@ describe("change group", () => {
   });
 
   it("is refused at the field when it makes no sense", () => {
-    expect(problemOf(changeGroup("Worker", "Web")).code).toBe("change-group.tied");
-    expect(problemOf(changeGroup("Alone", "Pool")).detail.fields).toEqual({
+    expect(refusalOf(changeGroup("Worker", "Web")).code).toBe("change-group.tied");
+    expect(refusalOf(changeGroup("Alone", "Pool")).detail.fields).toEqual({
       group: "group.takes-no-members",
     });
-    expect(problemOf(changeGroup("Alone", "Nowhere")).detail.fields).toEqual({ group: "group.unknown" });
-    expect(problemOf(changeGroup("Alone", "Web", "Database")).detail.fields).toEqual({
+    expect(refusalOf(changeGroup("Alone", "Nowhere")).detail.fields).toEqual({ group: "group.unknown" });
+    expect(refusalOf(changeGroup("Alone", "Web", "Database")).detail.fields).toEqual({
       before: "resource.not-in-group",
     });
-    expect(problemOf(changeGroup("Log", "Web")).code).toBe("change-group.already");
-    expect(problemOf(changeGroup("Alone", null)).code).toBe("change-group.already");
-    expect(problemOf(changeGroup("Gone", "Web")).code).toBe("object.unknown");
+    expect(refusalOf(changeGroup("Log", "Web")).code).toBe("change-group.already");
+    expect(refusalOf(changeGroup("Alone", null)).code).toBe("change-group.already");
+    expect(refusalOf(changeGroup("Gone", "Web")).code).toBe("object.unknown");
     // The group Web runs where Database does: inside of it, Database would wait for its own group.
-    expect(problemOf(changeGroup("Database", "Web")).code).toBe("dependency.circle");
+    expect(refusalOf(changeGroup("Database", "Web")).code).toBe("dependency.circle");
   });
 });
 
@@ -130,21 +123,21 @@ describe("a dependency", () => {
   });
 
   it("that would be a circle is refused with the way round", () => {
-    expect(problemOf(depends("Address", "Log")).params).toEqual({ path: "Address → Log → Server → Address" });
-    expect(problemOf(depends("Database", "Server")).params).toEqual({
+    expect(refusalOf(depends("Address", "Log")).params).toEqual({ path: "Address → Log → Server → Address" });
+    expect(refusalOf(depends("Database", "Server")).params).toEqual({
       path: "Database → Server → Address → Web → Database",
     });
-    expect(problemOf(depends("Log", "Web")).code).toBe("dependency.circle");
-    expect(problemOf(depends("Log", "Log")).params).toEqual({ path: "Log → Log" });
+    expect(refusalOf(depends("Log", "Web")).code).toBe("dependency.circle");
+    expect(refusalOf(depends("Log", "Log")).params).toEqual({ path: "Log → Log" });
   });
 
   it("is refused when it is of nothing, of an empty group, or said with others", () => {
-    expect(problemOf(depends("Alone", "Gone")).code).toBe("object.unknown");
-    expect(problemOf(depends("Alone", "Later")).code).toBe("dependency.empty-group");
-    expect(problemOf({ type: "remove-dependency", resource: "Alone", on: "Log" }).code).toBe(
+    expect(refusalOf(depends("Alone", "Gone")).code).toBe("object.unknown");
+    expect(refusalOf(depends("Alone", "Later")).code).toBe("dependency.empty-group");
+    expect(refusalOf({ type: "remove-dependency", resource: "Alone", on: "Log" }).code).toBe(
       "dependency.unknown",
     );
-    expect(problemOf({ type: "remove-dependency", resource: "Alone", on: "Database" })).toMatchObject({
+    expect(refusalOf({ type: "remove-dependency", resource: "Alone", on: "Database" })).toMatchObject({
       code: "dependency.shared",
       params: { constraint: "set-order" },
     });
@@ -179,12 +172,12 @@ describe("the order of members", () => {
       "Log",
       "Server",
     ]);
-    expect(problemOf(order("Address", "Log", "Server"))).toMatchObject({
+    expect(refusalOf(order("Address", "Log", "Server"))).toMatchObject({
       code: "order.contradicts",
       params: { resource: "Log", on: "Server" },
     });
     for (const names of [["Address"], ["Address", "Server", "Alone"], ["Address", "Server", "Server"], []])
-      expect(problemOf(order(...names)).detail.fields).toEqual({ members: "order.members-differ" });
+      expect(refusalOf(order(...names)).detail.fields).toEqual({ members: "order.members-differ" });
   });
 });
 
@@ -214,31 +207,15 @@ describe("deleting a resource", () => {
   });
 
   it("is refused when other things would go than were confirmed", () => {
-    expect(problemOf({ type: "delete-resource", resource: "Server", dependants: [] })).toMatchObject({
+    expect(refusalOf({ type: "delete-resource", resource: "Server", dependants: [] })).toMatchObject({
       code: "delete.dependants-differ",
       params: { dependants: "Log" },
     });
-    expect(problemOf({ type: "delete-resource", resource: "Web", dependants: [] }).code).toBe(
+    expect(refusalOf({ type: "delete-resource", resource: "Web", dependants: [] }).code).toBe(
       "object.unknown",
     );
-    expect(problemOf({ type: "delete-resource", resource: "Power", dependants: [] }).code).toBe(
+    expect(refusalOf({ type: "delete-resource", resource: "Power", dependants: [] }).code).toBe(
       "object.unknown",
     );
   });
-});
-
-it("names that are none do not reach the definition", () => {
-  const bad = ["", "a b", "1a", "x".repeat(64), "a.b", "<x>", "网"];
-  for (const name of bad)
-    expect([name, editSchema.safeParse({ type: "rename", id: "Web", name }).success]).toEqual([name, false]);
-  for (const id of ["", "a b", "<x>"])
-    for (const edit of [
-      { type: "change-group", resource: id, group: "Web" },
-      { type: "change-group", resource: "Web", group: id },
-      { type: "set-start-order", group: "Web", members: [id] },
-      { type: "add-dependency", resource: "Web", on: id },
-      { type: "remove-dependency", resource: id, on: "Web" },
-      { type: "delete-resource", resource: "Web", dependants: [id] },
-    ])
-      expect(editSchema.safeParse(edit).success).toBe(false);
 });

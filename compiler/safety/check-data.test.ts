@@ -8,26 +8,25 @@ import { withoutResource } from "@/compiler/editing/deletion";
 import { settingsOf, withDiskSettings } from "@/compiler/editing/disk-settings";
 import { withGroup, withMember, withOnline } from "@/compiler/editing/edit-groups";
 import { withoutNode } from "@/compiler/editing/edit-nodes";
-import { definitionOfPlan } from "@/compiler/plan/definition-of-plan";
 import { requireDataSafe } from "@/compiler/safety/check-data";
 import { requireSafe } from "@/compiler/safety/check-safety";
 import { goBack } from "@/compiler/safety/go-back";
 import { requireSafePutBack } from "@/compiler/safety/put-back";
 import { stateWith, withForeignClone } from "@/compiler/safety/testing/data-cluster";
-import { threeNodes } from "@/compiler/safety/testing/three-nodes";
+import { threeNodeDefinition } from "@/compiler/safety/testing/three-nodes";
+import { withElement } from "@/compiler/testing/edits";
 import { withDatabase } from "@/features/database-replication/compiler/with-database";
 import { importDefinition } from "@/features/definition-file/compiler/import-definition";
 import { type Link, remoteSiteJob } from "@/features/storage/remote-site/protocol";
 import { withReplicatedDisk } from "@/features/storage/replicated-disks/compiler/with-replicated-disk";
 import { withFolder } from "@/features/storage/synced-folders/compiler/folders";
 import { folderSettingsSchema } from "@/features/storage/synced-folders/protocol";
-import { clusterPlanSchema } from "@/protocol/cluster-plan";
 import { type Definition, groupDefinitionSchema, resourceDefinitionSchema } from "@/protocol/definition";
 import { editSchema } from "@/protocol/edit";
 import { phrase } from "@/protocol/phrase";
-import { toProblem } from "@/protocol/problem";
+import { problemOf } from "@/protocol/testing/problem-of";
 
-const empty = definitionOfPlan(clusterPlanSchema.parse(threeNodes));
+const empty = threeNodeDefinition;
 const shop = withDatabase(
   empty,
   {
@@ -58,8 +57,12 @@ const store = withGroup(
     ],
   }),
 );
+const offline = withOnline(folder, "Web", false);
+const unknown = { alpha: "unknown", bravo: "unknown", charlie: "unknown" } as const;
 const allCurrent = { alpha: "newest", bravo: "current", charlie: "current" } as const;
 
+const withoutSync = (definition: Definition) => withoutResource(definition, "Web-Sync");
+const setting = (resource: string, parameters: object) => ({ type: "set-parameters", resource, parameters });
 const edited = (definition: Definition, ...edits: object[]) =>
   applyEdits(
     definition,
@@ -67,13 +70,8 @@ const edited = (definition: Definition, ...edits: object[]) =>
   );
 
 function refusalOf(check: () => void) {
-  try {
-    check();
-    return null;
-  } catch (thrown) {
-    const { code, params } = toProblem(thrown);
-    return { code, ...params };
-  }
+  const problem = problemOf(check);
+  return problem && { code: problem.code, ...problem.params };
 }
 const verdict = (
   before: Definition,
@@ -146,13 +144,10 @@ describe("a part without its application (L1)", () => {
   });
 
   it("a second group on the primary does not stand in for the database's address", () => {
-    const two = edited(
-      shop,
-      ...[
-        `<rsc_colocation id="w" rsc="Web" with-rsc="Shop-Replicas" with-rsc-role="Promoted" score="INFINITY"/>`,
-        `<rsc_order id="wo" first="Shop-Replicas" first-action="promote" then="Web" then-action="start"/>`,
-      ].map((xml) => ({ type: "set-element", section: "constraints", id: null, xml })),
-    );
+    const two = [
+      `<rsc_colocation id="w" rsc="Web" with-rsc="Shop-Replicas" with-rsc-role="Promoted" score="INFINITY"/>`,
+      `<rsc_order id="wo" first="Shop-Replicas" first-action="promote" then="Web" then-action="start"/>`,
+    ].reduce((before, xml) => withElement(before, "constraints", xml), shop);
     const untied = edited(two, { type: "remove-dependency", resource: "Shop", on: "Shop-Replicas" });
     expect(verdict(two, untied)).toMatchObject({ code: "safety.part-changed", part: "Shop" });
     expect(verdict(two, withoutResource(two, "Shop"))).toMatchObject({ code: "safety.part-deleted" });
@@ -181,16 +176,14 @@ describe("a part without its application (L1)", () => {
     expect(removing("newest", true)).toMatchObject({ code: "safety.stale-start", node: "alpha" });
     expect(removing("newest, off", true)).toBeNull();
     expect(removing("newest, off", false, "Web")).toBeNull();
-    expect(verdict(folder, withoutResource(folder, "Web-Sync"))).toBeNull();
+    expect(verdict(folder, withoutSync(folder))).toBeNull();
   });
 
   it("nor from an offline group that could then start on an old copy", () => {
-    const offline = withOnline(folder, "Web", false);
-    const removed = withoutResource(offline, "Web-Sync");
-    expect(verdict(offline, removed, { ...allCurrent, bravo: "behind" })).toMatchObject({
+    expect(verdict(offline, withoutSync(offline), { ...allCurrent, bravo: "behind" })).toMatchObject({
       code: "safety.stale-start",
     });
-    expect(verdict(offline, removed)).toBeNull();
+    expect(verdict(offline, withoutSync(offline))).toBeNull();
   });
 
   it.each([
@@ -200,43 +193,35 @@ describe("a part without its application (L1)", () => {
     const removing = (isServed: boolean) => {
       const state = stateWith(folder, { alpha, bravo: "behind", charlie: "behind" });
       Object.assign(state.applications.Web?.dataSets[0] ?? {}, { isServed });
-      return refusalOf(() => requireDataSafe(folder, withoutResource(folder, "Web-Sync"), state));
+      return refusalOf(() => requireDataSafe(folder, withoutSync(folder), state));
     };
     expect(removing(true)).toBeNull();
     expect(removing(false)).toMatchObject({ code, node: "alpha" });
   });
 
   it("nor while a node that does not answer may have its current files (L3)", () => {
-    const offline = withOnline(folder, "Web", false);
-    const removed = withoutResource(offline, "Web-Sync");
-    const unknown = { alpha: "unknown", bravo: "unknown", charlie: "unknown" } as const;
-    expect(verdict(offline, removed, { ...unknown, bravo: "unknown, off" })).toMatchObject({
+    expect(verdict(offline, withoutSync(offline), { ...unknown, bravo: "unknown, off" })).toMatchObject({
       code: "safety.copies-away",
       node: "bravo",
     });
-    expect(verdict(offline, removed, unknown)).toBeNull();
-    expect(
-      verdict(folder, withoutResource(folder, "Web-Sync"), { ...unknown, bravo: "unknown, off" }),
-    ).toMatchObject({
+    expect(verdict(offline, withoutSync(offline), unknown)).toBeNull();
+    expect(verdict(folder, withoutSync(folder), { ...unknown, bravo: "unknown, off" })).toMatchObject({
       code: "safety.copies-away",
     });
   });
 
   it("nor while a node that answers has not reported the folder (L3)", () => {
-    const offline = withOnline(folder, "Web", false);
     const state = stateWith(offline, { alpha: "unknown, off", bravo: "unknown", charlie: "unknown" });
     const evidence = phrase("reason.folder-not-reported");
     Object.assign(state.applications.Web?.dataSets[0]?.copies[1] ?? {}, { evidence });
     for (const abandonData of [false, true])
       expect(
-        refusalOf(() =>
-          requireDataSafe(offline, withoutResource(offline, "Web-Sync"), state, { abandonData }),
-        ),
+        refusalOf(() => requireDataSafe(offline, withoutSync(offline), state, { abandonData })),
       ).toMatchObject({ code: "safety.copy-not-reported", node: "bravo" });
   });
 
   it("a node that may have a folder's only current files stays a possible owner (L3)", () => {
-    const state = stateWith(folder, { alpha: "unknown", bravo: "unknown", charlie: "unknown" });
+    const state = stateWith(folder, unknown);
     const barred = edited(folder, { type: "set-possible-owners", id: "Web", owners: ["bravo", "charlie"] });
     const barring = () => refusalOf(() => requireDataSafe(folder, barred, state));
     expect(barring()).toBeNull();
@@ -293,7 +278,7 @@ describe("a part without its application (L1)", () => {
       /(name="promoted-max" value=)"1"/,
       '$1"2"',
     );
-    const twice = edited(shop, { type: "set-element", section: "resources", id: "Shop-Replicas", xml });
+    const twice = withElement(shop, "resources", xml, "Shop-Replicas");
     expect(verdict(shop, twice)).toMatchObject({ code: "safety.part-changed", part: "Shop-Replicas" });
     expect(verdict(twice, shop)).toBeNull();
   });
@@ -303,36 +288,24 @@ describe("a part without its application (L1)", () => {
       /<nvpair [^>]*name="promoted-max"[^>]*>/,
       "",
     );
-    const silent = edited(shop, { type: "set-element", section: "resources", id: "Shop-Replicas", xml });
+    const silent = withElement(shop, "resources", xml, "Shop-Replicas");
     const defaults =
       '<meta_attributes id="two"><nvpair id="two-max" name="promoted-max" value="2"/></meta_attributes>';
-    const twice = edited(silent, { type: "set-element", section: "rsc_defaults", id: null, xml: defaults });
+    const twice = withElement(silent, "rsc_defaults", defaults);
     expect(verdict(silent, twice)).toMatchObject({ code: "safety.part-changed" });
   });
 
   it("a mount cannot be pointed at another device", () => {
-    const after = edited(orders, {
-      type: "set-parameters",
-      resource: "Orders-Files",
-      parameters: { device: "/dev/sdb" },
-    });
+    const after = edited(orders, setting("Orders-Files", { device: "/dev/sdb" }));
     expect(verdict(orders, after)).toMatchObject({ code: "safety.part-changed", part: "Orders-Files" });
   });
 
   it("Go Back and an import neither remove a database or a disk, nor bring a database back", () => {
     for (const restore of [goBack, importDefinition]) {
-      expect(verdict(shop, restore(shop, empty))).toEqual({
-        code: "safety.application-deleted",
-        application: "Shop",
-      });
-      expect(verdict(orders, restore(orders, empty))).toEqual({
-        code: "safety.application-deleted",
-        application: "Orders",
-      });
-      expect(verdict(empty, restore(empty, shop))).toEqual({
-        code: "safety.not-set-up",
-        application: "Shop",
-      });
+      const restoring = (now: Definition, earlier: Definition) => verdict(now, restore(now, earlier));
+      expect(restoring(shop, empty)).toEqual({ code: "safety.application-deleted", application: "Shop" });
+      expect(restoring(orders, empty)).toEqual({ code: "safety.application-deleted", application: "Orders" });
+      expect(restoring(empty, shop)).toEqual({ code: "safety.not-set-up", application: "Shop" });
     }
   });
 
@@ -353,16 +326,8 @@ describe("a part without its application (L1)", () => {
   });
 
   it.each([
-    [
-      "a new mode",
-      shop,
-      { type: "set-parameters", resource: "Shop-Database", parameters: { mode: "asynchronous" } },
-    ],
-    [
-      "a new address",
-      shop,
-      { type: "set-parameters", resource: "Shop-Address", parameters: { ip: "192.0.2.70" } },
-    ],
+    ["a new mode", shop, setting("Shop-Database", { mode: "asynchronous" })],
+    ["a new address", shop, setting("Shop-Address", { ip: "192.0.2.70" })],
     [
       "deleting the read address",
       shop,
@@ -382,6 +347,13 @@ describe.each([
 ])("the only current copy of %s (L1, L3)", (_what, application, before) => {
   const alone = { alpha: "newest", bravo: "behind", charlie: "copying" } as const;
   const evicted = withoutNode(before, "alpha");
+
+  /** A state in which alpha has writes that the others have not fetched yet. */
+  function needingAlpha(standings: Parameters<typeof stateWith>[1]) {
+    const state = stateWith(before, standings);
+    Object.assign(state.applications[application]?.dataSets[0]?.copies[0] ?? {}, { isNeeded: true });
+    return state;
+  }
 
   it("is not evicted", () => {
     expect(verdict(before, evicted, alone)).toEqual({
@@ -406,10 +378,7 @@ describe.each([
   });
 
   it("does not leave after a move, until its last writes have been fetched (L4)", () => {
-    const state = stateWith(before, { ...allCurrent, alpha: "current", bravo: "newest" });
-    for (const { dataSets } of Object.values(state.applications))
-      for (const copy of dataSets.flatMap(({ copies }) => copies))
-        if (copy.place === "alpha") copy.isNeeded = true;
+    const state = needingAlpha({ ...allCurrent, alpha: "current", bravo: "newest" });
     expect(refusalOf(() => requireDataSafe(before, evicted, state))).toMatchObject({
       code: "safety.copy-needed",
       node: "alpha",
@@ -417,10 +386,7 @@ describe.each([
   });
 
   it("is not given up while its last writes can be fetched, although its host report is late (L4)", () => {
-    const state = stateWith(before, { ...allCurrent, alpha: "unknown, off", bravo: "newest" });
-    for (const { dataSets } of Object.values(state.applications))
-      for (const copy of dataSets.flatMap(({ copies }) => copies))
-        if (copy.place === "alpha") copy.isNeeded = true;
+    const state = needingAlpha({ ...allCurrent, alpha: "unknown, off", bravo: "newest" });
     expect(refusalOf(() => requireDataSafe(before, evicted, state, { abandonData: true }))).toMatchObject({
       code: "safety.copy-needed",
     });
@@ -439,7 +405,7 @@ describe.each([
   it.each(["Promoted", "Unpromoted"])("is not barred from the role %s by XML", (role) => {
     const clone = applicationsOf(before).at(-1)?.groups[1];
     const xml = `<rsc_location id="no" rsc="${clone}" role="${role}" node="alpha" score="-1000000"/>`;
-    const barred = edited(before, { type: "set-element", section: "constraints", id: null, xml });
+    const barred = withElement(before, "constraints", xml);
     expect(verdict(before, barred, alone)).toMatchObject({ code: "safety.last-copy-barred" });
   });
 
@@ -447,7 +413,7 @@ describe.each([
     const barred = (operation: string) => {
       const condition = `<expression id="no.name" attribute="#uname" operation="${operation}" value="ALPHA"/>`;
       const xml = `<rsc_location id="no" rsc="${application}"><rule id="no.rule" score="-INFINITY">${condition}</rule></rsc_location>`;
-      return edited(before, { type: "set-element", section: "constraints", id: null, xml });
+      return withElement(before, "constraints", xml);
     };
     expect(verdict(before, barred("eq"), alone)).toMatchObject({ code: "safety.last-copy-barred" });
     expect(verdict(before, barred("ne"), alone)).toBeNull();
@@ -481,9 +447,7 @@ describe.each([
   });
 
   it("may be on any node while nothing is known", () => {
-    expect(
-      verdict(before, evicted, { alpha: "unknown", bravo: "unknown", charlie: "unknown" }),
-    ).toMatchObject({ code: "safety.copies-unknown" });
+    expect(verdict(before, evicted, unknown)).toMatchObject({ code: "safety.copies-unknown" });
     expect(refusalOf(() => requireDataSafe(before, evicted, null))).toMatchObject({
       code: "safety.copies-unknown",
     });

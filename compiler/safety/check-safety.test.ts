@@ -1,17 +1,15 @@
 import { describe, expect, it } from "vitest";
-import { applyEdits } from "@/compiler/editing/apply-edit";
+import { applyEdit, applyEdits } from "@/compiler/editing/apply-edit";
 import { withGroup } from "@/compiler/editing/edit-groups";
 import { withNode, withoutNode } from "@/compiler/editing/edit-nodes";
-import { definitionOfPlan } from "@/compiler/plan/definition-of-plan";
 import { dangersOf, dangersOfChange, requireSafe } from "@/compiler/safety/check-safety";
-import { threeNodes } from "@/compiler/safety/testing/three-nodes";
-import { resourceSchema } from "@/protocol/cib-model/resources";
-import { clusterPlanSchema } from "@/protocol/cluster-plan";
+import { threeNodeDefinition } from "@/compiler/safety/testing/three-nodes";
+import { addedNode } from "@/compiler/testing/definitions";
+import { deviceEdit, withClonedPower } from "@/compiler/testing/edits";
 import { type Definition, groupDefinitionSchema } from "@/protocol/definition";
-import type { Edit } from "@/protocol/edit";
-import { toProblem } from "@/protocol/problem";
+import { problemOf } from "@/protocol/testing/problem-of";
 
-const cluster = definitionOfPlan(clusterPlanSchema.parse(threeNodes));
+const cluster = threeNodeDefinition;
 const group = (name: string, type: string, parameters: Record<string, string> = {}) =>
   groupDefinitionSchema.parse({ name, resources: [{ name: `${name}-One`, type, parameters }] });
 const caused = (before: Definition | null, after: Definition) =>
@@ -46,45 +44,12 @@ describe("a change is refused when it would", () => {
     ]);
   });
 
-  it("take a node's fencing away", () => {
-    const edit: Edit = {
-      type: "set-fence-device",
-      device: "Power",
-      name: "Power",
-      fenceType: "fence_ipmilan",
-      parameters: {},
-      secretParameters: [],
-      plugs: { alpha: "1", bravo: "2" },
-      delay: null,
-    };
-    expect(caused(cluster, applyEdits(cluster, [edit]))).toEqual([
-      ["safety.node-unfenceable", { node: "charlie" }],
-    ]);
-  });
-
-  it("take a node's fencing away from a device that other tools cloned", () => {
-    const cloned = (plugs: Record<string, string>): Definition => {
-      const { configuration, ...rest } = applyEdits(cluster, [
-        {
-          type: "set-fence-device",
-          device: "Power",
-          name: "Power",
-          fenceType: "fence_ipmilan",
-          parameters: {},
-          secretParameters: [],
-          plugs,
-          delay: null,
-        },
-      ]);
-      const resources = configuration.resources?.map((resource) =>
-        resource.element === "primitive" && resource.id === "Power"
-          ? resourceSchema.parse({ element: "clone", id: "Power-clone", member: resource })
-          : resource,
-      );
-      return { ...rest, configuration: { ...configuration, resources } };
-    };
-    const all = cloned({ alpha: "1", bravo: "2", charlie: "3" });
-    expect(caused(all, cloned({ alpha: "1", bravo: "2" }))).toEqual([
+  it.each([
+    ["a device", (definition: Definition) => definition],
+    ["a device that other tools cloned", withClonedPower],
+  ])("take a node's fencing away from %s", (_what, shaped) => {
+    const after = applyEdit(cluster, deviceEdit({ device: "Power", plugs: { alpha: "1", bravo: "2" } }));
+    expect(caused(shaped(cluster), shaped(after))).toEqual([
       ["safety.node-unfenceable", { node: "charlie" }],
     ]);
   });
@@ -120,8 +85,7 @@ describe("a change is not refused", () => {
   });
 
   it("for a node that joins and gets its fence device afterwards", () => {
-    const node = { name: "delta", nodeId: 4, serverId: threeNodes.nodes[0].serverId, description: "" };
-    const joined = withNode(cluster, { node: { ...node, paused: null }, interfaces: {}, plugs: {} });
+    const joined = withNode(cluster, addedNode("delta", {}, 4));
     const { caused: refused, standing } = dangersOfChange(cluster, joined);
     expect([refused, standing.map(({ phrase }) => phrase.params)]).toEqual([[], [{ node: "delta" }]]);
   });
@@ -141,18 +105,15 @@ it("a refusal names the field, and every further danger in its details", () => {
     group("Shop", "ocf:heartbeat:IPaddr2", { ip: "192.0.2.0" }),
     group("Bar", "ocf:heartbeat:IPaddr2", { ip: "192.0.2.255" }),
   );
-  try {
-    requireSafe(cluster, after, undefined, ({ object, field }) => `${object}.${field}`);
-    expect.unreachable();
-  } catch (thrown) {
-    const { code, detail } = toProblem(thrown);
-    expect(code).toBe("safety.address-not-of-network");
-    expect(detail.fields).toEqual({
-      "Shop-One.ip": "address.not-in-subnet",
-      "Bar-One.ip": "address.not-in-subnet",
-    });
-    expect(detail.text).toContain("192.0.2.255");
-  }
+  const problem = problemOf(() =>
+    requireSafe(cluster, after, undefined, ({ object, field }) => `${object}.${field}`),
+  );
+  expect(problem?.code).toBe("safety.address-not-of-network");
+  expect(problem?.detail.fields).toEqual({
+    "Shop-One.ip": "address.not-in-subnet",
+    "Bar-One.ip": "address.not-in-subnet",
+  });
+  expect(problem?.detail.text).toContain("192.0.2.255");
 });
 
 it("nothing is wrong with a sound cluster", () => {

@@ -2,26 +2,20 @@ import { describe, expect, it } from "vitest";
 import { applyEdits } from "@/compiler/editing/apply-edit";
 import { fenceDevicesOf, isFencingEnabled } from "@/compiler/editing/cluster-objects";
 import { withNode, withoutNode, withPause } from "@/compiler/editing/edit-nodes";
-import { definitionOfPlan } from "@/compiler/plan/definition-of-plan";
 import { dangersOf } from "@/compiler/safety/check-safety";
 import { fencingStays, goBack } from "@/compiler/safety/go-back";
-import { threeNodes } from "@/compiler/safety/testing/three-nodes";
-import { resourceSchema } from "@/protocol/cib-model/resources";
-import { clusterPlanSchema } from "@/protocol/cluster-plan";
+import { threeNodeDefinition } from "@/compiler/safety/testing/three-nodes";
+import { addedNode } from "@/compiler/testing/definitions";
+import { deviceEdit, withClonedPower } from "@/compiler/testing/edits";
 import type { Definition } from "@/protocol/definition";
 
-const three = definitionOfPlan(clusterPlanSchema.parse(threeNodes));
+const three = threeNodeDefinition;
 const two = withoutNode(three, "charlie");
-const [charlie] = three.nodes.filter(({ name }) => name === "charlie");
-if (!charlie) throw new Error("the sample has a node charlie");
-const rejoined = withNode(two, {
-  node: charlie,
-  interfaces: {
-    Public: { adapter: "public", address: "192.0.2.13" },
-    Private: { adapter: "private", address: "198.51.100.13" },
-  },
-  plugs: { Power: "3" },
-});
+const interfaces = {
+  Public: { adapter: "public", address: "192.0.2.13" },
+  Private: { adapter: "private", address: "198.51.100.13" },
+};
+const rejoined = withNode(two, addedNode("charlie", { interfaces, plugs: { Power: "3" } }));
 const plugsOf = (definition: Definition) => fenceDevicesOf(definition).map(({ plugs }) => plugs);
 const renamedWeb = (definition: Definition) =>
   applyEdits(definition, [{ type: "rename", id: "Web", name: "Site" }]);
@@ -42,16 +36,7 @@ describe("going back to a revision from before a node joined", () => {
 
   it("keeps a device of the node's own, with its password and level", () => {
     const own = applyEdits(rejoined, [
-      {
-        type: "set-fence-device",
-        device: null,
-        name: "Board",
-        fenceType: "fence_ipmilan",
-        delay: null,
-        parameters: { ip: "198.51.100.93" },
-        secretParameters: ["password"],
-        plugs: { charlie: "1" },
-      },
+      deviceEdit({ name: "Board", secretParameters: ["password"], plugs: { charlie: "1" } }),
       { type: "set-fencing-levels", node: "charlie", levels: [["Board"], ["Power"]] },
     ]);
     const after = goBack(own, two);
@@ -61,19 +46,8 @@ describe("going back to a revision from before a node joined", () => {
   });
 
   it("keeps a device that other tools put into a clone", () => {
-    const cloned = (definition: Definition): Definition => ({
-      ...definition,
-      configuration: {
-        ...definition.configuration,
-        resources: definition.configuration.resources?.map((resource) =>
-          resource.element === "primitive" && resource.id === "Power"
-            ? resourceSchema.parse({ element: "clone", id: "Power-clone", member: resource })
-            : resource,
-        ),
-      },
-    });
-    for (const earlier of [two, cloned(two)]) {
-      const after = goBack(cloned(rejoined), earlier);
+    for (const earlier of [two, withClonedPower(two)]) {
+      const after = goBack(withClonedPower(rejoined), earlier);
       expect(plugsOf(after)).toEqual(plugsOf(rejoined));
       const ids = after.configuration.resources?.map((each) => "id" in each && each.id);
       expect(ids?.sort()).toEqual(["Power-clone", "Web"]);
@@ -106,16 +80,7 @@ describe("going back among the same nodes", () => {
 
   it("does not bring back a device whose password was deleted with it", () => {
     const replaced = applyEdits(three, [
-      {
-        type: "set-fence-device",
-        device: null,
-        name: "New",
-        fenceType: "fence_apc",
-        delay: null,
-        parameters: {},
-        secretParameters: [],
-        plugs: { alpha: "1", bravo: "2", charlie: "3" },
-      },
+      deviceEdit({ name: "New", fenceType: "fence_apc", plugs: { alpha: "1", bravo: "2", charlie: "3" } }),
       { type: "remove-fence-device", device: "Power", confirmNoFencing: null },
     ]);
     expect(fencingStays(replaced, three)?.params).toEqual({ devices: "Power" });

@@ -1,16 +1,16 @@
 import { expect, it } from "vitest";
-import { applyEdits, groupProperties } from "@/compiler/editing/apply-edit";
+import { applyEdit, applyEdits, groupProperties } from "@/compiler/editing/apply-edit";
 import { withMember } from "@/compiler/editing/edit-groups";
 import { withoutNode } from "@/compiler/editing/edit-nodes";
 import { nameValueSets } from "@/compiler/editing/name-values";
-import { definitionOfPlan } from "@/compiler/plan/definition-of-plan";
 import { dangersOfChange } from "@/compiler/safety/check-safety";
 import { withForeignClone } from "@/compiler/safety/testing/data-cluster";
-import { threeNodes } from "@/compiler/safety/testing/three-nodes";
-import { clusterPlanSchema } from "@/protocol/cluster-plan";
+import { threeNodeDefinition } from "@/compiler/safety/testing/three-nodes";
+import { withSections } from "@/compiler/testing/definitions";
+import { withElement } from "@/compiler/testing/edits";
 import { type Definition, resourceDefinitionSchema } from "@/protocol/definition";
 
-const cluster = withForeignClone(definitionOfPlan(clusterPlanSchema.parse(threeNodes)));
+const cluster = withForeignClone(threeNodeDefinition);
 const waiting = (waits: boolean, group = "Web", before = cluster) =>
   applyEdits(before, [{ type: "set-fencing-wait", group, waits }]);
 const early = waiting(false);
@@ -47,17 +47,13 @@ it("two nodes need a witness, also after an eviction", () => {
 });
 
 it.each(["ignore", "freeze"])("a minority must not go on by the policy %s", (policy) => {
-  expect(
-    caused(
-      early,
-      applyEdits(early, [{ type: "set-cluster-options", options: { "no-quorum-policy": policy } }]),
-    ),
-  ).toEqual(NO_MAJORITY);
+  const after = applyEdit(early, { type: "set-cluster-options", options: { "no-quorum-policy": policy } });
+  expect(caused(early, after)).toEqual(NO_MAJORITY);
 });
 
 it("L1: a default for all resources is refused because of the database, and a group can overrule it", () => {
   const resourceDefaults = nameValueSets("all", { requires: "nothing" });
-  const after = { ...cluster, configuration: { ...cluster.configuration, resourceDefaults } };
+  const after = withSections(cluster, { resourceDefaults });
   expect(caused(cluster, after)).toEqual(DATA);
   expect(groupProperties(waiting(true, "Web", after), "Web").waitsForFencing).toBe(true);
 });
@@ -69,23 +65,19 @@ it.each([
   '<meta_attributes id="m"><rule id="r" score="0"><date_expression id="d" operation="gt" start="2030-01-01"/></rule><nvpair id="p" name="requires" value="nothing"/></meta_attributes>',
 ])("L1: a mount is refused with %s", (meta) => {
   const xml = `<primitive id="Files" class="ocf" provider="heartbeat" type="Filesystem">${meta}</primitive>`;
-  expect(
-    caused(early, applyEdits(early, [{ type: "set-element", section: "resources", id: null, xml }])),
-  ).toEqual(DATA);
+  expect(caused(early, withElement(early, "resources", xml))).toEqual(DATA);
 });
 
 it("L1: it cannot be tied to a group with data", () => {
   const xml = '<rsc_colocation id="tie" rsc="Address" with-rsc="Ledger" score="INFINITY"/>';
-  expect(
-    caused(early, applyEdits(early, [{ type: "set-element", section: "constraints", id: null, xml }])),
-  ).toEqual(DATA);
+  expect(caused(early, withElement(early, "constraints", xml))).toEqual(DATA);
 });
 
 it("an adopted address that does not wait is no excuse for the disk in its group", () => {
   const xml = `<group id="Old"><primitive id="Ip" class="ocf" provider="heartbeat" type="IPaddr2">
     <meta_attributes id="m"><nvpair id="p" name="requires" value="quorum"/></meta_attributes></primitive>
     <primitive id="Disk" class="ocf" provider="heartbeat" type="Filesystem"/></group>`;
-  const adopted = applyEdits(cluster, [{ type: "set-element", section: "resources", id: null, xml }]);
+  const adopted = withElement(cluster, "resources", xml);
   expect(caused(adopted, waiting(false, "Old", adopted))).toEqual(DATA);
   expect(caused(adopted, withoutNode(adopted, "charlie"))).toEqual(NO_MAJORITY);
   const share = resourceDefinitionSchema.parse({ name: "Share", type: "ocf:heartbeat:exportfs" });

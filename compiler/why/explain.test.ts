@@ -2,51 +2,28 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { readCib } from "@/compiler/cib-model/read";
 import { explain } from "@/compiler/why/explain";
-import type { ClusterState } from "@/protocol/console-state";
+import { exampleCluster } from "@/components/console/testing/example-state";
+import type { ClusterState, NodeState } from "@/protocol/console-state";
 import type { AllocationScore, Finding } from "@/protocol/why";
 
-const common = { reason: null, since: null, description: "" };
-const up = (name: string, state: ClusterState["nodes"][string]["state"] = "up") => ({
-  ...common,
+type Resource = ClusterState["resources"][string];
+const node = exampleCluster.nodes.alpha as NodeState;
+const address = exampleCluster.resources["Web-Address"] as Resource;
+const web = exampleCluster.groups.Web as ClusterState["groups"][string];
+
+const up = (name: string, state: NodeState["state"] = "up") => ({ ...node, name, state });
+const placed = (nodes: string[]) => ({ nodes, owner: nodes[0] ?? null });
+const runs = (name: string, nodes: string[], failCounts: Resource["failCounts"] = []) => ({
+  ...address,
+  ...placed(nodes),
   name,
-  nodeId: 1,
-  serverId: name,
-  state,
-  dc: false,
-  agent: "connected" as const,
-  scheduling: null,
-});
-const runs = (
-  name: string,
-  nodes: string[],
-  failCounts: ClusterState["resources"][string]["failCounts"] = [],
-) => ({
-  ...common,
-  name,
-  type: "ocf:heartbeat:nginx",
-  group: "Web",
-  state: "online" as const,
-  parameters: {},
-  maintenance: false,
-  owner: nodes[0] ?? null,
-  nodes,
-  promotedOn: [],
   failCounts,
-  watches: [],
 });
 const group = (nodes: string[]) => ({
-  ...common,
-  name: "Web",
-  kind: "group" as const,
-  state: "online" as const,
-  owner: nodes[0] ?? null,
-  nodes,
-  promotedOn: [],
+  ...web,
+  ...placed(nodes),
   preferredOwners: [],
   resources: ["Address", "Server"],
-  addresses: [],
-  lastFailover: null,
-  maintenance: false,
 });
 
 const FAR = -1_000_000;
@@ -75,18 +52,14 @@ function told(options: {
     <resources><group id="Web">${meta("Web", cib.group)}${member("Address", cib.address)}${member("Server", cib.server)}</group></resources>
     <constraints>${cib.rules ?? ""}</constraints></configuration><status/></cib>`);
   const cluster = {
-    id: "c",
+    ...exampleCluster,
     name: "pair",
-    maintenance: false,
-    drift: null,
-    fencing: { enabled: false, devices: [], history: [] },
-    quorum: { quorate: true, votes: 2, expected: 2, needed: 1 },
+    fencing: { ...exampleCluster.fencing, enabled: false },
     nodes: { alpha: up("alpha"), bravo: up("bravo") },
-    applications: {},
     groups: { Web: group(["alpha"]) },
     resources: { Address: runs("Address", ["alpha"]), Server: runs("Server", ["alpha"]) },
     ...options.cluster,
-  } as ClusterState;
+  };
   const facts = { cluster, configuration, scores: options.scores ?? scored(0) };
   return explain({ ...facts, decided: new Set(options.decided ?? []) }, options.name ?? "Web");
 }

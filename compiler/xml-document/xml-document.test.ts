@@ -2,16 +2,9 @@ import { expect, test } from "vitest";
 import { readXml, readXmlParts } from "@/compiler/xml-document/read-xml";
 import { childElements, countWithin } from "@/compiler/xml-document/tree";
 import { writeXml } from "@/compiler/xml-document/write-xml";
-import { toProblem } from "@/protocol/problem";
+import { problemOf } from "@/protocol/testing/problem-of";
 
-function refusal(text: string): string {
-  try {
-    readXml(text);
-  } catch (thrown) {
-    return toProblem(thrown).message;
-  }
-  return "accepted";
-}
+const refusal = (text: string) => problemOf(() => readXml(text))?.message ?? "accepted";
 const attribute = (xml: string) => readXml(xml).attributes.get("v");
 
 test("every part keeps its own source text, comments and text included", () => {

@@ -143,7 +143,7 @@ export function tries(good: Record<string, unknown>, bad: Bad): Tried[] {
 }
 
 /** Sets a value by its path; `*` is the first entry of a list or record. Returns the resolved path. */
-function put(into: unknown, [name = "", ...rest]: string[], value: unknown): string {
+export function put(into: unknown, [name = "", ...rest]: string[], value: unknown): string {
   const holder = into as Record<string, unknown>;
   if (name === KEY) {
     const [first = ""] = Object.keys(holder);

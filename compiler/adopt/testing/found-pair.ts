@@ -1,13 +1,33 @@
-import { adopt, type FoundCluster } from "@/compiler/adopt/adopt";
+import { adopt, type FoundCluster, type FoundServer } from "@/compiler/adopt/adopt";
+import { withNode } from "@/compiler/editing/edit-nodes";
+import { addedNode, serverIdOf } from "@/compiler/testing/definitions";
 import type { Definition } from "@/protocol/definition";
+
+/** alpha (.11) and bravo (.12), with one adapter in each of these /24 networks. */
+export const foundServers = (...prefixes: string[]): FoundServer[] =>
+  ["alpha", "bravo"].map((hostname, place) => ({
+    serverId: serverIdOf(place + 1),
+    hostname,
+    resolved: {},
+    interfaces: prefixes.map((prefix, adapter) => ({
+      name: `eth${adapter}`,
+      addresses: [{ address: `${prefix}.${11 + place}`, prefix: 24 }],
+    })),
+  }));
+
+/** Adds charlie (.13) to every network. */
+export function withCharlie(definition: Definition): Definition {
+  const interfaces = definition.networks.map(({ name, subnet }) => [
+    name,
+    { adapter: "eth0", address: subnet.replace("0/24", "13") },
+  ]);
+  return withNode(definition, addedNode("charlie", { interfaces: Object.fromEntries(interfaces) }));
+}
 
 /** For tests only: two nodes whose cluster has this name in corosync.conf; null: it has none. */
 export function foundPair(name: string | null): FoundCluster {
-  const nodes = ["alpha", "bravo"].map((hostname, index) => ({
-    hostname,
-    index,
-    address: `192.0.2.${11 + index}`,
-  }));
+  const node = (hostname: string, id: number) =>
+    `  node {\n    ring0_addr: 192.0.2.1${id}\n    name: ${hostname}\n    nodeid: ${id}\n  }`;
   const noted = name === null ? "" : `<nvpair id="noted" name="cluster-name" value="${name}"/>`;
   return {
     corosyncConf: `# by hand
@@ -16,7 +36,8 @@ totem {
   transport: knet
 }
 nodelist {
-${nodes.map(({ hostname, index, address }) => `  node {\n    ring0_addr: ${address}\n    name: ${hostname}\n    nodeid: ${index + 1}\n  }`).join("\n")}
+${node("alpha", 1)}
+${node("bravo", 2)}
 }
 quorum {
   provider: corosync_votequorum
@@ -28,12 +49,7 @@ quorum {
     </cluster_property_set></crm_config><resources>
       <primitive id="web" class="ocf" provider="pacemaker" type="Dummy"/>
     </resources></configuration></cib>`,
-    servers: nodes.map(({ hostname, index, address }) => ({
-      serverId: `6f6f4a62-6a0c-4f0f-8b35-4f9a4b1f000${index + 1}`,
-      hostname,
-      resolved: {},
-      interfaces: [{ name: "eth0", addresses: [{ address, prefix: 24 }] }],
-    })),
+    servers: foundServers("192.0.2"),
   };
 }
 

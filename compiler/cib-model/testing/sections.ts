@@ -1,4 +1,6 @@
+import { difference } from "@/compiler/cib-model/difference";
 import { readCib } from "@/compiler/cib-model/read";
+import { writeCib } from "@/compiler/cib-model/write";
 import type { CibConfiguration } from "@/protocol/cib-model/cib";
 
 /** A whole CIB around sections of its configuration. */
@@ -12,3 +14,10 @@ ${sections}
 
 /** What the model makes of sections of the configuration. */
 export const adopted = (sections: string): CibConfiguration => readCib(cibOf(sections)).configuration;
+
+/** The same as `adopted`, and throws unless the model is written back with the same meaning. */
+export function adoptedWhole(sections: string): CibConfiguration {
+  const lost = difference(cibOf(sections), writeCib(readCib(cibOf(sections))));
+  if (lost !== null) throw new Error(lost);
+  return adopted(sections);
+}

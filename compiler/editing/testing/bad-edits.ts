@@ -1,6 +1,6 @@
 import { shopDefinition } from "@/compiler/editing/testing/shop-definition";
 import { type Definition, definitionSchema } from "@/protocol/definition";
-import { notGroups, type TriedRequest } from "@/protocol/testing/bad-fields";
+import { notGroups, orNull, type TriedRequest, takenNames } from "@/protocol/testing/bad-fields";
 import {
   type Bad,
   MISSING,
@@ -49,20 +49,19 @@ const seconds = notWholeNumbers(1, 86_400);
 const unknown = "Nowhere";
 const primitives = [...notIds, MISSING, unknown, "Web", "Later", "Pool", "near"];
 const objects = [...notIds, MISSING, unknown, "near"];
-/** Numbers that null may stand for: NaN and Infinity become null on the wire, which is none of them. */
-const orNull = (min: number, max: number) =>
-  notWholeNumbers(min, max).filter((each) => typeof each !== "number" || Number.isFinite(each));
 
 /** The schema's own bounds, and what knet would not work with. */
 export const badTiming = (at: string): Bad => ({
   [`${at}.tokenMs`]: notWholeNumbers(TOKEN_MIN_MS, TOKEN_MAX_MS),
-  [`${at}.consensusMs`]: orNull(CONSENSUS_MIN_MS, TOKEN_MAX_MS),
-  [`${at}.coefficientMs`]: orNull(0, TOKEN_MAX_MS),
-  [`${at}.pingIntervalMs`]: [...orNull(PING_MIN_MS, TOKEN_MAX_MS), refusedAt(`${at}.pingTimeoutMs`, 500)],
-  [`${at}.pingTimeoutMs`]: [...orNull(PING_MIN_MS, TOKEN_MAX_MS), 399],
+  [`${at}.consensusMs`]: orNull(notWholeNumbers(CONSENSUS_MIN_MS, TOKEN_MAX_MS)),
+  [`${at}.coefficientMs`]: orNull(notWholeNumbers(0, TOKEN_MAX_MS)),
+  [`${at}.pingIntervalMs`]: [
+    ...orNull(notWholeNumbers(PING_MIN_MS, TOKEN_MAX_MS)),
+    refusedAt(`${at}.pingTimeoutMs`, 500),
+  ],
+  [`${at}.pingTimeoutMs`]: [...orNull(notWholeNumbers(PING_MIN_MS, TOKEN_MAX_MS)), 399],
   [`${at}.linkMode`]: notChoices,
 });
-const shapeMembers = [...notIds, MISSING, unknown, "near"];
 /** Not text, or text with control characters: anything else may be described. */
 const texts = [...notTexts, MISSING];
 const type = [...notChoices, MISSING];
@@ -85,10 +84,16 @@ const networkFields: Bad = {
     refusedAt("interfaces.1.address", "198.51.100.21"),
   ],
 };
-const interfaces = [
-  { node: "alpha", adapter: "eth9", address: "198.51.100.20" },
-  { node: "beta", adapter: "eth9", address: "198.51.100.21" },
-];
+const goodNetwork = {
+  description: "",
+  enabled: true,
+  role: "private",
+  subnet: "198.51.100.0/24",
+  interfaces: [
+    { node: "alpha", adapter: "eth9", address: "198.51.100.20" },
+    { node: "beta", adapter: "eth9", address: "198.51.100.21" },
+  ],
+};
 
 /**
  * For every edit of the platform one that is taken, and for every field of it what must be refused there. A test compares
@@ -317,27 +322,9 @@ export const badEdits: Record<string, TriedRequest> = {
     good: { resource: "Server", critical: false },
     bad: { type, resource: primitives, critical: [...notBooleans, MISSING] },
   },
-  "add-network": {
-    good: {
-      name: "Third",
-      description: "",
-      enabled: true,
-      role: "private",
-      subnet: "198.51.100.0/24",
-      interfaces,
-    },
-    bad: networkFields,
-  },
+  "add-network": { good: { name: "Third", ...goodNetwork }, bad: networkFields },
   "set-network": {
-    good: {
-      network: "Private",
-      name: "Private",
-      description: "",
-      enabled: true,
-      role: "private",
-      subnet: "198.51.100.0/24",
-      interfaces,
-    },
+    good: { network: "Private", name: "Private", ...goodNetwork },
     bad: { ...networkFields, network: [...notNames, MISSING, unknown] },
   },
   "remove-network": {
@@ -432,12 +419,8 @@ export const badEdits: Record<string, TriedRequest> = {
       name: [
         ...notNames,
         MISSING,
+        ...takenNames.filter((name) => name !== "Web"),
         "Base",
-        "Server",
-        "near",
-        "Power",
-        "Later",
-        "Cluster-Address",
         "understudy-alert",
       ],
     },
@@ -446,7 +429,7 @@ export const badEdits: Record<string, TriedRequest> = {
     good: { resource: "Log", group: "Base", before: "Database" },
     bad: {
       type,
-      resource: [...shapeMembers, "Power", ...["Worker", "Database"].map((id) => refusedAt("group", id))],
+      resource: [...objects, "Power", ...["Worker", "Database"].map((id) => refusedAt("group", id))],
       group: [
         ...notNull(notIds),
         MISSING,
@@ -480,7 +463,7 @@ export const badEdits: Record<string, TriedRequest> = {
     good: { resource: "Alone", on: "Base" },
     bad: {
       type,
-      resource: [...shapeMembers, refusedAt("on", "Base"), "Later", "Power"],
+      resource: [...objects, refusedAt("on", "Base"), "Later", "Power"],
       on: [...notIds, MISSING, unknown, "near", "Alone", "Later"],
     },
   },

@@ -1,6 +1,6 @@
 import { applicationsOf } from "@/compiler/applications/applications";
-import { applyElementEdit } from "@/compiler/editing/configuration-elements";
 import { withGroup } from "@/compiler/editing/edit-groups";
+import { withElement } from "@/compiler/testing/edits";
 import { type DataSet, dataCopy, type Standing } from "@/protocol/application";
 import type { ClusterState } from "@/protocol/console-state";
 import { type Definition, groupDefinitionSchema } from "@/protocol/definition";
@@ -25,19 +25,12 @@ export function stateWith(
 /** With a promotable clone as other tools make it, `ms_pg`, and the group `Ledger` on its primary. */
 export function withForeignClone(definition: Definition): Definition {
   const address = { name: "Ledger-Address", type: "ocf:heartbeat:IPaddr2", parameters: { ip: "192.0.2.77" } };
-  const elements = [
-    [
-      "resources",
-      `<clone id="ms_pg"><meta_attributes id="ms_pg-meta"><nvpair id="ms_pg-promotable" name="promotable" value="true"/></meta_attributes>
-        <primitive id="pg" class="ocf" provider="heartbeat" type="pgsqlms"/></clone>`,
-    ],
-    [
-      "constraints",
-      `<rsc_colocation id="ip-with-pg" rsc="Ledger" with-rsc="ms_pg" with-rsc-role="Master" score="INFINITY"/>`,
-    ],
-  ] as const;
-  return elements.reduce(
-    (before, [section, xml]) => applyElementEdit(before, { type: "set-element", section, id: null, xml }),
-    withGroup(definition, groupDefinitionSchema.parse({ name: "Ledger", resources: [address] })),
+  const clone = `<clone id="ms_pg"><meta_attributes id="ms_pg-meta"><nvpair id="ms_pg-promotable" name="promotable" value="true"/></meta_attributes>
+        <primitive id="pg" class="ocf" provider="heartbeat" type="pgsqlms"/></clone>`;
+  const rule = `<rsc_colocation id="ip-with-pg" rsc="Ledger" with-rsc="ms_pg" with-rsc-role="Master" score="INFINITY"/>`;
+  const grouped = withGroup(
+    definition,
+    groupDefinitionSchema.parse({ name: "Ledger", resources: [address] }),
   );
+  return withElement(withElement(grouped, "resources", clone), "constraints", rule);
 }

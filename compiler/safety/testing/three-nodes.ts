@@ -1,4 +1,7 @@
-const server = (index: number) => `6f6f4a62-6a0c-4f0f-8b35-4f9a4b1f000${index}`;
+import { definitionOfPlan } from "@/compiler/plan/definition-of-plan";
+import { serverIdOf } from "@/compiler/testing/definitions";
+import { clusterPlanSchema } from "@/protocol/cluster-plan";
+
 const names = ["alpha", "bravo", "charlie"] as const;
 
 const network = (name: string, role: string, priority: number, net: string) => ({
@@ -12,7 +15,7 @@ const network = (name: string, role: string, priority: number, net: string) => (
 /** The plan of three nodes on two networks, one power switch that fences all, and the group Web with an address. */
 export const threeNodes = {
   name: "Shop",
-  nodes: names.map((name, i) => ({ name, nodeId: i + 1, serverId: server(i + 1) })) as [
+  nodes: names.map((name, i) => ({ name, nodeId: i + 1, serverId: serverIdOf(i + 1) })) as [
     { name: string; nodeId: number; serverId: string },
   ],
   networks: [network("Public", "mixed", 2, "192.0.2"), network("Private", "private", 1, "198.51.100")],
@@ -35,3 +38,5 @@ export const threeNodes = {
     },
   ],
 };
+
+export const threeNodeDefinition = definitionOfPlan(clusterPlanSchema.parse(threeNodes));
