@@ -1,47 +1,30 @@
 import { once } from "node:events";
-import { mkdtemp, rm } from "node:fs/promises";
 import { type AddressInfo, connect, createServer } from "node:net";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { afterAll, afterEach, beforeAll, expect, it, vi } from "vitest";
+import { afterAll, afterEach, expect, it, vi } from "vitest";
 import { ConsoleLink } from "@/agent/connection/console-link";
 import { REACHED_WITHIN_MS } from "@/agent/connection/dialer";
-import { type Identity, readIdentity } from "@/agent/join/identity";
-import { join as joinConsole } from "@/agent/join/join";
-import { openStandInConsole } from "@/agent/testing/stand-in-console";
+import { openJoinedConsole } from "@/agent/testing/stand-in-console";
 
 const greeting = { protocol: 7, agentVersion: "7", agentDigest: "a".repeat(64) };
 const report = { sequence: 1, host: null, view: null };
 
-let standIn: Awaited<ReturnType<typeof openStandInConsole>>;
-let identity: Identity;
-let directory = "";
+const { standIn, identity } = await openJoinedConsole();
 let link: ConsoleLink | undefined;
 /** What the console says it understands; null: nothing. */
 let says: object | null = null;
 const heard: string[] = [];
-beforeAll(async () => {
-  standIn = await openStandInConsole();
-  standIn.io.of("/agent").on("connection", (socket) => {
-    if (says) socket.emit("welcome", says);
-    socket.onAny((name: string, _payload, ack) => {
-      heard.push(name);
-      if (typeof ack === "function") ack({ now: Date.now() });
-    });
+standIn.io.of("/agent").on("connection", (socket) => {
+  if (says) socket.emit("welcome", says);
+  socket.onAny((name: string, _payload, ack) => {
+    heard.push(name);
+    if (typeof ack === "function") ack({ now: Date.now() });
   });
-  directory = await mkdtemp(join(tmpdir(), "understudy-link-"));
-  const asked = { console: standIn.address, token: standIn.token(), again: false };
-  await joinConsole({ ...asked, directory, hostname: "alpha" });
-  identity = (await readIdentity(directory)) as Identity;
 });
 afterEach(() => {
   link?.close();
   heard.length = 0;
 });
-afterAll(async () => {
-  standIn?.close();
-  await rm(directory, { recursive: true });
-});
+afterAll(() => standIn.close());
 
 async function opened(welcome: object | null) {
   says = welcome;

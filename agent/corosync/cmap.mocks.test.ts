@@ -1,16 +1,12 @@
 import { expect, it, vi } from "vitest";
 import { readCmap } from "@/agent/corosync/cmap";
 import { runCommand } from "@/agent/run-command";
-import { ProblemError } from "@/protocol/problem";
+import { commandFailure } from "@/agent/testing/task-doubles";
 
 vi.mock("@/agent/run-command");
 
-function endsWithOne(stderr: string): void {
-  const detail = { command: { command: "corosync-cmapctl", exitCode: 1, stderr } };
-  vi.mocked(runCommand).mockRejectedValue(
-    new ProblemError({ code: "command.failed", message: stderr, detail }),
-  );
-}
+const endsWithOne = (stderr: string) =>
+  vi.mocked(runCommand).mockRejectedValue(commandFailure("corosync-cmapctl", 1, stderr));
 
 it("a cluster without knet has no statistics of links, which is no failure", async () => {
   endsWithOne("");

@@ -1,14 +1,6 @@
-import { chmod, mkdtemp, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { expect, test, vi } from "vitest";
 import { CorosyncReader, quorumOf } from "@/agent/corosync/corosync-reader";
-
-let folder: string;
-beforeEach(async () => {
-  folder = await mkdtemp(join(tmpdir(), "corosync-reader-"));
-});
-afterEach(() => rm(folder, { recursive: true }));
+import { temporaryFolder, writeScripts } from "@/agent/testing/files";
 
 const line = {
   stats: { "stats.knet.node2.link0.connected": 1 },
@@ -17,16 +9,15 @@ const line = {
 };
 
 /** A program that writes one line, then waits for the end of its input. */
-async function program(text: string): Promise<string> {
-  const path = join(folder, "reader");
-  await writeFile(path, `#!/bin/sh\nprintf '%s\\n' '${text}'\nexec cat\n`);
-  await chmod(path, 0o755);
-  return path;
+function program(said: object): string {
+  const folder = temporaryFolder();
+  writeScripts(folder, { reader: `printf '%s\\n' '${JSON.stringify(said)}'\nexec cat` });
+  return `${folder}/reader`;
 }
 
 test("what it writes is what Corosync says now, until it has been silent for a while", async () => {
   const [changed, hear] = [vi.fn(), vi.fn()];
-  const reader = new CorosyncReader(await program(JSON.stringify(line)), changed, hear);
+  const reader = new CorosyncReader(program(line), changed, hear);
   await vi.waitFor(() => expect(reader.now()).not.toBeNull(), 10_000);
   expect(changed).toHaveBeenCalledTimes(1);
   expect(hear).toHaveBeenCalledWith(new Map([["stats.knet.node2.link0.connected", "1"]]));
@@ -39,13 +30,13 @@ test("what it writes is what Corosync says now, until it has been silent for a w
 });
 
 test("a Corosync that does not run is known to be stopped", async () => {
-  const reader = new CorosyncReader(await program(JSON.stringify({ stopped: true })), vi.fn(), vi.fn());
+  const reader = new CorosyncReader(program({ stopped: true }), vi.fn(), vi.fn());
   await vi.waitFor(() => expect(reader.now()).toBe("stopped"), 10_000);
   reader.close();
 });
 
 test("where it cannot run, nothing is known by it", async () => {
-  const reader = new CorosyncReader(join(folder, "none"), vi.fn(), vi.fn());
+  const reader = new CorosyncReader("/nonexistent/reader", vi.fn(), vi.fn());
   expect(reader.now()).toBeNull();
   reader.close();
 });

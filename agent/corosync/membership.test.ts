@@ -1,19 +1,16 @@
-import { readFileSync } from "node:fs";
-import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
 import { parseCmap } from "@/agent/corosync/cmap";
 import { readMembership } from "@/agent/corosync/membership";
 import { parseQuorumTool } from "@/agent/corosync/quorum-tool";
+import { recorded } from "@/agent/testing/files";
 
-const recorded = (name: string) =>
-  readFileSync(fileURLToPath(new URL(`recorded/${name}.txt`, import.meta.url)), "utf8");
-const quorum = parseQuorumTool(recorded("quorumtool"));
-const keys = parseCmap(recorded("cmap"));
+const quorum = parseQuorumTool(recorded("corosync/quorumtool.txt"));
+const keys = parseCmap(recorded("corosync/cmap.txt"));
 const connectedTo = (of: ReadonlyMap<string, string>, stats: ReadonlyMap<string, string>) =>
   readMembership(of, stats, quorum).links.map(({ peers }) => peers.map(({ connected }) => connected));
 
 it("links over knet are connected if knet's own count says so", () => {
-  expect(connectedTo(keys, parseCmap(recorded("cmap-stats"))).flat()).not.toContain(false);
+  expect(connectedTo(keys, parseCmap(recorded("corosync/cmap-stats.txt"))).flat()).not.toContain(false);
   expect(connectedTo(keys, new Map()).flat()).not.toContain(true);
 });
 

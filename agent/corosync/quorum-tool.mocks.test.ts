@@ -1,13 +1,14 @@
-import { readFileSync } from "node:fs";
 import { expect, test, vi } from "vitest";
 import { readQuorum, witnessVotes } from "@/agent/corosync/quorum-tool";
 import { runCommand } from "@/agent/run-command";
+import { recorded } from "@/agent/testing/files";
+import { printed } from "@/agent/testing/task-doubles";
 import { ProblemError } from "@/protocol/problem";
 
 vi.mock("@/agent/run-command");
 
-const whole = readFileSync(new URL("recorded/quorumtool-witness.txt", import.meta.url), "utf8");
-const prints = (stdout: string) => async () => ({ stdout, stderr: "", exitCode: 0 });
+const whole = recorded("corosync/quorumtool-witness.txt");
+const prints = (stdout: string) => async () => printed(stdout);
 const fails = (code: string) => () => Promise.reject(new ProblemError({ code, message: code }));
 
 test("a whole answer gives the witness's vote", async () => {

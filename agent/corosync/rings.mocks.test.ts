@@ -1,9 +1,9 @@
-import { readFileSync } from "node:fs";
 import { expect, it, vi } from "vitest";
 import { readOwnMembership } from "@/agent/corosync/membership";
 import { runCommand } from "@/agent/run-command";
 import { readProtection } from "@/agent/tasks/read-protection";
-import { ProblemError } from "@/protocol/problem";
+import { recorded } from "@/agent/testing/files";
+import { commandFailure, printed } from "@/agent/testing/task-doubles";
 
 vi.mock("@/agent/run-command");
 vi.mock("@/agent/tasks/configure-cluster", () => ({ readKeyFingerprint: async () => null }));
@@ -11,20 +11,9 @@ vi.mock("@/agent/tasks/configure-cluster", () => ({ readKeyFingerprint: async ()
 /** Answers as Corosync 2.4.6 did on the first of two nodes. The keys of its services and connections are left out. */
 function replay(scene: string): void {
   vi.mocked(runCommand).mockImplementation(async (command, args) => {
-    if (args.includes("-m")) {
-      const stderr = "corosync-cmapctl: invalid option -- 'm'";
-      throw new ProblemError({
-        code: "command.failed",
-        message: stderr,
-        detail: { command: { command, exitCode: 1, stderr } },
-      });
-    }
+    if (args.includes("-m")) throw commandFailure(command, 1, "corosync-cmapctl: invalid option -- 'm'");
     const name = command === "corosync-cmapctl" ? `cmap-${scene}` : "quorumtool";
-    return {
-      stdout: readFileSync(new URL(`recorded/2.4/${name}.txt`, import.meta.url), "utf8"),
-      stderr: "",
-      exitCode: 0,
-    };
+    return printed(recorded(`corosync/2.4/${name}.txt`));
   });
 }
 

@@ -1,12 +1,12 @@
 import { randomBytes, randomUUID } from "node:crypto";
-import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { mkdir, readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { beforeEach, describe, expect, it, vi } from "vitest";
 import { runWithProgress } from "@/agent/disks/e2fs-progress";
 import { readSuperblock } from "@/agent/disks/file-system";
 import { shrinkFileSystem } from "@/agent/disks/shrink-file-system";
 import { runCommand } from "@/agent/run-command";
+import { temporaryFolder } from "@/agent/testing/files";
 
 vi.mock("@/agent/disks/e2fs-progress", { spy: true });
 
@@ -59,19 +59,12 @@ function killResize(andJob: boolean): void {
 
 describe.runIf(process.platform === "linux")("ext4 with a file at its end", () => {
   beforeEach(async () => {
-    const top = await mkdtemp(join(tmpdir(), "shrink-"));
+    const top = temporaryFolder({ first: content.repeat(6), last: content });
     [device, folder, shown] = [join(top, "image"), join(top, "undo"), []];
     await mkdir(folder);
     await runCommand("mkfs.ext4", ["-q", "-b", "1024", "-N", "64", "-U", uuid, device, "16M"]);
-    for (const [name, data] of [
-      ["first", content.repeat(6)],
-      ["last", content],
-    ] as const) {
-      await writeFile(join(top, name), data);
-      await debugfs(`write ${join(top, name)} ${name}`);
-    }
+    for (const name of ["first", "last"]) await debugfs(`write ${join(top, name)} ${name}`);
     await debugfs("rm first");
-    return () => rm(top, { recursive: true });
   });
 
   it("shrinks with progress", async () => {

@@ -1,16 +1,12 @@
-import { mkdtemp, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it } from "vitest";
 import { wasUsed } from "@/agent/disks/unfinished-disks";
 import { runCommand } from "@/agent/run-command";
+import { temporaryFolder } from "@/agent/testing/files";
 
 it.runIf(process.platform === "linux")(
   "without a fingerprint, only ext4 that was never mounted counts as unused later (L3)",
   async () => {
-    const folder = await mkdtemp(join(tmpdir(), "unfinished-"));
-    onTestFinished(() => rm(folder, { recursive: true }));
-    const device = join(folder, "image");
+    const device = `${temporaryFolder()}/image`;
     const record = { name: "Data", device, kind: "copy" } as const;
     await runCommand("mkfs.ext4", ["-q", device, "4M"]);
     expect(await wasUsed(device, record, true)).toBe(false);

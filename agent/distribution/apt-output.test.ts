@@ -1,4 +1,3 @@
-import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import {
   isLocked,
@@ -8,12 +7,11 @@ import {
   parseSimulation,
   whatFailed,
 } from "@/agent/distribution/apt-output";
-
-const recorded = (name: string) => readFileSync(new URL(`recorded/${name}.txt`, import.meta.url), "utf8");
+import { recorded } from "@/agent/testing/files";
 
 test("Debian 12's apt says what it would update, with old and new version", () => {
   const gcrypt = { from: "1.10.1-3", to: "1.10.1-3+deb12u1", security: true };
-  expect(parseSimulation(recorded("debian-12-simulate"))).toEqual([
+  expect(parseSimulation(recorded("distribution/debian-12-simulate.txt"))).toEqual([
     { name: "bash", from: "5.2.15-2+b8", to: "5.2.15-2+b13", security: false },
     { name: "libgcrypt20-dev", ...gcrypt },
     { name: "libgcrypt20", ...gcrypt },
@@ -23,7 +21,7 @@ test("Debian 12's apt says what it would update, with old and new version", () =
 });
 
 test("Debian 13's apt says the same in the same form", () => {
-  const updates = parseSimulation(recorded("debian-13-simulate"));
+  const updates = parseSimulation(recorded("distribution/debian-13-simulate.txt"));
   expect(updates.map(({ name }) => name)).toEqual([
     ...["libc6", "libc-bin", "openssl-provider-legacy", "libzstd1", "libssl3t64", "login.defs", "passwd"],
     "needrestart",
@@ -37,7 +35,9 @@ test("Debian 13's apt says the same in the same form", () => {
 });
 
 test("a security fix that a later version contains is found in the version table", () => {
-  expect(parseSecurityFixes(recorded("debian-12-policy"))).toEqual(new Set(["openssh-client"]));
+  expect(parseSecurityFixes(recorded("distribution/debian-12-policy.txt"))).toEqual(
+    new Set(["openssh-client"]),
+  );
 });
 
 test("a failed installation is reported with its package, and any other failure with apt's last words", () => {
@@ -59,11 +59,13 @@ test("a list that another apt is reading is distinguished from a source that doe
 });
 
 test("a name that other packages only provide is not offered", () => {
-  expect(parseCandidates(recorded("debian-12-candidates"))).toEqual(new Map([["bash", "5.2.15-2+b13"]]));
+  expect(parseCandidates(recorded("distribution/debian-12-candidates.txt"))).toEqual(
+    new Map([["bash", "5.2.15-2+b13"]]),
+  );
 });
 
 test("a file's package has no architecture, and a diversion is no package", () => {
-  expect(Object.fromEntries(parseOwners(recorded("debian-12-search")))).toEqual({
+  expect(Object.fromEntries(parseOwners(recorded("distribution/debian-12-search.txt")))).toEqual({
     "/usr/sbin/nginx": "nginx",
     "/etc/nginx": "nginx-common",
     "/bin/sh": "dash",

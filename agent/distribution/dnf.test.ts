@@ -1,10 +1,9 @@
-import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { parseCheckUpdate } from "@/agent/distribution/dnf";
+import { recorded } from "@/agent/testing/files";
 
 test("dnf lists updates, also of long names with dots, and a replacing package is none", () => {
-  const output = readFileSync(new URL("recorded/dnf-check-update.txt", import.meta.url), "utf8");
-  expect(Object.fromEntries(parseCheckUpdate(output))).toEqual({
+  expect(Object.fromEntries(parseCheckUpdate(recorded("distribution/dnf-check-update.txt")))).toEqual({
     aa: "3-1",
     bad: "2-1",
     bb: "1:2-1",

@@ -1,22 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { alertEvent } from "@/agent/events/alert-event";
 
+const finished = { kind: "resource", node: "alpha", rsc: "vm", interval: "0", timestamp_epoch: "5" };
+const succeeded = { rc: "0", target_rc: "0", status: "0" };
 const resource = (task: string, more: Record<string, string> = {}) =>
-  alertEvent(
-    {
-      kind: "resource",
-      node: "alpha",
-      rsc: "vm",
-      task,
-      interval: "0",
-      timestamp_epoch: "5",
-      rc: "0",
-      target_rc: "0",
-      status: "0",
-      ...more,
-    },
-    0,
-  );
+  alertEvent({ ...finished, ...succeeded, task, ...more }, 0);
 
 describe("an alert of Pacemaker", () => {
   it("reports a failed check, but not one that Pacemaker cancelled", () => {

@@ -1,10 +1,10 @@
 import { execFileSync } from "node:child_process";
-import { linkSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { linkSync, mkdirSync, readdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { emptyAlertInbox } from "@/agent/events/alert-inbox";
 import { EventSpool } from "@/agent/events/spool";
+import { temporaryFolder } from "@/agent/testing/files";
 
 const alert = (node: string, more: Record<string, string> = {}) =>
   Object.entries({ kind: "node", desc: "lost", node, timestamp_epoch: "5", ...more })
@@ -17,15 +17,12 @@ describe("the alert inbox", () => {
   let spool: EventSpool;
   const at = (name: string) => join(inbox, name);
   beforeEach(() => {
-    root = mkdtempSync(join(tmpdir(), "understudy-inbox-"));
+    root = temporaryFolder();
     inbox = join(root, "alerts");
     mkdirSync(inbox);
     spool = new EventSpool({ directory: join(root, "events"), boot: "boot" });
   });
-  afterEach(() => {
-    spool.close();
-    rmSync(root, { recursive: true });
-  });
+  afterEach(() => spool.close());
   const nodes = () => spool.oldest().map(({ node }) => node);
 
   it("is emptied in the order in which things happened; what is being written waits", async () => {

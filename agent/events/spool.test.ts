@@ -1,15 +1,14 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import fc from "fast-check";
-import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { beforeEach, describe, expect, it } from "vitest";
 import { EventSpool } from "@/agent/events/spool";
+import { temporaryFolder } from "@/agent/testing/files";
 
 let directory: string;
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), "understudy-spool-"));
+  directory = temporaryFolder();
 });
-afterEach(() => rmSync(directory, { recursive: true }));
 const open = (boot = "boot", maxBytes?: number) =>
   new EventSpool({ directory, boot, ...(maxBytes ? { maxBytes } : {}) });
 const event = (text: string) => ({

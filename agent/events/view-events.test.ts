@@ -1,25 +1,20 @@
-import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { parseCmap } from "@/agent/corosync/cmap";
 import { readMembership } from "@/agent/corosync/membership";
 import { parseQuorumTool } from "@/agent/corosync/quorum-tool";
 import { viewEvents } from "@/agent/events/view-events";
+import { recorded } from "@/agent/testing/files";
 import type { ClusterView } from "@/protocol/cluster-view";
+import { sampleView } from "@/server/clusters/sample-reports";
 
-const recorded = (name: string) => readFileSync(`agent/corosync/recorded/${name}.txt`, "utf8");
 const DEVICE = ["quorum.device.model", "net"] as const;
 const view = (quorum: string, stats = "cmap-stats"): ClusterView => ({
-  at: 5,
-  engine: "running",
-  clusterName: "webpair",
-  nodeName: "alpha",
-  confDigest: null,
+  ...sampleView(1),
   membership: readMembership(
-    new Map([...parseCmap(recorded("cmap")), ...(quorum === "quorumtool" ? [] : [DEVICE])]),
-    parseCmap(recorded(stats)),
-    parseQuorumTool(recorded(quorum)),
+    new Map([...parseCmap(recorded("corosync/cmap.txt")), ...(quorum === "quorumtool" ? [] : [DEVICE])]),
+    parseCmap(recorded(`corosync/${stats}.txt`)),
+    parseQuorumTool(recorded(`corosync/${quorum}.txt`)),
   ),
-  pacemaker: null,
 });
 const kinds = (before: ClusterView, after: ClusterView) => viewEvents(before, after).map(({ kind }) => kind);
 

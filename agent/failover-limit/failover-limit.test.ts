@@ -1,4 +1,3 @@
-import { readFileSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { emptyBook, formatBook, fullestBook, parseBook } from "@/agent/failover-limit/failover-book";
@@ -7,71 +6,50 @@ import { judgeFailover } from "@/agent/failover-limit/judge-failover";
 import { entriesAfter } from "@/agent/failover-limit/keep-limits";
 import { attributeNames, onEveryNode, valuesOnNodes } from "@/agent/failover-limit/node-attributes";
 import { nodeHistories } from "@/agent/failover-limit/node-history";
-import { parseXml, type XmlElement } from "@/agent/pacemaker/xml";
+import { parseXml } from "@/agent/pacemaker/xml";
+import { recorded } from "@/agent/testing/files";
 
-const recorded = (name: string) =>
-  readFileSync(new URL(`recorded/${name}.xml`, import.meta.url), "utf8").replace(
-    /understudy-failed-Web" value="\w+"/g,
-    'other" value="1"',
-  );
+const cibOf = (name: string) =>
+  recorded(`failover-limit/${name}.xml`).replace(/understudy-failed-Web" value="\w+"/g, 'other" value="1"');
 const members = ["One", "Two"];
 const limit = { threshold: 1, periodMs: 3_600_000 };
-/** The book of a group that was seen running on this node of a recording. */
-const bookOn = (owner: string, cib: XmlElement) => ({
-  owner,
-  startedAs: nodeHistories(cib, members).get(owner)?.history.startedAs ?? {},
-  failovers: [],
-});
-const judged = (from: string, startedAs: Record<string, number>, to: string, name: string) =>
-  judgeFailover(
-    limit,
-    { owner: from, startedAs, failovers: [] },
-    {
-      owner: to,
-      nodes: nodeHistories(parseXml(recorded(name)), members),
-      now: 1000,
-    },
-  );
+const historiesIn = (recording: string) => nodeHistories(parseXml(cibOf(recording)), members);
+/** The book after the group has gone from `from`, where it was started with these call ids, to alpha. */
+function bookAfter(recording: string, startedAs: Record<string, number>, from = "bravo") {
+  const sight = { owner: "alpha", nodes: historiesIn(recording), now: 1000 };
+  return judgeFailover(limit, { owner: from, startedAs, failovers: [] }, sight).book;
+}
 
 describe("on what real clusters recorded", () => {
-  const before = bookOn("bravo", parseXml(recorded("running")));
-
   it("a resource that failed on its old owner is a failover", () => {
-    expect(before.startedAs).toEqual({ One: expect.any(Number), Two: expect.any(Number) });
-    const { book } = judged("bravo", before.startedAs, "alpha", "failed-over");
+    const startedAs = historiesIn("running").get("bravo")?.history.startedAs ?? {};
+    expect(startedAs).toEqual({ One: expect.any(Number), Two: expect.any(Number) });
+    const book = bookAfter("failed-over", startedAs);
     expect(book).toEqual({ owner: "alpha", startedAs: { One: 38, Two: 40 }, failovers: [1000] });
   });
 
-  it("the same failure no more, once the resource was started again after it", () => {
-    expect(judged("bravo", { One: 38, Two: 43 }, "alpha", "failed-over").book.failovers).toEqual([]);
+  it.each([
+    ["the same failure after another start is no failover", "failed-over", { One: 38, Two: 43 }, []],
+    ["a move by hand is no failover", "moved-by-hand", { One: 54, Two: 56 }, []],
+    ["a stopped cluster service is no failover", "service-stopped", { One: 70, Two: 72 }, []],
+    ["a crash with fencing is a failover", "crashed-and-fenced", { One: 12, Two: 14 }, [1000]],
+    ["a crash without fencing is a failover", "crashed-unfenced", { One: 13, Two: 16 }, [1000]],
+  ])("%s", (_what, recording, startedAs, failovers) => {
+    expect(bookAfter(recording, startedAs).failovers).toEqual(failovers);
   });
 
-  it("a move by hand is none, nor is a service that was stopped", () => {
-    expect(judged("bravo", { One: 54, Two: 56 }, "alpha", "moved-by-hand").book.failovers).toEqual([]);
-    expect(judged("bravo", { One: 70, Two: 72 }, "alpha", "service-stopped").book.failovers).toEqual([]);
-  });
-
-  it("a crash is one, whether its node was fenced or fencing is off", () => {
-    expect(judged("bravo", { One: 12, Two: 14 }, "alpha", "crashed-and-fenced").book.failovers).toEqual([
-      1000,
-    ]);
-    expect(judged("bravo", { One: 13, Two: 16 }, "alpha", "crashed-unfenced").book.failovers).toEqual([1000]);
-  });
-
-  it("a node that was taken out of the cluster is none", () => {
-    expect(judged("charlie", { One: 12 }, "alpha", "crashed-and-fenced").book.failovers).toEqual([]);
+  it("an evicted node is no failover", () => {
+    expect(bookAfter("crashed-and-fenced", { One: 12 }, "charlie").failovers).toEqual([]);
   });
 
   it("of one whose earlier resource alone failed, its own numbers count", () => {
-    const nodes = nodeHistories(parseXml(recorded("failed-over")), members);
+    const nodes = historiesIn("failed-over");
     const old = nodes.get("bravo");
     // One's monitor began before Two started: its number is the lower one.
     const one = { ...old, history: { ...old?.history, failedAs: { One: 40 } } } as NonNullable<typeof old>;
     const sight = { owner: "alpha", nodes: new Map([...nodes, ["bravo", one] as const]), now: 5 };
-    expect(
-      judgeFailover(limit, { owner: "bravo", startedAs: { One: 38, Two: 41 }, failovers: [] }, sight).book
-        .failovers,
-    ).toEqual([5]);
+    const book = { owner: "bravo", startedAs: { One: 38, Two: 41 }, failovers: [] };
+    expect(judgeFailover(limit, book, sight).book.failovers).toEqual([5]);
   });
 });
 
@@ -119,10 +97,7 @@ describe("any run of looks", () => {
           if (added) {
             expect(book.owner).not.toBeNull();
             expect(each.owner).not.toBe(book.owner);
-            expect(
-              (each.lost as string[]).includes(book.owner ?? "") ||
-                (each.failed as string[]).includes(book.owner ?? ""),
-            ).toBe(true);
+            expect([...each.lost, ...each.failed]).toContain(book.owner);
             expect(next.book.failovers.every((at) => at > now - policy.periodMs)).toBe(true);
           }
           expect(next.tooMany).toBe(added && next.book.failovers.length > threshold);
@@ -148,7 +123,7 @@ describe("in the CIB", () => {
   const rule = `<rsc_location id="failover-limit.Web" rsc="Web"><rule id="r" score="-INFINITY"><expression id="e" attribute="understudy-failed-Web" operation="eq" value="true"/></rule></rsc_location>`;
   const limited = (name: string, nodes = "") =>
     parseXml(
-      recorded(name)
+      cibOf(name)
         .replace('<group id="Web">', `<group id="Web">${policy}`)
         .replace(/<constraints\/>|<constraints>.*<\/constraints>/s, `<constraints>${rule}</constraints>`)
         .replace(/<nodes>.*<\/nodes>/s, (all) => nodes || all),
@@ -189,7 +164,7 @@ describe("in the CIB", () => {
 
   it("without the rule or the numbers nothing is counted, and what was kept goes", () => {
     const kept = `<nodes><node id="1" uname="alpha"><instance_attributes id="nodes-1"><nvpair id="x" name="understudy-failovers-Web" value="alpha - 5"/></instance_attributes></node></nodes>`;
-    const cib = parseXml(recorded("failed-over").replace(/<nodes>.*<\/nodes>/s, kept));
+    const cib = parseXml(cibOf("failed-over").replace(/<nodes>.*<\/nodes>/s, kept));
     expect(entriesAfter(cib, seenOn("alpha"), 5)).toEqual({
       values: {},
       tooMany: [],

@@ -1,9 +1,9 @@
-import { copyFile, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { copyFile, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { afterEach, beforeEach, expect, it } from "vitest";
+import { beforeEach, expect, it } from "vitest";
 import { parseAgentMetadata } from "@/agent/pacemaker/agent-metadata";
 import { runCommand } from "@/agent/run-command";
+import { temporaryFolder } from "@/agent/testing/files";
 import { DELAY_WRAPPER } from "@/protocol/head-start";
 
 /** Notes its input, and answers a query of the status as its parameter `answer` says. */
@@ -19,11 +19,10 @@ exit($given{answer} eq 'ON' ? 0 : 2);
 
 let folder = "";
 beforeEach(async () => {
-  folder = await mkdtemp(join(tmpdir(), "understudy-wrapper-"));
+  folder = temporaryFolder();
   await copyFile(new URL(`../package/${DELAY_WRAPPER}`, import.meta.url), join(folder, DELAY_WRAPPER));
   await writeFile(join(folder, "fence_real"), realAgent, { mode: 0o755 });
 });
-afterEach(() => rm(folder, { recursive: true, force: true }));
 
 /** Longer than the command may take: a call that ends has not waited. */
 const ENDLESS = "alpha:99999ms";

@@ -1,16 +1,12 @@
-import { readFileSync } from "node:fs";
-import { mkdtemp, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { expect, it, onTestFinished, vi } from "vitest";
+import { expect, it, vi } from "vitest";
 import { RETRY_MS, UnfinishedReboot, VALID_MS } from "@/agent/fencing/unfinished-reboot";
-import { parseCrmMon } from "@/agent/pacemaker/crm-mon";
+import { temporaryFolder } from "@/agent/testing/files";
 import type { ClusterView } from "@/protocol/cluster-view";
+import { sampleView } from "@/server/clusters/sample-reports";
 
-const status = parseCrmMon(readFileSync("agent/pacemaker/recorded/crm-mon-running.xml", "utf8"));
-type Request = (typeof status.fencing)[number];
+type Request = NonNullable<ClusterView["pacemaker"]>["fencing"][number];
 const byPacemaker: Request = {
-  target: "bravo",
+  target: "beta",
   action: "reboot",
   status: "pending",
   client: "pacemaker-controld.379",
@@ -20,33 +16,22 @@ const byPacemaker: Request = {
 };
 const byPerson: Request = { ...byPacemaker, action: "off", client: "stonith_admin.812" };
 
-const view = (quorate: boolean, fencing: Request[], members = [1]): ClusterView => ({
-  at: 0,
-  engine: "running",
-  clusterName: "pair",
-  nodeName: "alpha",
-  confDigest: null,
-  membership: {
-    nodeId: 1,
-    quorate,
-    expectedVotes: 2,
-    totalVotes: members.length,
-    members,
-    tokenMs: null,
-    consensusMs: null,
-    links: [],
-  },
-  pacemaker: { ...status, epoch: null, fencing },
-});
+function view(quorate: boolean, fencing: Request[], members = [1]): ClusterView {
+  const { membership, pacemaker, ...alpha } = sampleView(1);
+  return {
+    ...alpha,
+    membership: membership && { ...membership, quorate, members },
+    pacemaker: pacemaker && { ...pacemaker, fencing },
+  };
+}
 const rebooting = view(true, [byPacemaker]);
 const alone = view(false, []);
 
 /** The agent after a power cut that followed these views. */
 async function restartedAfter(views: ClusterView[]) {
-  const folder = await mkdtemp(join(tmpdir(), "understudy-reboot-"));
-  onTestFinished(() => rm(folder, { recursive: true }));
+  const note = `${temporaryFolder()}/note`;
   const switchOn = vi.fn(async (_node: string) => {});
-  const start = () => new UnfinishedReboot(join(folder, "note"), switchOn);
+  const start = () => new UnfinishedReboot(note, switchOn);
   const before = start();
   for (const each of views) await before.follow(each, 0);
   return { reboot: start(), switchOn };
@@ -60,7 +45,7 @@ it("a node that lost power while it rebooted the other switches it on, and retri
   expect(switchOn).toHaveBeenCalledTimes(1);
   await reboot.follow(alone, RETRY_MS);
   await reboot.follow(alone, 3 * RETRY_MS);
-  expect(switchOn.mock.calls).toEqual([["bravo"], ["bravo"]]);
+  expect(switchOn.mock.calls).toEqual([["beta"], ["beta"]]);
 });
 
 it.each([

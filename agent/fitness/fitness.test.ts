@@ -1,5 +1,4 @@
 import { spawn } from "node:child_process";
-import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
@@ -9,10 +8,9 @@ import { HourlyWorst } from "@/agent/fitness/hourly-worst";
 import { LinksInUse } from "@/agent/fitness/links-in-use";
 import { longestMs, RoundTrips } from "@/agent/fitness/round-trips";
 import { SchedulingPauses } from "@/agent/fitness/scheduling-pauses";
+import { recorded } from "@/agent/testing/files";
 import { until } from "@/lab/stand/until";
 
-const recorded = (name: string) =>
-  parseCmap(readFileSync(new URL(`../corosync/recorded/${name}.txt`, import.meta.url), "utf8"));
 const HOUR = 3_600_000;
 
 /** knet's own arithmetic (libknet/threads_heartbeat.c): a mean of up to 2048, cut to whole microseconds. */
@@ -64,7 +62,7 @@ describe("knet's pings", () => {
 
   it("of a real host: the loopback is none", () => {
     const trips = new RoundTrips();
-    trips.take(recorded("cmap-stats"), 0);
+    trips.take(parseCmap(recorded("corosync/cmap-stats.txt")), 0);
     expect(trips.worst(0)).toEqual([]);
   });
 });
@@ -101,12 +99,9 @@ describe("the links that data goes over", () => {
 describe("how long a host lets processes wait", () => {
   it("is the longest of the last hour", () => {
     const worst = new HourlyWorst();
-    for (const [ms, at] of [
-      [80, 0],
-      [400, 1000],
-      [90, 600_000],
-    ] as const)
-      worst.add(ms, at);
+    worst.add(80, 0);
+    worst.add(400, 1000);
+    worst.add(90, 600_000);
     expect(worst.worst(600_000)).toEqual({ ms: 400, at: 1000 });
     expect(worst.worst(1000 + HOUR)).toEqual({ ms: 90, at: 600_000 });
     expect(worst.worst(600_000 + HOUR)).toBeNull();

@@ -1,8 +1,8 @@
 import { spawnSync } from "node:child_process";
-import { mkdtemp, readFile, rm, symlink, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { readFile, symlink } from "node:fs/promises";
 import { join } from "node:path";
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it } from "vitest";
+import { temporaryFolder, writeScripts } from "@/agent/testing/files";
 import { problemError } from "@/protocol/phrase";
 
 const debian = { dpkg: "exit 0", "apt-get": "exit 1" };
@@ -13,11 +13,8 @@ const joined = { ...debian, "identity.json": "" };
  * download fails.
  */
 async function runScript(files: Record<string, string>, env: Record<string, string> = {}): Promise<string> {
-  const folder = await mkdtemp(join(tmpdir(), "understudy-join-"));
-  onTestFinished(() => rm(folder, { recursive: true }));
-  const all = { id: "echo 0", curl: 'echo "$@" >&2; exit 7', systemctl: "exit 1", ...files };
-  for (const [name, body] of Object.entries(all))
-    await writeFile(join(folder, name), `#!/bin/sh\n${body}\n`, { mode: 0o755 });
+  const folder = temporaryFolder();
+  writeScripts(folder, { id: "echo 0", curl: 'echo "$@" >&2; exit 7', systemctl: "exit 1", ...files });
   for (const name of ["chmod", "mktemp", "rm", "sed", "tail"])
     await symlink(`/usr/bin/${name}`, join(folder, name));
   const script = await readFile("agent/join.sh", "utf8");

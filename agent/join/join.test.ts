@@ -1,21 +1,18 @@
-import { mkdtemp, readdir, rm, stat } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { readdir, stat } from "node:fs/promises";
 import { join as joinPath } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { readIdentity } from "@/agent/join/identity";
 import { join } from "@/agent/join/join";
+import { temporaryFolder } from "@/agent/testing/files";
 import { openStandInConsole } from "@/agent/testing/stand-in-console";
 
 let console: Awaited<ReturnType<typeof openStandInConsole>>;
 let directory: string;
 beforeEach(async () => {
   console = await openStandInConsole();
-  directory = await mkdtemp(joinPath(tmpdir(), "understudy-join-"));
+  directory = temporaryFolder();
 });
-afterEach(async () => {
-  await console.close();
-  await rm(directory, { recursive: true });
-});
+afterEach(() => console.close());
 const joinWith = (token: string, again = false) =>
   join({ console: console.address, token, again, directory, hostname: "alpha" });
 const problem = (code: string) => ({ problem: expect.objectContaining({ code }) });

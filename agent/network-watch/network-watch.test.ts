@@ -1,4 +1,3 @@
-import { readFileSync } from "node:fs";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { parseInterfaces } from "@/agent/host/interfaces";
 import { failedFenceDevices } from "@/agent/network-watch/fence-failures";
@@ -13,13 +12,12 @@ import {
   watchedSubnets,
 } from "@/agent/network-watch/watched-subnets";
 import { parseXml } from "@/agent/pacemaker/xml";
+import { recorded } from "@/agent/testing/files";
 import { type PathView, pathOption } from "@/protocol/network-path";
 import { networkAttribute } from "@/protocol/network-watch";
 import { subnetOf } from "@/protocol/subnet";
 
-const interfaces = parseInterfaces(
-  readFileSync(new URL("../host/recorded/ip-addr.json", import.meta.url), "utf8"),
-);
+const interfaces = parseInterfaces(recorded("host/ip-addr.json"));
 const wired = interfaces.find(
   ({ loopback, carrier, addresses }) => !loopback && carrier && addresses.some(({ linkLocal }) => !linkLocal),
 );

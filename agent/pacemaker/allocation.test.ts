@@ -1,13 +1,12 @@
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { expect, test } from "vitest";
 import { parseAllocation } from "@/agent/pacemaker/allocation";
+import { recorded } from "@/agent/testing/files";
 
 /** Recorded from Pacemaker 2.1.5, of a cluster with the group Web banned from bravo. */
-const recorded = readFileSync(join(import.meta.dirname, "recorded/scores-banned.xml"), "utf8");
+const banned = recorded("pacemaker/scores-banned.xml");
 
 test("of several scores the last is what the scheduler decided by", () => {
-  const scores = parseAllocation(recorded);
+  const scores = parseAllocation(banned);
   expect(scores).toContainEqual({ resource: "Web-Address", node: "bravo", score: -1_000_000 });
   // Told as 0 first, before it was taken into account that it goes with Web-Address.
   expect(scores).toContainEqual({ resource: "Web-Server", node: "bravo", score: -1_000_000 });

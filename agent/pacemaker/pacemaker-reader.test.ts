@@ -1,18 +1,17 @@
-import { access, chmod, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { access, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { PacemakerReader } from "@/agent/pacemaker/pacemaker-reader";
+import { temporaryFolder, writeScripts } from "@/agent/testing/files";
 
 let folder: string;
 let reader: PacemakerReader;
-beforeEach(async () => {
-  folder = await mkdtemp(join(tmpdir(), "pacemaker-reader-"));
+beforeEach(() => {
+  folder = temporaryFolder();
 });
-afterEach(async () => {
+afterEach(() => {
   reader.close();
   vi.restoreAllMocks();
-  await rm(folder, { recursive: true });
 });
 
 const answer = {
@@ -23,19 +22,17 @@ const answer = {
 };
 
 /** A program that answers each question as the lines of `sh` say; $question has what was asked. */
-async function readerBy(lines: string): Promise<PacemakerReader> {
-  const path = join(folder, "reader");
-  await writeFile(path, `#!/bin/sh\nwhile read -r question; do\n${lines}\ndone\n`);
-  await chmod(path, 0o755);
-  return new PacemakerReader(path);
+function readerBy(lines: string): PacemakerReader {
+  writeScripts(folder, { reader: `while read -r question; do\n${lines}\ndone` });
+  return new PacemakerReader(join(folder, "reader"));
 }
 const say = (value: unknown) => `printf '%s\\n' '${JSON.stringify(value)}'`;
 
 /** Answers "check" and "read" for the first state, and a later state from the moment when its file exists. */
-async function readerOfChange(): Promise<{ change: () => Promise<void> }> {
+function readerOfChange(): { change: () => Promise<void> } {
   const changed = join(folder, "changed");
   const later = { ...answer, digest: "d2", status: answer.status.replace("alpha", "bravo") };
-  reader = await readerBy(`case "$question" in
+  reader = readerBy(`case "$question" in
     "check d1" | "check d2") ${say({ same: true })} ;;
     "read d1") if [ -e "${changed}" ]; then ${say(later)}; else ${say({ same: true })}; fi ;;
     *) ${say(answer)} ;;
@@ -44,7 +41,7 @@ async function readerOfChange(): Promise<{ change: () => Promise<void> }> {
 }
 
 test("an unchanged state is the same object, and its status is checked again when it is outdated", async () => {
-  const { change } = await readerOfChange();
+  const { change } = readerOfChange();
   const first = await reader.read();
   expect(first).toMatchObject({ status: { dc: "alpha" }, cib: { attributes: { epoch: "7" } } });
   expect(await reader.read()).toBe(first);
@@ -57,7 +54,7 @@ test("an unchanged state is the same object, and its status is checked again whe
 });
 
 test("the status is checked again after ten seconds", async () => {
-  const { change } = await readerOfChange();
+  const { change } = readerOfChange();
   const first = await reader.read();
   await change();
   expect(await reader.read()).toBe(first);
@@ -67,14 +64,14 @@ test("the status is checked again after ten seconds", async () => {
 });
 
 test("tasks get the status as it is now", async () => {
-  const { change } = await readerOfChange();
+  const { change } = readerOfChange();
   await reader.read();
   await change();
   expect(await reader.read({ isAll: true })).toMatchObject({ status: { dc: "bravo" } });
 });
 
 test("a Pacemaker that hangs is no answer, and the next look asks again", async () => {
-  reader = await readerBy(
+  reader = readerBy(
     `[ -e "${join(folder, "hung")}" ] || { touch "${join(folder, "hung")}"; exec sleep 60; }\n${say(answer)}`,
   );
   await expect(reader.read()).rejects.toThrow("does not answer");
@@ -86,9 +83,7 @@ test("a Pacemaker that hangs is no answer, and the next look asks again", async 
 
 test("a status that was being read while it became outdated is checked again", async () => {
   const asked = join(folder, "asked");
-  reader = await readerBy(
-    `echo "$question" >> "${asked}"; [ "$question" = read ] && sleep 0.2; ${say(answer)}`,
-  );
+  reader = readerBy(`echo "$question" >> "${asked}"; [ "$question" = read ] && sleep 0.2; ${say(answer)}`);
   const reading = reader.read();
   await vi.waitFor(() => access(asked), 10_000);
   reader.outdate();
@@ -99,17 +94,17 @@ test("a status that was being read while it became outdated is checked again", a
 });
 
 test("half an answer, from a program that was killed while it wrote, is no answer", async () => {
-  reader = await readerBy(`printf '{"digest": "d1", "ci'; exit 1`);
+  reader = readerBy(`printf '{"digest": "d1", "ci'; exit 1`);
   expect(await reader.read()).toBeNull();
 });
 
 test("a Pacemaker that does not run is no answer", async () => {
-  reader = await readerBy(say(null));
+  reader = readerBy(say(null));
   await expect(reader.read()).rejects.toThrow("does not answer");
 });
 
 test("where the program cannot run or read the status, Pacemaker's own are to be asked", async () => {
-  reader = await readerBy(say({ "cib-only": true }));
+  reader = readerBy(say({ "cib-only": true }));
   expect(await reader.read()).toBeNull();
   reader.close();
   reader = new PacemakerReader(join(folder, "none"));

@@ -1,4 +1,3 @@
-import { readFileSync } from "node:fs";
 import { beforeEach, expect, it, vi } from "vitest";
 import { readAllocation } from "@/agent/pacemaker/allocation";
 import { parseCrmMon } from "@/agent/pacemaker/crm-mon";
@@ -7,16 +6,17 @@ import { actionsInText } from "@/agent/pacemaker/simulation-text";
 import { tryOption } from "@/agent/pacemaker/try-option";
 import { parseXml } from "@/agent/pacemaker/xml";
 import { runCommand } from "@/agent/run-command";
-import { ProblemError } from "@/protocol/problem";
+import { recorded } from "@/agent/testing/files";
+import { commandFailure, printed } from "@/agent/testing/task-doubles";
 
 vi.mock("@/agent/run-command");
 
 /** From Debian 11's Pacemaker 2.0.5: the group Web and the promoted Role run on alpha. */
-const recorded = (name: string) => readFileSync(new URL(`recorded/2.0/${name}`, import.meta.url), "utf8");
+const answerOf = (name: string) => recorded(`pacemaker/2.0/${name}`);
 
 beforeEach(() => {
   vi.mocked(runCommand).mockImplementation(async (program, args, options) => {
-    const prints = (name: string) => ({ stdout: recorded(name), stderr: "", exitCode: 0 });
+    const prints = (name: string) => printed(answerOf(name));
     if (program === "crm_mon")
       return prints(options?.environment?.CIB_file ? "crm-mon-node-down.xml" : "crm-mon.xml");
     if (args.includes("--output-as=xml"))
@@ -27,7 +27,7 @@ beforeEach(() => {
 
 it("the status has today's names of roles and types", () => {
   expect(
-    parseCrmMon(recorded("crm-mon.xml")).resources.map(({ type, role, nodes }) => `${type} ${role} ${nodes}`),
+    parseCrmMon(answerOf("crm-mon.xml")).resources.map(({ type, role, nodes }) => `${type} ${role} ${nodes}`),
   ).toEqual([
     "ocf:pacemaker:Dummy started alpha",
     "ocf:pacemaker:Dummy started alpha",
@@ -37,7 +37,7 @@ it("the status has today's names of roles and types", () => {
 });
 
 it("a failover is simulated without XML output", async () => {
-  const { actions, outcome, promoted } = await simulate(parseXml(recorded("cib.xml")), [
+  const { actions, outcome, promoted } = await simulate(parseXml(answerOf("cib.xml")), [
     "--node-down",
     "alpha",
   ]);
@@ -48,7 +48,7 @@ it("a failover is simulated without XML output", async () => {
 });
 
 it("moves, fencing and blocked actions are distinguished", () => {
-  const attributesIn = (name: string) => actionsInText(recorded(name))?.map(({ attributes }) => attributes);
+  const attributesIn = (name: string) => actionsInText(answerOf(name))?.map(({ attributes }) => attributes);
   const move = { action: "move", resource: "One", source: "alpha", dest: "bravo", blocked: "false" };
   expect(attributesIn("simulate-fence.txt")).toEqual(expect.arrayContaining([{ node: "alpha" }, move]));
   expect(attributesIn("simulate-blocked.txt")).toContainEqual({
@@ -66,17 +66,14 @@ it("a summary that is missing or not understood is no answer", () => {
 });
 
 it("scores are read from the text", async () => {
-  const scores = await readAllocation(recorded("cib.xml"));
+  const scores = await readAllocation(answerOf("cib.xml"));
   expect(scores).toContainEqual({ resource: "One", node: "alpha", score: 200 });
   expect(scores).toContainEqual({ resource: "Two", node: "bravo", score: -1_000_000 });
 });
 
 it("only a refused option leads to the older command", async () => {
   const failsWith = (stderr: string) => {
-    const detail = { command: { command: "crm_resource", exitCode: 64, stderr } };
-    vi.mocked(runCommand).mockRejectedValue(
-      new ProblemError({ code: "command.failed", message: stderr, detail }),
-    );
+    vi.mocked(runCommand).mockRejectedValue(commandFailure("crm_resource", 64, stderr));
     return tryOption("crm_resource", ["--move"], "--promoted", {});
   };
   expect(await failsWith("crm_resource: Unknown option --promoted")).toBeNull();

@@ -1,4 +1,3 @@
-import { readFileSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { parseCmap } from "@/agent/corosync/cmap";
@@ -13,9 +12,7 @@ import { parseCrmMon } from "@/agent/pacemaker/crm-mon";
 import { replaceSections } from "@/agent/pacemaker/replace-sections";
 import { parseSimulation } from "@/agent/pacemaker/simulation";
 import { childNamed, formatXml, parseXml } from "@/agent/pacemaker/xml";
-
-const recorded = (path: string) =>
-  readFileSync(new URL(`../${path.replace("/", "/recorded/")}`, import.meta.url), "utf8");
+import { recorded } from "@/agent/testing/files";
 
 describe("what real hosts answered", () => {
   it("has the health of nodes that is not green", () => {
@@ -112,42 +109,31 @@ describe("what real hosts answered", () => {
     expect(outcome["Web-Server"]).toEqual(["bravo"]);
   });
 
-  it("crm_simulate: every form in which Pacemaker 2.1 writes an action", () => {
-    const told = (line: string) =>
-      parseSimulation(
-        `<pacemaker-result><actions>${line}</actions><revised_cluster_status/></pacemaker-result>`,
-      ).actions[0];
-    const web = { resource: "Web", from: "alpha", to: "bravo" };
-    expect(told('<rsc_action action="recover" resource="Web" node="alpha"/>')).toEqual({
-      ...web,
-      action: "recover",
-      to: "alpha",
+  const actionOf = (line: string) =>
+    parseSimulation(
+      `<pacemaker-result><actions>${line}</actions><revised_cluster_status/></pacemaker-result>`,
+    ).actions[0];
+
+  it.each([
+    ['action="recover" node="alpha"', "recover", "alpha", "alpha"],
+    ['action="recover" source="alpha" dest="bravo"', "move", "alpha", "bravo"],
+    ['action="migrate" source="alpha" dest="bravo"', "move", "alpha", "bravo"],
+    ['action="restart" source="alpha" reason="r"', "restart", "alpha", "alpha"],
+    ['action="promote" role="Unpromoted" next-role="Promoted" source="alpha"', "promote", null, "alpha"],
+  ])("crm_simulate: Pacemaker 2.1's %s is a %s", (attributes, action, from, to) => {
+    expect(actionOf(`<rsc_action resource="Web" ${attributes}/>`)).toEqual({
+      resource: "Web",
+      action,
+      from,
+      to,
     });
-    expect(told('<rsc_action action="recover" resource="Web" source="alpha" dest="bravo"/>')).toEqual({
-      ...web,
-      action: "move",
-    });
-    expect(told('<rsc_action action="migrate" resource="Web" source="alpha" dest="bravo"/>')).toEqual({
-      ...web,
-      action: "move",
-    });
-    expect(told('<rsc_action action="restart" resource="Web" source="alpha" reason="r"/>')).toEqual({
-      ...web,
-      action: "restart",
-      to: "alpha",
-    });
-    expect(told('<rsc_action action="start" resource="Web" node="alpha" blocked="true"/>')).toMatchObject({
-      action: "blocked",
-    });
-    expect(
-      told(
-        '<rsc_action action="promote" resource="Web" role="Unpromoted" next-role="Promoted" source="alpha"/>',
-      ),
-    ).toEqual({ ...web, action: "promote", from: null, to: "alpha" });
-    expect(told('<node_action task="Fence (reboot)" node="alpha" reason="r"/>')).toMatchObject({
-      action: "fence",
-      from: "alpha",
-    });
+  });
+
+  it("crm_simulate: a blocked start, and fencing", () => {
+    const blocked = actionOf('<rsc_action action="start" resource="Web" node="alpha" blocked="true"/>');
+    expect(blocked).toMatchObject({ action: "blocked" });
+    const fence = actionOf('<node_action task="Fence (reboot)" node="alpha" reason="r"/>');
+    expect(fence).toMatchObject({ action: "fence", from: "alpha" });
   });
 
   it("the host: addresses, disks, packages, services", () => {
@@ -174,21 +160,17 @@ describe("what real hosts answered", () => {
   });
 
   it("metadata: parameters with their kinds, secrets and help", () => {
-    const address = parseAgentMetadata(
-      "ocf:heartbeat:IPaddr2",
-      recorded("pacemaker/metadata-ocf-heartbeat-IPaddr2.xml"),
-    );
+    const metadataOf = (type: string) =>
+      parseAgentMetadata(type, recorded(`pacemaker/metadata-${type.replaceAll(":", "-")}.xml`));
+    const address = metadataOf("ocf:heartbeat:IPaddr2");
     expect(address.parameters.find(({ name }) => name === "ip")).toMatchObject({
       required: true,
       type: "string",
     });
-    const nginx = parseAgentMetadata(
-      "ocf:heartbeat:nginx",
-      recorded("pacemaker/metadata-ocf-heartbeat-nginx.xml"),
-    );
+    const nginx = metadataOf("ocf:heartbeat:nginx");
     const depths = nginx.actions.filter(({ name }) => name === "monitor").map(({ depth }) => depth);
     expect(depths).toEqual([0, 10, 20, 30]);
-    const ipmi = parseAgentMetadata("fence_ipmilan", recorded("pacemaker/metadata-fence_ipmilan.xml"));
+    const ipmi = metadataOf("fence_ipmilan");
     const secrets = ipmi.parameters.filter(({ secret }) => secret).map(({ name }) => name);
     expect(secrets).toContain("password");
     expect(secrets).not.toContain("password_script");
@@ -199,6 +181,7 @@ describe("what real hosts answered", () => {
 describe("a CIB", () => {
   const text = recorded("pacemaker/cib.xml");
   const live = parseXml(text);
+  const part = (cib: typeof live, name: string) => childNamed(childNamed(cib, "configuration"), name);
 
   it("is the same after it was written and read", () =>
     expect(parseXml(formatXml(live)).children.length).toBe(live.children.length));
@@ -210,7 +193,6 @@ describe("a CIB", () => {
     const changed = parseXml(written);
     expect(written).toContain("<!-- by hand -->");
     expect(written).not.toContain("<tags");
-    const part = (cib: typeof live, name: string) => childNamed(childNamed(cib, "configuration"), name);
     expect(part(changed, "resources")?.children).toEqual([]);
     expect(part(changed, "nodes")).toEqual(part(live, "nodes"));
     expect(childNamed(changed, "status")).toEqual(childNamed(live, "status"));
@@ -226,10 +208,7 @@ describe("a CIB", () => {
     );
     expect(before).toContain(fencing);
     const wanted = '<configuration><constraints><rsc_location id="new"/></constraints></configuration>';
-    const constraints = childNamed(
-      childNamed(parseXml(replaceSections(before, wanted)), "configuration"),
-      "constraints",
-    );
+    const constraints = part(parseXml(replaceSections(before, wanted)), "constraints");
     expect(constraints?.children.map(({ attributes }) => attributes.id)).toEqual([
       "new",
       "drbd-fence-by-handler-r0-Data",

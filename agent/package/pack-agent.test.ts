@@ -1,22 +1,19 @@
 import { existsSync } from "node:fs";
-import { mkdtemp, readFile, rm, symlink, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { readFile, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { listClusterFiles } from "@/agent/package/contents";
 import { packAgent } from "@/agent/package/pack-agent";
+import { temporaryFolder } from "@/agent/testing/files";
 import { command } from "@/lab/run-command";
 import { agentBuildSchema } from "@/protocol/agent-package";
 
 describe.skipIf(!existsSync("/usr/bin/rpmbuild"))("the agent's RPM", { timeout: 120_000 }, () => {
   let folder: string;
-  beforeEach(async () => {
-    folder = await mkdtemp(join(tmpdir(), "understudy-packed-"));
+  beforeEach(() => {
+    folder = temporaryFolder();
   });
-  afterEach(async () => {
-    vi.unstubAllEnvs();
-    await rm(folder, { recursive: true });
-  });
+  afterEach(() => void vi.unstubAllEnvs());
 
   const file = (extension: string) => join(folder, `understudy-agent.${extension}`);
   const query = (...options: string[]) =>

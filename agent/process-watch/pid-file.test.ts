@@ -1,123 +1,45 @@
 import { execFileSync } from "node:child_process";
-import { chmodSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { chmodSync, mkdirSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
-import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { beforeEach, describe, expect, it } from "vitest";
 import { mayName, readPidFile } from "@/agent/process-watch/pid-file";
+import { temporaryFolder } from "@/agent/testing/files";
 
 const root = { uid: 0, gid: 0 };
 const postgres = { uid: 111, gid: 115 };
 const stranger = { uid: 1000, gid: 1000 };
-const file = { mode: 0o100644 };
-const directory = { mode: 0o40755 };
-const sticky = { mode: 0o41777 };
+const file = (owner: typeof root, rights = 0o644) => ({ ...owner, mode: 0o100000 | rights });
+const directory = (owner: typeof root, rights = 0o755) => ({ ...owner, mode: 0o40000 | rights });
+const tmp = directory(root, 0o1777);
+const postgresGroup = { ...root, gid: postgres.gid };
 
-describe("whom a pid file may name", () => {
-  it.each([
-    [
-      "root's file root's process: nginx",
-      [
-        { ...root, ...file },
-        { ...root, ...directory },
-      ],
-      root,
-      true,
-    ],
-    [
-      "root's file anybody's process",
-      [
-        { ...root, ...file },
-        { ...root, ...directory },
-      ],
-      postgres,
-      true,
-    ],
-    [
-      "a user's file its own process: Postgres",
-      [
-        { ...postgres, ...file },
-        { ...postgres, ...directory },
-      ],
-      postgres,
-      true,
-    ],
-    [
-      "a file in a directory that its own group may write to: named",
-      [
-        { ...postgres, ...file },
-        { ...root, gid: 115, mode: 0o40775 },
-      ],
-      postgres,
-      true,
-    ],
-    [
-      "a user's file in /tmp its own process",
-      [
-        { ...postgres, ...file },
-        { ...root, ...sticky },
-      ],
-      postgres,
-      true,
-    ],
-    [
-      "a user's file no process of root",
-      [
-        { ...postgres, ...file },
-        { ...root, ...directory },
-      ],
-      root,
-      false,
-    ],
-    [
-      "a user's file no process of another",
-      [
-        { ...stranger, ...file },
-        { ...root, ...sticky },
-      ],
-      postgres,
-      false,
-    ],
-    [
-      "a file that a user can replace no process of root",
-      [
-        { ...root, ...file },
-        { ...postgres, ...directory },
-      ],
-      root,
-      false,
-    ],
-    [
-      "a file that anybody can write no process",
-      [
-        { ...root, mode: 0o100666 },
-        { ...root, ...directory },
-      ],
-      root,
-      false,
-    ],
-    [
-      "a file that anybody can replace no process",
-      [
-        { ...root, ...file },
-        { ...root, mode: 0o40777 },
-      ],
-      root,
-      false,
-    ],
-    ["a file that another group can write no process", [{ ...root, gid: 1000, mode: 0o100664 }], root, false],
-  ])("%s", (_what, writable, owner, may) => {
-    expect(mayName(writable, owner)).toBe(may);
-  });
-});
+it.each([
+  ["root's file may name root's process, as nginx's does", [file(root), directory(root)], root],
+  ["root's file may name anybody's process", [file(root), directory(root)], postgres],
+  ["a user's file may name that user's process", [file(postgres), directory(postgres)], postgres],
+  [
+    "the process's group may write the directory",
+    [file(postgres), directory(postgresGroup, 0o775)],
+    postgres,
+  ],
+  ["a user's file in /tmp may name that user's process", [file(postgres), tmp], postgres],
+])("%s", (_what, writable, owner) => expect(mayName(writable, owner)).toBe(true));
+
+it.each([
+  ["a user's file names no process of root", [file(postgres), directory(root)], root],
+  ["a user's file names no process of another user", [file(stranger), tmp], postgres],
+  ["a file that a user can replace names no process of root", [file(root), directory(postgres)], root],
+  ["a file that anybody can write names no process", [file(root, 0o666), directory(root)], root],
+  ["a file that anybody can replace names no process", [file(root), directory(root, 0o777)], root],
+  ["a file that another group can write names no process", [file({ ...root, gid: 1000 }, 0o664)], root],
+])("%s", (_what, writable, owner) => expect(mayName(writable, owner)).toBe(false));
 
 describe("a pid file", () => {
   let folder = "";
   const at = (name: string) => join(folder, name);
   beforeEach(() => {
-    folder = mkdtempSync(join(tmpdir(), "understudy-pid-"));
-    writeFileSync(at("pid"), `${process.pid}\n`);
+    folder = temporaryFolder({ pid: `${process.pid}\n` });
   });
-  afterEach(() => rmSync(folder, { recursive: true }));
 
   it("counts until anybody can write it, or what it stands in", async () => {
     expect(await readPidFile(at("pid"))).toBe(process.pid);

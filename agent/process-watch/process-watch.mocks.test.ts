@@ -1,10 +1,8 @@
 import { spawn } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { descendants, parseXml } from "@/agent/pacemaker/xml";
 import { ProcessWatch } from "@/agent/process-watch/process-watch";
+import { recorded, temporaryFolder } from "@/agent/testing/files";
 import { sampleResource } from "@/server/clusters/sample-reports";
 
 // Pacemaker has not answered yet.
@@ -15,7 +13,7 @@ vi.mock("@/agent/pacemaker/failure-record", async (original) => ({
 
 /** The recorded cluster, in which Two runs on bravo, with fast detection for it. */
 function cibWith(pidFile: string) {
-  const cib = parseXml(readFileSync("agent/failover-limit/recorded/running.xml", "utf8"));
+  const cib = parseXml(recorded("failover-limit/running.xml"));
   const two = [...descendants(cib)].find(
     ({ name, attributes }) => name === "primitive" && attributes.id === "Two",
   );
@@ -29,10 +27,8 @@ function cibWith(pidFile: string) {
 }
 
 it("the end of a process is reported before Pacemaker knows it, and holds for two seconds", async () => {
-  const folder = mkdtempSync(join(tmpdir(), "understudy-watch-"));
-  const pidFile = join(folder, "pid");
   const child = spawn("sleep", ["60"], { stdio: "ignore" });
-  writeFileSync(pidFile, `${child.pid}\n`);
+  const pidFile = `${temporaryFolder({ pid: `${child.pid}\n` })}/pid`;
   const ended = vi.fn();
   const watch = new ProcessWatch({
     program: "agent/package/process-ends",
@@ -45,7 +41,6 @@ it("the end of a process is reported before Pacemaker knows it, and holds for tw
     now.mockRestore();
     watch.close();
     child.kill("SIGKILL");
-    rmSync(folder, { recursive: true });
   });
   const look = () => watch.follow(cibWith(pidFile), "bravo", [sampleResource("Two", "bravo")]);
   expect(await look()).toMatchObject([{ pid: child.pid, reason: null }]);

@@ -1,27 +1,25 @@
-import { type ChildProcess, spawn } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import fc from "fast-check";
-import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { failureRecord, runningRecord } from "@/agent/pacemaker/failure-record";
 import { descendants, parseXml, type XmlElement } from "@/agent/pacemaker/xml";
 import { ProcessEnds } from "@/agent/process-watch/process-ends";
 import { findProcess, processSource, readPid } from "@/agent/process-watch/process-source";
 import { fastRecord } from "@/agent/process-watch/process-watch";
 import { fastResources } from "@/agent/process-watch/watched-resources";
+import { recorded, temporaryFolder } from "@/agent/testing/files";
 
-const recorded = (name: string) =>
-  parseXml(readFileSync(new URL(`../failover-limit/recorded/${name}.xml`, import.meta.url), "utf8"));
+const recordedCib = (name: string) => parseXml(recorded(`failover-limit/${name}.xml`));
 const actions = (cib: XmlElement) => [...descendants(cib)].filter(({ name }) => name === "lrm_rsc_op");
 
 describe("what is reported to Pacemaker", () => {
-  const running = recorded("running");
+  const running = recordedCib("running");
+  const record = runningRecord(running, "bravo", "Two") ?? expect.fail("Two runs on bravo in the recording");
 
   it("is its own check's record, with not running in it", () => {
-    const record = runningRecord(running, "bravo", "Two");
-    if (!record) throw new Error("Two runs on bravo in the recording");
     const { xml } = failureRecord(record, "process 12 ended", 1_795_447_990_500);
     // Counted also where the record it is made of was written anew when a node joined.
     const rebuilt = { ...record, check: { ...record.check, "crm-debug-origin": "build_active_RAs" } };
@@ -40,8 +38,6 @@ describe("what is reported to Pacemaker", () => {
   });
 
   it("holds only while the records are those that were read", () => {
-    const record = runningRecord(running, "bravo", "Two");
-    if (!record) throw new Error("Two runs on bravo in the recording");
     const { xpath } = failureRecord(record, "x", 0);
     expect(xpath).toContain("node_state[@uname='bravo']");
     for (const { id, "call-id": number } of [record.last, record.check])
@@ -50,7 +46,7 @@ describe("what is reported to Pacemaker", () => {
 
   it("contains only ends that are still to be reported at once", () => {
     expect(fastRecord(running, "bravo", "Two")).toBeNull();
-    const fast = recorded("running");
+    const fast = recordedCib("running");
     const two = [...descendants(fast)].find(
       ({ name, attributes }) => name === "primitive" && attributes.id === "Two",
     );
@@ -62,9 +58,9 @@ describe("what is reported to Pacemaker", () => {
   it("is nothing of what does not run there, is on its way, or was not looked at yet", () => {
     expect(runningRecord(running, "alpha", "Two")).toBeNull();
     expect(runningRecord(running, "bravo", "Three")).toBeNull();
-    expect(runningRecord(recorded("service-stopped"), "bravo", "Two")).toBeNull();
+    expect(runningRecord(recordedCib("service-stopped"), "bravo", "Two")).toBeNull();
     const changed = (id: string, attributes: Record<string, string>) => {
-      const cib = recorded("running");
+      const cib = recordedCib("running");
       for (const action of actions(cib))
         if (action.attributes.id === id) Object.assign(action.attributes, attributes);
       return runningRecord(cib, "bravo", "Two");
@@ -92,11 +88,6 @@ describe("which resources are watched, and where their number stands", () => {
       <meta_attributes id="m">${meta}</meta_attributes><instance_attributes id="i">${parameters}</instance_attributes>
     </primitive></group></resources></configuration></cib>`);
   const fast = `<nvpair id="f" name="understudy-detection" value="fast"/>`;
-  let folder = "";
-  beforeEach(() => {
-    folder = mkdtempSync(join(tmpdir(), "understudy-watch-"));
-  });
-  afterEach(() => rmSync(folder, { recursive: true }));
 
   it("those that say so, and no others", () => {
     expect(fastResources(cib(""))).toEqual([]);
@@ -107,7 +98,7 @@ describe("which resources are watched, and where their number stands", () => {
   });
 
   it("by the administrator's word first, then by the program's own configuration, then by its unit", async () => {
-    const file = join(folder, "nginx.conf");
+    const file = `${temporaryFolder()}/nginx.conf`;
     writeFileSync(file, "user www;\npid  /var/lib/other.pid;\n");
     const parameters = `<nvpair id="c" name="configfile" value="${file}"/>`;
     const source = async (xml: XmlElement) => processSource(fastResources(xml)[0] ?? expect.fail("not fast"));
@@ -122,24 +113,19 @@ describe("which resources are watched, and where their number stands", () => {
   });
 
   it("one that ended is no living process, also while its parent has not asked for its end", async () => {
-    const pidFile = join(folder, "pid");
+    const pidFile = `${temporaryFolder()}/pid`;
     // The shell becomes `sleep`, which never asks for the end of the child that the shell had begun.
     const parent = spawn("sh", ["-c", "sleep 0.05 & echo $!; exec sleep 60"]);
-    try {
-      const said = await new Promise<string>((resolve) =>
-        parent.stdout.once("data", (data) => resolve(String(data))),
-      );
-      writeFileSync(pidFile, said);
-      const state = () => readFileSync(`/proc/${said.trim()}/stat`, "utf8").split(") ")[1]?.[0];
-      await vi.waitFor(() => expect(state()).toBe("Z"), 5000);
-      expect(await readPid({ pidFile })).toBeNull();
-    } finally {
-      parent.kill("SIGKILL");
-    }
+    onTestFinished(() => void parent.kill("SIGKILL"));
+    const said = String(await once(parent.stdout, "data"));
+    writeFileSync(pidFile, said);
+    const state = () => readFileSync(`/proc/${said.trim()}/stat`, "utf8").split(") ")[1]?.[0];
+    await vi.waitFor(() => expect(state()).toBe("Z"), 5000);
+    expect(await readPid({ pidFile })).toBeNull();
   });
 
   it("a file that names no living process names none", async () => {
-    const pidFile = join(folder, "pid");
+    const pidFile = `${temporaryFolder()}/pid`;
     expect(await readPid({ pidFile })).toBeNull();
     for (const text of ["", "x", "0", "1", "-5", "99999999999999", "999999999"]) {
       writeFileSync(pidFile, text);
@@ -151,7 +137,7 @@ describe("which resources are watched, and where their number stands", () => {
   });
 
   it("a living process is found again without reading, until its file changes", async () => {
-    const pidFile = join(folder, "pid");
+    const pidFile = `${temporaryFolder()}/pid`;
     writeFileSync(pidFile, `${process.pid}\n`);
     const first = (await findProcess({ pidFile }, undefined)) ?? expect.fail("this process lives");
     expect(first.pid).toBe(process.pid);
@@ -165,10 +151,9 @@ describe("which resources are watched, and where their number stands", () => {
 
 describe("the end of processes", () => {
   const program = fileURLToPath(new URL("../package/process-ends", import.meta.url));
-  const children: ChildProcess[] = [];
   const sleeping = () => {
     const child = spawn("sleep", ["60"], { stdio: "ignore" });
-    children.push(child);
+    onTestFinished(() => void child.kill("SIGKILL"));
     return { child, pid: child.pid ?? expect.fail("sleep did not start") };
   };
   const ended: number[] = [];
@@ -177,10 +162,7 @@ describe("the end of processes", () => {
     ended.length = 0;
     ends = new ProcessEnds(program, (pid) => ended.push(pid));
   });
-  afterEach(() => {
-    ends.close();
-    for (const child of children.splice(0)) child.kill("SIGKILL");
-  });
+  afterEach(() => ends.close());
 
   it("is reported once for watched processes, also for one that had already ended", async () => {
     const [one, other, forgotten] = [sleeping(), sleeping(), sleeping()];

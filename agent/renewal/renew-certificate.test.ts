@@ -1,10 +1,8 @@
-import { mkdtemp, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { beforeEach, describe, expect, it, vi } from "vitest";
 import { type Identity, readIdentity, writeIdentity } from "@/agent/join/identity";
 import { makeKeyAndRequest } from "@/agent/join/key-pair";
 import { isDue, renewCertificate } from "@/agent/renewal/renew-certificate";
+import { temporaryFolder } from "@/agent/testing/files";
 import { AGENT_CERTIFICATE_DAYS } from "@/protocol/renewal";
 import { issueAgentCertificate, makeAuthority } from "@/server/identity/certificates";
 
@@ -16,7 +14,7 @@ describe("an agent's certificate", () => {
   let authority: Awaited<ReturnType<typeof makeAuthority>>;
   let identity: Identity;
   beforeEach(async () => {
-    directory = await mkdtemp(join(tmpdir(), "understudy-renewal-"));
+    directory = temporaryFolder();
     authority = await makeAuthority();
     const { key, request } = await makeKeyAndRequest("alpha");
     const certificate = await issueAgentCertificate(authority, request, serverId);
@@ -24,16 +22,6 @@ describe("an agent's certificate", () => {
     identity = { console, serverId, key, certificate, ca: authority.certificatePem };
     await writeIdentity(identity, directory);
   });
-  afterEach(() => rm(directory, { recursive: true }));
-
-  const link = (renew: (request: string) => Promise<string>) => {
-    const cameAs: Pick<Identity, "key" | "certificate">[] = [];
-    return {
-      cameAs,
-      renew,
-      reconnectAs: (shown: Pick<Identity, "key" | "certificate">) => cameAs.push(shown),
-    };
-  };
 
   it("is renewed a month after it was given, and at once where it holds longer than any is given today", () => {
     const now = Date.now();
@@ -45,11 +33,12 @@ describe("an agent's certificate", () => {
   });
 
   it("is kept with its new key before the agent comes with them", async () => {
-    const { cameAs, ...to } = link((request) => issueAgentCertificate(authority, request, serverId));
-    const renewed = await renewCertificate(identity, to, directory);
+    const renew = (request: string) => issueAgentCertificate(authority, request, serverId);
+    const reconnectAs = vi.fn();
+    const renewed = await renewCertificate(identity, { renew, reconnectAs }, directory);
     expect(renewed.key).not.toBe(identity.key);
     expect(await readIdentity(directory)).toEqual(renewed);
-    expect(cameAs).toEqual([renewed]);
+    expect(reconnectAs.mock.calls).toEqual([[renewed]]);
   });
 
   it.each([
@@ -64,9 +53,9 @@ describe("an agent's certificate", () => {
     ],
     ["that is none", async () => "nothing"],
   ])("is not taken from an answer %s: all stays as it is", async (_what, renew) => {
-    const { cameAs, ...to } = link(renew);
-    await expect(renewCertificate(identity, to, directory)).rejects.toThrow();
+    const reconnectAs = vi.fn();
+    await expect(renewCertificate(identity, { renew, reconnectAs }, directory)).rejects.toThrow();
     expect(await readIdentity(directory)).toEqual(identity);
-    expect(cameAs).toEqual([]);
+    expect(reconnectAs).not.toHaveBeenCalled();
   });
 });

@@ -1,11 +1,10 @@
 import { spawn } from "node:child_process";
 import { randomUUID } from "node:crypto";
 import { once } from "node:events";
-import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { afterEach, beforeEach, expect, it } from "vitest";
+import { mkdir, readFile, writeFile } from "node:fs/promises";
+import { beforeEach, expect, it } from "vitest";
 import { authorize, type Grant, readOwners } from "@/agent/ssh/authorized-keys";
+import { temporaryFolder } from "@/agent/testing/files";
 
 const id = randomUUID();
 const grant: Grant = {
@@ -16,10 +15,9 @@ const grant: Grant = {
 const line = `restrict,from="192.0.2.1",command="/usr/bin/rrsync /srv" ssh-ed25519 NEW understudy-${id}\n`;
 let file: string;
 
-beforeEach(async () => {
-  file = join(await mkdtemp(join(tmpdir(), "keys-")), "authorized_keys");
+beforeEach(() => {
+  file = `${temporaryFolder()}/authorized_keys`;
 });
-afterEach(() => rm(join(file, ".."), { recursive: true }));
 
 it.each([
   "",

@@ -1,17 +1,14 @@
-import { mkdtemp, readFile, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { expect, it, onTestFinished, vi } from "vitest";
+import { readFile } from "node:fs/promises";
+import { expect, it, vi } from "vitest";
 import { readKeyType } from "@/agent/ssh/key-type";
 import { makeKey } from "@/agent/ssh/keys";
+import { temporaryFolder } from "@/agent/testing/files";
 
 vi.mock("@/agent/ssh/key-type");
 vi.mock("@/agent/while-locked", () => ({ whileLocked: (_name: string, work: () => unknown) => work() }));
 
 it("a key is replaced only when SSH refuses it, and the old one is kept", async () => {
-  const folder = await mkdtemp(join(tmpdir(), "keys-"));
-  onTestFinished(() => rm(folder, { recursive: true }));
-  const file = join(folder, "site");
+  const file = `${temporaryFolder()}/site`;
   function keyWhenAllowed(type: "ed25519" | "ecdsa") {
     vi.mocked(readKeyType).mockResolvedValue(type);
     return makeKey(file);

@@ -1,7 +1,7 @@
 import { expect, it, vi } from "vitest";
 import { applyCib } from "@/agent/pacemaker/cib";
 import { applyConfiguration } from "@/agent/tasks/cib-tasks";
-import type { TaskContext } from "@/agent/tasks/task-context";
+import { taskContext } from "@/agent/testing/task-doubles";
 import { problemError } from "@/protocol/phrase";
 
 vi.mock("@/agent/pacemaker/cib", () => ({
@@ -18,8 +18,7 @@ function applyAfter(conflicts: number, remainingMs: number) {
   vi.mocked(applyCib).mockImplementation(async () => {
     if (left-- > 0) throw problemError({ code: "cib.changed", params: { live: "?", guard: "0.10" } });
   });
-  const context = { remainingMs: () => remainingMs } as TaskContext;
-  return applyConfiguration({ configuration: "<configuration/>", guard: null }, context);
+  return applyConfiguration({ configuration: "<configuration/>", guard: null }, taskContext(remainingMs));
 }
 
 it("a configuration is applied although Pacemaker's own changes come first five times", async () => {

@@ -1,20 +1,10 @@
 import { expect, test } from "vitest";
 import { drainProblem } from "@/agent/tasks/drain-problem";
+import { sampleResource } from "@/server/clusters/sample-reports";
 
-const resource = (name: string, state: { blocked?: boolean; managed?: boolean; pending?: string } = {}) => ({
-  name,
-  type: "ocf:heartbeat:nginx",
-  group: null,
-  role: "started" as const,
-  targetRole: null,
-  active: true,
-  managed: true,
-  failed: false,
+const resource = (name: string, state: { blocked?: boolean; managed?: boolean } = {}) => ({
+  ...sampleResource(name, "alpha"),
   failureIgnored: false,
-  blocked: false,
-  orphaned: false,
-  pending: null,
-  nodes: ["alpha"],
   ...state,
 });
 const stop = {

@@ -2,7 +2,7 @@ import { expect, it, onTestFinished, vi } from "vitest";
 import { constraintsOf } from "@/agent/pacemaker/cib-changes";
 import { descendants, parseXml } from "@/agent/pacemaker/xml";
 import { type Refusal, waitUntilMovable } from "@/agent/tasks/move-readiness";
-import type { TaskContext } from "@/agent/tasks/task-context";
+import { taskContext } from "@/agent/testing/task-doubles";
 import { problemError } from "@/protocol/phrase";
 
 const params = { group: "Data", node: "bravo" };
@@ -31,9 +31,8 @@ async function outcome(first: ReturnType<typeof cibWith>, later = first, group =
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const started = Date.now();
-  const context = { step() {}, signal: new AbortController().signal } as unknown as TaskContext;
   const read = async () => (Date.now() - started < 11_000 ? first : later);
-  const ended = waitUntilMovable({ ...params, group }, context, refusalOf, read).then(
+  const ended = waitUntilMovable({ ...params, group }, taskContext(), refusalOf, read).then(
     () => "moves",
     ({ problem }) => problem.code,
   );

@@ -165,14 +165,8 @@ describe(`the agent refuses by itself, whatever the console let through (FUZZ_SE
 
   it("fails a task whose result no message can carry", async () => {
     results.push({ xml: "é".repeat(5_000_000) });
-    const end = await new Promise((end) =>
-      new TaskRunner({ ...events, end }).take({
-        id: randomUUID(),
-        type: "cib.read",
-        input: {},
-        deadlineSeconds: 5,
-      }),
-    );
+    const task = { id: randomUUID(), type: "cib.read", input: {}, deadlineSeconds: 5 };
+    const end = await new Promise((end) => new TaskRunner({ ...events, end }).take(task));
     expect(end).toMatchObject({ outcome: "failed", problem: { code: "task.result-over-limit" } });
     done.length = 0;
   });

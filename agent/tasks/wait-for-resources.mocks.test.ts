@@ -1,28 +1,21 @@
-import { readFileSync } from "node:fs";
 import { expect, test, vi } from "vitest";
 import { parseCrmMon } from "@/agent/pacemaker/crm-mon";
 import { readCrmMon } from "@/agent/pacemaker/live";
 import { waitForResources } from "@/agent/tasks/wait-for-resources";
+import { recorded } from "@/agent/testing/files";
+import { taskContext } from "@/agent/testing/task-doubles";
 
 vi.mock("@/agent/pacemaker/live", () => ({ readCrmMon: vi.fn() }));
 vi.mock("@/agent/pacemaker/crm-resource", () => ({
   waitUntilSettled: () => Promise.reject(new Error("busy")),
 }));
 
-const running = readFileSync(new URL("../pacemaker/recorded/crm-mon-running.xml", import.meta.url), "utf8");
+const running = recorded("pacemaker/crm-mon-running.xml");
 const failed = running.replaceAll('failed="false"', 'failed="true"');
 
 function waitWith(status: string) {
   vi.mocked(readCrmMon).mockResolvedValue(parseCrmMon(status));
-  const context = {
-    step() {},
-    signal: new AbortController().signal,
-    progress: () => {},
-    changed: () => {},
-    cancelTask: () => false,
-    remainingMs: () => 0,
-  };
-  return waitForResources({ active: ["Web-Server"], inactive: [], seconds: 0 }, context);
+  return waitForResources({ active: ["Web-Server"], inactive: [], seconds: 0 }, taskContext(0));
 }
 
 test("a resource whose start has just failed is not online", async () => {

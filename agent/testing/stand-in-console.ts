@@ -1,10 +1,14 @@
 import "reflect-metadata";
-import { createHash, randomBytes, randomUUID, webcrypto } from "node:crypto";
+import { createHash, KeyObject, randomBytes, randomUUID, webcrypto } from "node:crypto";
+import { mkdtemp, rm } from "node:fs/promises";
 import { createServer } from "node:https";
 import type { AddressInfo } from "node:net";
+import { tmpdir } from "node:os";
 import type { TLSSocket } from "node:tls";
 import * as x509 from "@peculiar/x509";
 import { Server, type Socket } from "socket.io";
+import { type Identity, readIdentity } from "@/agent/join/identity";
+import { join } from "@/agent/join/join";
 import { agentToConsole } from "@/protocol/agent-messages";
 import { joinRequestSchema } from "@/protocol/join";
 import { AGENT_CERTIFICATE_DAYS } from "@/protocol/renewal";
@@ -13,9 +17,6 @@ const crypto = webcrypto as unknown as Crypto;
 const algorithm = { name: "ECDSA", namedCurve: "P-256", hash: "SHA-256" } as const;
 
 type Validity = { notBefore?: Date; notAfter?: Date };
-
-const pemOf = (key: ArrayBuffer) =>
-  `-----BEGIN PRIVATE KEY-----\n${Buffer.from(key).toString("base64").replace(/.{64}/g, "$&\n")}\n-----END PRIVATE KEY-----\n`;
 
 /**
  * The agent port of a console for tests of the wire: its own CA, join by any secret unless `refusal` is set, and
@@ -69,7 +70,7 @@ export async function openStandInConsole(address = "127.0.0.1", validity: Validi
   };
   const server = createServer(
     {
-      key: pemOf(await crypto.subtle.exportKey("pkcs8", keys.privateKey)),
+      key: KeyObject.from(keys.privateKey).export({ type: "pkcs8", format: "pem" }),
       cert: certificate.toString("pem"),
       ca: ca.toString("pem"),
       requestCert: true,
@@ -127,4 +128,20 @@ export async function openStandInConsole(address = "127.0.0.1", validity: Validi
     token: () => `usj1.${hash}.${randomBytes(32).toString("base64url")}`,
     close: () => io.close(),
   };
+}
+
+/** A stand-in console, and the identity of a server that has joined it. */
+export async function openJoinedConsole() {
+  const standIn = await openStandInConsole();
+  const directory = await mkdtemp(`${tmpdir()}/understudy-joined-`);
+  await join({
+    console: standIn.address,
+    token: standIn.token(),
+    again: false,
+    directory,
+    hostname: "alpha",
+  });
+  const identity = (await readIdentity(directory)) as Identity;
+  await rm(directory, { recursive: true });
+  return { standIn, identity };
 }

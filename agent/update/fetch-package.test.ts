@@ -1,36 +1,20 @@
 import { createHash, randomBytes } from "node:crypto";
-import { mkdtemp, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { type Identity, readIdentity } from "@/agent/join/identity";
-import { join as joinConsole } from "@/agent/join/join";
-import { openStandInConsole } from "@/agent/testing/stand-in-console";
+import { afterAll, describe, expect, it } from "vitest";
+import { openJoinedConsole, openStandInConsole } from "@/agent/testing/stand-in-console";
 import { fetchPackage } from "@/agent/update/fetch-package";
 
 const refusal = (code: string) => expect.objectContaining({ problem: expect.objectContaining({ code }) });
 
+const { standIn, identity } = await openJoinedConsole();
+afterAll(() => standIn.close());
+
 describe("the agent's package is fetched", () => {
-  let standIn: Awaited<ReturnType<typeof openStandInConsole>>;
-  let identity: Identity;
-  let directory = "";
   const content = randomBytes(300_000);
   const told = {
     packageDigest: createHash("sha256").update(content).digest("hex"),
     packageBytes: content.length,
   };
   const fetch = (wanted = told, as = identity) => fetchPackage(as, "deb", wanted, AbortSignal.timeout(5000));
-  beforeAll(async () => {
-    standIn = await openStandInConsole();
-    directory = await mkdtemp(join(tmpdir(), "understudy-fetch-"));
-    const asked = { console: standIn.address, token: standIn.token(), again: false };
-    await joinConsole({ ...asked, directory, hostname: "alpha" });
-    identity = (await readIdentity(directory)) as Identity;
-  });
-  afterAll(async () => {
-    standIn.close();
-    await rm(directory, { recursive: true });
-  });
 
   it("whole, with this server's certificate", async () => {
     standIn.state.package = content;

@@ -1,8 +1,8 @@
 import { spawnSync } from "node:child_process";
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join, resolve } from "node:path";
-import { afterEach, beforeEach, expect, test } from "vitest";
+import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { resolve } from "node:path";
+import { beforeEach, expect, test } from "vitest";
+import { temporaryFolder, writeFiles, writeScripts } from "@/agent/testing/files";
 
 const MODULES = "/usr/lib/ocf/lib/understudy";
 const AGENTS = "/usr/lib/ocf/resource.d/understudy";
@@ -10,7 +10,7 @@ const features = { database: "database-replication", farm: "load-balancing", "cl
 let root: string;
 
 beforeEach(() => {
-  root = mkdtempSync(join(tmpdir(), "understudy-package-"));
+  root = temporaryFolder();
   mkdirSync(root + AGENTS, { recursive: true });
   cpSync("agent/python", root + MODULES, { recursive: true });
   for (const [agent, feature] of Object.entries(features)) {
@@ -19,7 +19,6 @@ beforeEach(() => {
     writeFileSync(`${root}${AGENTS}/${agent}`, program.replace(MODULES, root + MODULES), { mode: 0o755 });
   }
 });
-afterEach(() => rmSync(root, { recursive: true }));
 
 const prepareUpdate = () =>
   spawnSync(resolve("agent/package/preinst"), ["upgrade"], {
@@ -60,17 +59,13 @@ test.each([
   ["goes ahead without Pacemaker", "inactive", BUSY, ["going"], 0],
   ["is rolled back in a busy cluster", "active", BUSY, ["going", "back"], 0],
 ])("the console's update %s", (_, pacemaker, controller, files, status) => {
-  const programs = {
+  writeScripts(`${root}/bin`, {
     systemctl: `echo ${pacemaker}`,
     crmadmin: `[ "$2" = alpha ] && echo "Controller on alpha in state ${controller}: ok" || echo "Designated Controller is: alpha"`,
     // Each call is a minute later.
     date: `echo >>${root}/minutes; echo $(($(wc -l <${root}/minutes) * 60))`,
     sleep: "",
-  };
-  for (const folder of ["bin", "var/lib/understudy/update"])
-    mkdirSync(join(root, folder), { recursive: true });
-  for (const [name, line] of Object.entries(programs))
-    writeFileSync(join(root, "bin", name), `#!/bin/sh\n${line}\n`, { mode: 0o755 });
-  for (const name of files) writeFileSync(join(root, "var/lib/understudy/update", name), "");
+  });
+  for (const name of files) writeFiles(`${root}/var/lib/understudy/update`, { [name]: "" });
   expect(prepareUpdate()).toBe(status);
 });

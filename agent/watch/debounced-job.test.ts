@@ -1,4 +1,3 @@
-import { setTimeout as pause } from "node:timers/promises";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { DebouncedJob } from "@/agent/watch/debounced-job";
 
@@ -64,24 +63,15 @@ test("a delay shorter than the default also applies after a quiet period", async
 });
 
 test("a failed run is reported and the next trigger runs the job again; a stopped job does not run", async () => {
-  vi.useRealTimers();
-  const failed = vi.fn();
-  let runs = 0;
-  const job = new DebouncedJob(
-    async () => {
-      runs += 1;
-      throw new Error("no answer");
-    },
-    failed,
-    0,
-  );
-  job.trigger();
-  await pause(20);
-  job.trigger();
-  await pause(20);
-  expect([runs, failed.mock.calls.length]).toEqual([2, 2]);
+  const [run, failed] = [vi.fn().mockRejectedValue(new Error("no answer")), vi.fn()];
+  const job = new DebouncedJob(run, failed, 0);
+  async function countsAfterTrigger() {
+    job.trigger();
+    await vi.advanceTimersByTimeAsync(20);
+    return [run.mock.calls.length, failed.mock.calls.length];
+  }
+  expect(await countsAfterTrigger()).toEqual([1, 1]);
+  expect(await countsAfterTrigger()).toEqual([2, 2]);
   job.stop();
-  job.trigger();
-  await pause(20);
-  expect(runs).toBe(2);
+  expect(await countsAfterTrigger()).toEqual([2, 2]);
 });

@@ -1,19 +1,12 @@
-import { appendFile, mkdtemp, rm, truncate, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { appendFile, truncate } from "node:fs/promises";
+import { expect, test, vi } from "vitest";
+import { temporaryFolder } from "@/agent/testing/files";
 import { newLinesOf, watchLog } from "@/agent/watch/grown-log";
 
-let folder: string;
-let file: string;
-beforeEach(async () => {
-  folder = await mkdtemp(join(tmpdir(), "grown-log-"));
-  file = join(folder, "pacemaker.log");
-  await writeFile(file, "a line from before\n");
-});
-afterEach(() => rm(folder, { recursive: true }));
+const oldLog = () => `${temporaryFolder({ log: "a line from before\n" })}/log`;
 
 test("only what is new is read, also after logrotate emptied the log", async () => {
+  const file = oldLog();
   const newLines = newLinesOf(file);
   expect(await newLines()).toBe("");
   await appendFile(file, "first\nsecond\n");
@@ -25,6 +18,7 @@ test("only what is new is read, also after logrotate emptied the log", async () 
 });
 
 test("of a log that grew by very much, the end is read", async () => {
+  const file = oldLog();
   const newLines = newLinesOf(file);
   await newLines();
   await appendFile(file, `${"x".repeat(1_000_000)}\nend\n`);
@@ -33,6 +27,7 @@ test("of a log that grew by very much, the end is read", async () => {
 });
 
 test("a matching line is noticed", async () => {
+  const file = oldLog();
   const changed = vi.fn();
   const stop = watchLog(file, /pacemaker-based/, changed);
   // Repeated, because the watch may start after the first line.
