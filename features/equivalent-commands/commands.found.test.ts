@@ -14,6 +14,7 @@ import type { Stand } from "@/lab/stand/stand";
 import { makeCluster, openStand } from "@/lab/stand/stand";
 import type { Definition } from "@/protocol/definition";
 import type { Edit } from "@/protocol/edit";
+import { BOOK_ATTRIBUTE } from "@/protocol/failover-limit";
 import { type OperationRequestInput, operationRequestSchema } from "@/protocol/operation";
 import { MASK } from "@/protocol/secret-name";
 
@@ -52,6 +53,14 @@ async function complete(request: Example): Promise<OperationRequestInput> {
 const scriptsFor = (body: OperationRequestInput) =>
   stand.client.call("previewCommands", { params: { id: clusterId }, body });
 
+const WRITTEN_BY_NODES = [
+  "last-lrm-refresh",
+  "dc-version",
+  "have-watchdog",
+  "cluster-infrastructure",
+  BOOK_ATTRIBUTE,
+];
+
 /** One line for each setting, without the ids of sets, which each tool chooses itself, and without default values. */
 function settingsOf(element: XmlElement, path = ""): string[] {
   const isSet = /attributes|utilization|property_set|^operations|^tags|^fencing-topology/.test(element.name);
@@ -63,7 +72,7 @@ function settingsOf(element: XmlElement, path = ""): string[] {
     )
     .sort()
     .join(" ");
-  if (/last-lrm-refresh|dc-version|have-watchdog|cluster-infrastructure/.test(attributes)) return [];
+  if (WRITTEN_BY_NODES.some((name) => attributes.includes(name))) return [];
   const own = `${path}/${element.name} ${isSet ? "" : attributes}`;
   const order = element.name === "group" ? childrenNamed(element, "primitive").map(idOf).join() : "";
   return [
@@ -85,6 +94,8 @@ it.each(Object.entries(exampleChanges))(
         (error) => [String(error)],
       );
       await alpha.run(["cibadmin", "--replace", "--scope", "configuration", "--xml-pipe"], { input: before });
+      // Pacemaker elects its coordinator again, which then changes the configuration too.
+      await run("crm_resource --wait");
     }
     const { id: _id, ...draft } = request;
     const { id } = await stand.client.operate(draft);
