@@ -7,7 +7,7 @@ import { labsFolder } from "@/lab/layout";
 import { fetchPackages, indexPackages, missingIn, offeredPackages } from "@/lab/offered-packages";
 import { writeSourcesOf } from "@/lab/package-sources";
 import { command } from "@/lab/run-command";
-import type { DebianSuite } from "@/lab/suite";
+import { type DebianSuite, isStandIn, type Suite } from "@/lab/suite";
 
 /** What every server has before anything of a cluster is installed. */
 const basePackages = [
@@ -104,6 +104,17 @@ export async function debianCache(
   } finally {
     await release();
   }
+}
+
+/** Adds those of these Debian packages to the hosts' package source that it lacks. A stand-in's source stays as it is. */
+export async function offerPackages(
+  names: readonly string[],
+  suite: Suite,
+  cache: DebianCache,
+): Promise<void> {
+  if (isStandIn(suite) || (await missingIn(cache.packages, names)).length === 0) return;
+  const release = await lockCache(console.log);
+  await fetchPackages(names, cache.base, suite, cache.packages).finally(release);
 }
 
 /** Each root appears in the cache only when it is whole; the base root also stands for the packages. */

@@ -3,7 +3,7 @@ import { readFile, statfs } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { ControlGroup } from "@/lab/control-group";
-import type { DebianCache } from "@/lab/debian-root";
+import { type DebianCache, offerPackages } from "@/lab/debian-root";
 import { enterHost } from "@/lab/enter-host";
 import { lockFolder } from "@/lab/folder-lock";
 import { DISK_BYTES, prepareHostDisk } from "@/lab/host-disk";
@@ -192,6 +192,11 @@ export class LabHost {
   /** Only for hosts on the machine's kernel, whose disk is a tmpfs. */
   async resizeDisk(bytes: number): Promise<void> {
     await command(["mount", "-o", `remount,size=${bytes}`, this.folder]);
+  }
+
+  /** Lets it install Debian packages besides those of offered-packages.ts. */
+  async offer(packages: readonly string[]): Promise<void> {
+    await offerPackages(packages, (await this.record()).suite, this.cache);
   }
 
   /** What it had from its first start (prepared-host.ts). */

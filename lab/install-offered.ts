@@ -17,10 +17,12 @@ export async function readPackageLists(host: LabHost): Promise<void> {
   await host.run(commands[host.packageManager].refresh, { timeoutMs: 60_000 });
 }
 
-/** Installs packages that the lab offers, as the host's administrator would. Returns the package manager's output. */
+/** Installs packages from the lab's source, as the host's administrator would. Returns the package manager's output. */
 export async function installOffered(host: LabHost, names: readonly string[]): Promise<string> {
   const prepared = await host.prepared();
-  if (names.every((name) => prepared?.packages.includes(name))) return "";
+  const missing = names.filter((name) => !prepared?.packages.includes(name));
+  if (missing.length === 0) return "";
+  await host.offer(missing);
   await readPackageLists(host);
-  return host.run([...commands[host.packageManager].install, ...names], { timeoutMs: 600_000 });
+  return host.run([...commands[host.packageManager].install, ...missing], { timeoutMs: 600_000 });
 }

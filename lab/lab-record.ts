@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { z } from "zod";
 import { labsFolder, networkNames } from "@/lab/layout";
 import { processIdentitySchema } from "@/lab/process-identity";
+import type { Suite } from "@/lab/suite";
 
 const recordSchema = z.object({
   name: z.string(),
@@ -11,6 +12,7 @@ const recordSchema = z.object({
   /** Who opened it; when that process is gone the lab is orphaned. null: made to stay (`lab up`). */
   owner: processIdentitySchema.nullable(),
   powerSwitch: processIdentitySchema.nullable(),
+  suite: z.custom<Suite>(),
   /** The Debian roots its hosts run on, whatever the recipe says by now. */
   cache: z.object({ base: z.string(), cluster: z.string(), packages: z.string() }).optional(),
   /** What hosts with a kernel of their own run on besides; not there: they run on the machine's. */

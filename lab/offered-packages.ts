@@ -114,7 +114,8 @@ export async function fetchPackages(
 
 /** Makes a folder of packages a flat repository of apt's. */
 export async function indexPackages(packages: string): Promise<void> {
-  const index = await command(["apt-ftparchive", "packages", packages], { timeoutMs: 180_000 });
+  const known = `--db=${join(packages, ".index")}`; // so that it reads only the new files
+  const index = await command(["apt-ftparchive", known, "packages", packages], { timeoutMs: 180_000 });
   // Paths in the index are relative to the repository, wherever it is mounted in a host. Hosts may be reading it.
   const written = join(packages, ".Packages");
   await writeFile(written, index.replaceAll(`Filename: ${packages}/`, "Filename: ./"));

@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { mkdir, rm } from "node:fs/promises";
-import { type CachePart, type DebianCache, debianCache } from "@/lab/debian-root";
+import { type CachePart, type DebianCache, debianCache, offerPackages } from "@/lab/debian-root";
 import { Lab } from "@/lab/lab";
 import {
   claimIndex,
@@ -39,7 +39,7 @@ export interface LabOptions {
   memoryMiB?: number;
   /** Which hosts have the cluster's packages: all (true, the default), none, or the named ones. */
   clusterPackages?: boolean | string[];
-  /** Offered packages that Debian hosts have from the start, by host name. They are installed once, into the lab's cache. */
+  /** Packages that Debian hosts have from the start, by host name. They are installed once, into the lab's cache. */
   packages?: Record<string, readonly string[]>;
   /** "cluster": does not wait for the packages that hosts can install; see {@link debianCache}. */
   cachePart?: CachePart;
@@ -84,6 +84,7 @@ export async function openLab(options: LabOptions = {}): Promise<Lab> {
       const clusterPackages = Array.isArray(having) ? having.includes(host) : having;
       const packages = [...(options.packages?.[host] ?? [])];
       if (packages.length === 0 || isStandIn(suite)) return { name: host, clusterPackages };
+      await offerPackages(packages, suite, cache);
       const from = uml ? { disk: uml.disk } : { root: clusterPackages ? cache.cluster : cache.base };
       const path = await preparedHost(host, packages, from, cache, say);
       return { name: host, clusterPackages, prepared: { path, packages } };
@@ -92,7 +93,7 @@ export async function openLab(options: LabOptions = {}): Promise<Lab> {
   const index = await claimIndex(name);
   options.onGateway?.(gatewayOf(index));
   try {
-    const lab = await build(name, index, { cache, uml, hosts }, options);
+    const lab = await build(name, index, { suite, cache, uml, hosts }, options);
     say(`lab: ${servers} servers are up on ${lab.gateway.replace(/\.1$/, ".0/24")}`);
     return lab;
   } catch (thrown) {
@@ -104,7 +105,7 @@ export async function openLab(options: LabOptions = {}): Promise<Lab> {
 async function build(
   name: string,
   index: number,
-  { cache, uml, hosts }: Pick<LabRecord, "uml" | "hosts"> & { cache: DebianCache },
+  { suite, cache, uml, hosts }: Pick<LabRecord, "suite" | "uml" | "hosts"> & { cache: DebianCache },
   options: LabOptions,
 ): Promise<Lab> {
   await mkdir(folderOf(name), { recursive: true, mode: 0o711 });
@@ -114,6 +115,7 @@ async function build(
     password: randomBytes(12).toString("base64url"),
     owner: options.owned === false ? null : await processIdentity(process.pid),
     powerSwitch: null,
+    suite,
     cache,
     uml,
     hasSpareDisk: options.hasSpareDisk,

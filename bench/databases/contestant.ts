@@ -1,5 +1,5 @@
 import { asAdministrator } from "@/features/database-replication/testing/database-client";
-import { extraPackages, installPackages } from "@/lab/bench-packages";
+import { installOffered } from "@/lab/install-offered";
 import type { LabHost } from "@/lab/lab";
 import { sqlDialects } from "@/lab/stand/sql-dialects";
 
@@ -20,7 +20,7 @@ export interface Contestant {
 /** Leaves Debian's instance stopped and disabled. */
 export async function installPostgres(host: LabHost): Promise<void> {
   await host.resizeDisk(3 * 2 ** 30);
-  await installPackages(host, await extraPackages(["postgresql"], console.log));
+  await installOffered(host, ["postgresql"]);
   await host.run(["systemctl", "disable", "--now", "postgresql"]);
 }
 

@@ -8,7 +8,7 @@ import {
 } from "@/bench/databases/contestant";
 import { makeHandMadeCluster, stock } from "@/bench/failover/hand-made-cluster";
 import { nvpairs } from "@/bench/nvpairs";
-import { extraPackages, installPackages } from "@/lab/bench-packages";
+import { installOffered } from "@/lab/install-offered";
 import type { Lab, LabHost } from "@/lab/lab";
 import { until } from "@/lab/stand/until";
 import { groupAddress } from "@/lab/stand/web-cluster";
@@ -26,7 +26,7 @@ export async function makePaf(lab: Lab, hosts: Pair): Promise<Contestant> {
     pghost: "/var/run/postgresql",
   };
   for (const host of hosts) {
-    await installPackages(host, await extraPackages(["resource-agents-paf"], console.log));
+    await installOffered(host, ["resource-agents-paf"]);
     await configure(host, folders.pgdata, address);
   }
   const copy = async (to: LabHost, from: string) => {

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { type Contestant, installPostgres, type Pair, seed, withFirst } from "@/bench/databases/contestant";
-import { extraPackages, installPackages } from "@/lab/bench-packages";
+import { installOffered } from "@/lab/install-offered";
 import type { LabHost } from "@/lab/lab";
 import { until } from "@/lab/stand/until";
 
@@ -14,11 +14,10 @@ const storeOf = (host: LabHost) => `${host.addresses.private}:2379`;
 /** etcd has a host of its own that never fails, so no election of etcd prolongs a failover. */
 export async function makePatroni(hosts: Pair, store: LabHost): Promise<Contestant> {
   await startEtcd(store);
-  const packages = await extraPackages(["patroni", "python3-etcd"], console.log);
   await Promise.all(
     hosts.map(async (host) => {
       await installPostgres(host);
-      await installPackages(host, packages);
+      await installOffered(host, ["patroni", "python3-etcd"]);
       const version = (await host.run(["ls", "/usr/lib/postgresql"])).trim();
       await host.writeFile("/etc/patroni/config.yml", JSON.stringify(settings(host, store, version)));
       await host.run(["systemctl", "enable", "--now", "patroni"]);
@@ -53,7 +52,7 @@ export async function makePatroni(hosts: Pair, store: LabHost): Promise<Contesta
 }
 
 async function startEtcd(host: LabHost): Promise<void> {
-  await installPackages(host, await extraPackages(["etcd-server"], console.log));
+  await installOffered(host, ["etcd-server"]);
   const url = `http://${storeOf(host)}`;
   await host.writeFile(
     "/etc/default/etcd",

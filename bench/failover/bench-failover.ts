@@ -134,8 +134,8 @@ const entries: Entry[] = [
   {
     names: [1, 0.1].map(keepalivedName),
     servers: 2,
-    make: async ({ stand: { lab }, hosts, offset, say }) => {
-      await installKeepalived(hosts, say);
+    make: async ({ stand: { lab }, hosts, offset }) => {
+      await installKeepalived(hosts);
       const address = groupAddress(lab, offset);
       return [1, 0.1].map((advertSeconds) => keepalivedPair(hosts, { address, advertSeconds }));
     },

@@ -1,6 +1,6 @@
 import type { Contestant } from "@/bench/failover/contestant";
 import { servedFrom } from "@/bench/failover/served-from";
-import { extraPackages, installPackages } from "@/lab/bench-packages";
+import { installOffered } from "@/lab/install-offered";
 import type { LabHost } from "@/lab/lab";
 import { until } from "@/lab/stand/until";
 import { writeStartPages } from "@/lab/stand/web-cluster";
@@ -9,14 +9,10 @@ import { writeStartPages } from "@/lab/stand/web-cluster";
  * The usual pair: nginx runs on both hosts, keepalived (VRRP version 3) moves the address. It fences nobody, keeps no
  * more than an address, and knows no service but by a script that it asks.
  */
-export async function installKeepalived(
-  hosts: readonly LabHost[],
-  say: (line: string) => void,
-): Promise<void> {
-  const packages = await extraPackages(["keepalived"], say);
+export async function installKeepalived(hosts: readonly LabHost[]): Promise<void> {
   await writeStartPages([...hosts]);
   for (const host of hosts) {
-    await installPackages(host, packages);
+    await installOffered(host, ["keepalived"]);
     await host.run(["systemctl", "enable", "--now", "nginx"]);
   }
 }

@@ -6,7 +6,7 @@ import { idlePercent, monitorPercent } from "@/bench/folders/idle-cost";
 import { LSYNCD_FOLDER, shareConnection, startLsyncd } from "@/bench/folders/lsyncd";
 import { printGoals } from "@/bench/goals";
 import { writeReport } from "@/bench/report";
-import { extraPackages, installPackages } from "@/lab/bench-packages";
+import { installOffered } from "@/lab/install-offered";
 import type { LabHost } from "@/lab/lab";
 import { makeWebCluster, openStand, type Stand } from "@/lab/stand/stand";
 import { until } from "@/lab/stand/until";
@@ -34,12 +34,11 @@ interface Options {
 /** `npm run bench -- folders`. Writes test-results/bench-folders.json. */
 export async function benchFolders(options: Options): Promise<void> {
   const { rounds, directories, seconds } = options;
-  const packages = await extraPackages(["unison", "openssh-server", "lsyncd"], console.log);
   const stand = await openStand({ name: `bench-${process.pid}`, servers: 2, onProgress: console.log });
   try {
     await Promise.all(
       stand.lab.hosts.map(async (host) => {
-        await installPackages(host, packages);
+        await installOffered(host, ["unison", "openssh-server", "lsyncd"]);
         await host.run(["systemctl", "enable", "--now", "ssh"]);
         for (const folder of [FOLDER, LSYNCD_FOLDER]) await fill(host, folder, directories);
       }),

@@ -10,13 +10,13 @@ import {
   sceneOptions,
   slow,
 } from "@/features/application-templates/testing/application-scene";
-import { createApplication } from "@/features/application-templates/testing/create-application";
+import { createApplication, labFor } from "@/features/application-templates/testing/create-application";
 import { triedApplications } from "@/features/application-templates/testing/tried-applications";
 import { groupAddress } from "@/lab/stand/web-cluster";
 
 describe.each(triedApplications)("$template", { timeout: 600_000 }, (tried) => {
   let scene: DiskScene;
-  setDiskScene(tried.template, { ...sceneOptions, ...tried.lab }, (ready) => {
+  setDiskScene(tried.template, { ...sceneOptions, ...labFor(tried) }, (ready) => {
     scene = ready;
   });
 

@@ -16,7 +16,6 @@ import {
   slow,
 } from "@/features/application-templates/testing/application-scene";
 import { type Fields, fillWizard, followAdvice } from "@/features/application-templates/testing/fill-wizard";
-import { extraPackages } from "@/lab/bench-packages";
 
 vi.setConfig({ testTimeout: 600_000 });
 let scene: DiskScene;
@@ -31,11 +30,9 @@ beforeAll(async () => {
   const { lab } = scene.stand;
   await lab.addSpareNetwork();
   await install(scene, ["libvirt-daemon-system", "qemu-system-x86", "openssh-server", "busybox-static"]);
-  const files = await extraPackages(["linux-image-cloud-amd64"], console.log);
-  const kernel = await readFile(files.find((file) => /linux-image-\d/.test(file)) ?? "", "base64");
+  await lab.host("alpha").offer(["linux-image-cloud-amd64"]);
   const script = await readFile(new URL("testing/make-guest.sh", import.meta.url), "utf8");
   await onNodes(scene, async (host) => {
-    await host.run(["sh", "-c", "base64 --decode >/root/kernel.deb"], { input: kernel });
     await host.writeFile("/root/make-guest.sh", script, 0o755);
     await host.run(["/root/make-guest.sh", guest()], slow);
     await host.run(["ssh-keygen", "-t", "ed25519", "-N", "", "-f", "/root/.ssh/id_ed25519"]);

@@ -7,12 +7,12 @@ import { routedAddress } from "@/features/cloud/testing/cloud-lab";
 import { contracts } from "@/features/cloud/testing/contracts";
 import { primitive } from "@/features/cloud/testing/debian-agents";
 import { LocalAgents } from "@/features/cloud/testing/local-agents";
-import { type Moto, startMoto, textOf } from "@/features/cloud/testing/moto";
+import { type Moto, motoPackages, startMoto, textOf } from "@/features/cloud/testing/moto";
 import { type MakeContract, openStandIn } from "@/features/cloud/testing/stand-in";
-import { installPackages } from "@/lab/bench-packages";
 import type { Lab } from "@/lab/lab";
 import { requireNoMetadataRoute } from "@/lab/metadata-routes";
 import { openLab } from "@/lab/open-lab";
+import { installPackage } from "@/lab/stand/installed-console";
 
 let lab: Lab;
 let moto: Moto;
@@ -22,10 +22,15 @@ const aws =
     awsContract(moto, method)(account, url);
 
 beforeAll(async () => {
-  lab = await openLab({ name: `cloud-agents-${process.pid}`, servers: 2, suite: "trixie" });
+  lab = await openLab({
+    name: `cloud-agents-${process.pid}`,
+    servers: 2,
+    suite: "trixie",
+    packages: { alpha: motoPackages },
+  });
   for (const host of lab.hosts) {
     await requireNoMetadataRoute(host);
-    await installPackages(host, ["dist/agent/understudy-agent.deb"]);
+    await installPackage(lab, host, "dist/agent/understudy-agent.deb");
   }
   moto = await startMoto(lab.host("alpha"));
 });

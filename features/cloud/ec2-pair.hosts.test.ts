@@ -8,9 +8,9 @@ import { signIn } from "@/e2e/stand";
 import { makeInstance, openEc2, routedAddress } from "@/features/cloud/testing/cloud-lab";
 import { CloudScreen, see } from "@/features/cloud/testing/cloud-screen";
 import { debianResources, redirectDebianAgents } from "@/features/cloud/testing/debian-agents";
-import { type Moto, REGION, startMoto } from "@/features/cloud/testing/moto";
+import { type Moto, motoPackages, REGION, startMoto } from "@/features/cloud/testing/moto";
 import { KEY, type StandIn } from "@/features/cloud/testing/stand-in";
-import { extraPackages, installPackages } from "@/lab/bench-packages";
+import { installOffered } from "@/lab/install-offered";
 import type { LabHost } from "@/lab/lab";
 import { requireNoMetadataRoute } from "@/lab/metadata-routes";
 import { changeDefinition } from "@/lab/stand/cluster-commands";
@@ -34,7 +34,12 @@ let clusterId: string;
 let address: string;
 
 beforeAll(async () => {
-  stand = await openStand({ name: `cloud-${process.pid}`, servers: 3, suite: "trixie" });
+  stand = await openStand({
+    name: `cloud-${process.pid}`,
+    servers: 3,
+    suite: "trixie",
+    packages: { charlie: motoPackages },
+  });
   const { lab } = stand;
   nodes = lab.hosts.slice(0, 2);
   address = routedAddress(lab, 5);
@@ -294,9 +299,8 @@ it("the proposed witness gives the pair a third vote", async () => {
 it("a web farm gets HAProxy, with an address in the route table", async () => {
   const address = routedAddress(stand.lab, 7);
   const servers = nodes.map(({ name }) => name);
-  const packages = await extraPackages(["haproxy"], console.log, "trixie");
   for (const host of nodes) {
-    await installPackages(host, packages);
+    await installOffered(host, ["haproxy"]);
     await host.run("systemd-run python3 -m http.server --directory /var/www/html 81".split(" "));
     await until("the service", 60, async () => (await host.run(["ss", "-Hlnt", "sport = :81"])) !== "");
   }

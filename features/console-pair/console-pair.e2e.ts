@@ -4,7 +4,7 @@ import { chooseCommand } from "@/e2e/menus";
 import { operationSucceeds } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
 import { commitDangerous, locate, signIn } from "@/e2e/stand";
-import { extraPackages, installPackages } from "@/lab/bench-packages";
+import { installOffered } from "@/lab/install-offered";
 import { buildPackage, installPackage } from "@/lab/stand/installed-console";
 import { makeWebCluster, openStand, type Stand, type WebCluster } from "@/lab/stand/stand";
 import { until } from "@/lab/stand/until";
@@ -21,11 +21,10 @@ let shop: WebCluster;
 test.use({ ignoreHTTPSErrors: true });
 test.beforeAll(async () => {
   test.setTimeout(900_000);
-  const tools = await extraPackages(["psmisc", "kmod"], console.log);
   const built = await buildPackage();
   stand = await openStand({ name: `pair-${process.pid}`, servers: 4, sharedDisks: 1, sharedDiskMiB: 1024 });
   for (const host of stand.lab.hosts.slice(0, 2)) {
-    await installPackages(host, tools);
+    await installOffered(host, ["psmisc", "kmod"]);
     await installPackage(stand.lab, host, built);
     await host.run(["systemctl", "disable", "--now", "understudy"], { timeoutMs: 60_000 });
   }

@@ -3,7 +3,7 @@ import { chooseCommand, openNewCluster } from "@/e2e/menus";
 import { operationSucceeds } from "@/e2e/operation-succeeds";
 import { seen } from "@/e2e/seen";
 import { expect, test, waitHealthy } from "@/e2e/stand";
-import { extraPackages, installPackages } from "@/lab/bench-packages";
+import { installOffered } from "@/lab/install-offered";
 import { evictNode } from "@/lab/stand/cluster-commands";
 import { joinServers } from "@/lab/stand/join-servers";
 import { makeWebCluster } from "@/lab/stand/stand";
@@ -35,10 +35,7 @@ test("a cluster's ports are opened in firewalld and ufw on request, and closed w
       await bravo.run(["ufw", "status"]),
     ].join("\n");
 
-  await Promise.all([
-    installPackages(alpha, await extraPackages(["firewalld"], console.log)),
-    installPackages(bravo, await extraPackages(["ufw"], console.log)),
-  ]);
+  await Promise.all([installOffered(alpha, ["firewalld"]), installOffered(bravo, ["ufw"])]);
   await alpha.run(["systemctl", "enable", "--now", "firewalld"]);
   await alpha.run(["firewall-cmd", "--permanent", "--add-port=8443/tcp"]);
   await alpha.run(["firewall-cmd", "--add-port=8443/tcp"]);
@@ -182,7 +179,7 @@ test("a cluster's ports are opened in firewalld and ufw on request, and closed w
 
   await test.step("a dialog opens the port of its planned change: a witness", async () => {
     await charlie.run(["nft", "delete", "table", "inet", "wall"]);
-    await installPackages(charlie, await extraPackages(["ufw"], console.log));
+    await installOffered(charlie, ["ufw"]);
     await charlie.run(["ufw", "--force", "enable"]);
     await page.goto(url);
     await chooseCommand(page, "Action", "Configure Quorum…");

@@ -6,7 +6,7 @@ import {
   ownerOf,
   sceneOptions,
 } from "@/features/application-templates/testing/application-scene";
-import { createApplication } from "@/features/application-templates/testing/create-application";
+import { createApplication, labFor } from "@/features/application-templates/testing/create-application";
 import { fillWizard, finishWizard } from "@/features/application-templates/testing/fill-wizard";
 import { triedApplication } from "@/features/application-templates/testing/tried-applications";
 import {
@@ -25,7 +25,7 @@ import { SwitchControl } from "@/lab/switch-control";
 const database = triedApplication("postgresql");
 
 let scene: DiskScene;
-setDiskScene("farm-drill", { ...sceneOptions, ...database.lab }, (ready) => {
+setDiskScene("farm-drill", { ...sceneOptions, ...labFor(database) }, (ready) => {
   scene = ready;
 });
 

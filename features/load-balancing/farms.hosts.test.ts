@@ -46,7 +46,7 @@ const HEALTHY = "all is well, 正常\n";
 let scene: DiskScene;
 setDiskScene(
   "farms",
-  { kernel: "machine", servers: 4 },
+  { kernel: "machine", servers: 4, packages: Object.fromEntries(FOUR.map((name) => [name, ["haproxy"]])) },
   (ready) => {
     scene = ready;
   },

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { extraPackages, installPackages } from "@/lab/bench-packages";
+import { installOffered } from "@/lab/install-offered";
 import type { LabHost } from "@/lab/lab";
 import { makeCluster, openStand, type Stand } from "@/lab/stand/stand";
 import { until } from "@/lab/stand/until";
@@ -36,7 +36,6 @@ async function withoutRestart(work: () => Promise<void>): Promise<void> {
 }
 
 beforeAll(async () => {
-  const packages = await extraPackages(["network-manager"], console.log);
   stand = await openStand({ name: `nm-${process.pid}`, servers: 2 });
   const { lab, client } = stand;
   [alpha, usual, own] = [lab.host("alpha"), groupAddress(lab), groupAddress(lab, 1)];
@@ -45,7 +44,7 @@ beforeAll(async () => {
     "/etc/NetworkManager/conf.d/lab.conf",
     "[main]\nno-auto-default=*\n[keyfile]\nunmanaged-devices=*,except:interface-name:eth0\n[device]\nmanaged=1\n",
   );
-  await installPackages(alpha, packages);
+  await installOffered(alpha, ["network-manager"]);
   await alpha.run(["systemctl", "start", "NetworkManager"]);
   await alpha.run([
     ...["nmcli", "connection", "add", "type", "ethernet", "con-name", "public", "ifname", "eth0"],

@@ -4,7 +4,7 @@ import { COPY_PORT } from "@/features/standby-check/protocol-tasks";
 import { standbyServer } from "@/features/standby-check/server";
 import { planCopy } from "@/features/standby-check/server/plan-copy";
 import { noNeeds, SHOP, shopNeeds } from "@/features/standby-check/testing/shop";
-import { extraPackages, installPackages } from "@/lab/bench-packages";
+import { installOffered } from "@/lab/install-offered";
 import type { Lab } from "@/lab/lab";
 import { openLab } from "@/lab/open-lab";
 import type { ServiceNeeds } from "@/protocol/service-needs";
@@ -146,7 +146,7 @@ describe("a copy", { timeout: LONG_MS }, () => {
   });
 
   it("L4: copies accounts and files exactly, without data, and an undo restores the standby", async () => {
-    await installPackages(lab.host("alpha"), await extraPackages(["acl"], console.log));
+    await installOffered(lab.host("alpha"), ["acl"]);
     await alpha("setfacl -m u:daemon:r /opt/vendor/shop/server");
     await during(
       bravo,
@@ -210,7 +210,7 @@ describe("a copy", { timeout: LONG_MS }, () => {
 
   it("L6: installs a web server through ufw, a restart of the owner's agent and a crash, and starts nothing", async () => {
     await alpha("apt-get -qq update");
-    await installPackages(lab.host("alpha"), await extraPackages(["ufw"], console.log));
+    await installOffered(lab.host("alpha"), ["ufw"]);
     await alpha(
       `ufw --force enable; ${INSTALL} nginx; cd /etc/nginx/sites-enabled; rm default; echo 'server { return 200 shop; }' >shop`,
     );
@@ -286,7 +286,7 @@ describe("a copy", { timeout: LONG_MS }, () => {
   });
 
   it("refuses an account that only the owner's name service knows", async () => {
-    await installPackages(lab.host("alpha"), await extraPackages(["libnss-extrausers"], console.log));
+    await installOffered(lab.host("alpha"), ["libnss-extrausers"]);
     await alpha(`echo 'domain users:x:20513:' >/var/lib/extrausers/group
     sed -i '/^group:/s/$/ extrausers/' /etc/nsswitch.conf; install -g 20513 /dev/null /etc/sales.conf`);
     await expectRefused(

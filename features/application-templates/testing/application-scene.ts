@@ -1,10 +1,9 @@
 import { expect } from "vitest";
 import type { DiskScene } from "@/e2e/disk-scene";
-import { extraPackages, installPackages } from "@/lab/bench-packages";
+import { installOffered } from "@/lab/install-offered";
 import type { LabHost } from "@/lab/lab";
 import { diskNodes, waitSettled } from "@/lab/stand/disk-cluster";
 import { until } from "@/lab/stand/until";
-import type { Suite } from "@/lab/suite";
 import { BOOK_ATTRIBUTE } from "@/protocol/failover-limit";
 
 // Steps of tests in which alpha and bravo are the nodes and charlie is the client.
@@ -30,19 +29,8 @@ export const append = (host: LabHost, file: string, text: string): Promise<strin
 export const onNodes = <T>({ stand }: DiskScene, work: (host: LabHost) => Promise<T>): Promise<T[]> =>
   Promise.all(diskNodes.map((node) => work(stand.lab.host(node))));
 
-/** Installs those of the packages that the hosts have not had from their start. */
-export async function install(
-  { stand }: DiskScene,
-  names: string[],
-  hosts = diskNodes,
-  suite?: Suite,
-): Promise<void> {
-  const targets = hosts.map((name) => stand.lab.host(name));
-  const prepared = await Promise.all(targets.map((host) => host.prepared()));
-  const missing = names.filter((name) => !prepared.every((each) => each?.packages.includes(name)));
-  if (missing.length === 0) return;
-  const files = await extraPackages(missing, (line) => console.log(line), suite);
-  await Promise.all(targets.map((host) => installPackages(host, files)));
+export async function install({ stand }: DiskScene, names: string[], hosts = diskNodes): Promise<void> {
+  await Promise.all(hosts.map((name) => installOffered(stand.lab.host(name), names)));
 }
 
 /** Copies alpha's data to the shared disk, as an administrator would before the cluster has it. */

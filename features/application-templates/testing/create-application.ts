@@ -8,7 +8,13 @@ import {
 } from "@/features/application-templates/testing/application-scene";
 import { fillWizard, followAdvice } from "@/features/application-templates/testing/fill-wizard";
 import type { TriedApplication } from "@/features/application-templates/testing/tried-application";
-import { diskNodes } from "@/lab/stand/disk-cluster";
+import type { LabOptions } from "@/lab/open-lab";
+
+/** The options of a lab whose hosts have the application's packages from their start. */
+export const labFor = ({ packages = [], clients = [], lab }: TriedApplication): LabOptions => ({
+  packages: { alpha: packages, bravo: packages, charlie: clients },
+  ...lab,
+});
 
 /** Installs an application and creates it as the group `name` with the wizard. */
 export async function createApplication(
@@ -18,8 +24,8 @@ export async function createApplication(
   address: string,
 ): Promise<void> {
   const { template, data, mountPoint, packages = [], clients = [] } = tried;
-  await install(scene, [...packages, ...(data ? ["psmisc", "kmod"] : [])], diskNodes, tried.lab?.suite);
-  await install(scene, clients, ["charlie"], tried.lab?.suite);
+  await install(scene, [...packages, ...(data ? ["psmisc", "kmod"] : [])]);
+  await install(scene, clients, ["charlie"]);
   await onNodes(scene, async (host) => {
     await host.run(["mkdir", "--parents", "/var/www/html"]);
     await host.writeFile("/var/www/html/index.html", `served by ${host.name}\n`);

@@ -6,7 +6,7 @@ set -e
 mkdir -p /srv/guest/root/bin /srv/guest/root/proc /srv/guest/root/cgi-bin /srv/images
 truncate --size=8M /srv/images/guest.img
 cd /srv/guest
-dpkg-deb --extract /root/kernel.deb kernel
+dpkg-deb --extract /opt/packages/linux-image-[0-9]*.deb kernel
 cp kernel/boot/vmlinuz-* vmlinuz
 find kernel \( -name 'virtio*.ko*' -o -name '*failover.ko*' -o -name 'button.ko*' -o -name 'evdev.ko*' \) -exec cp {} root \;
 rm -r kernel

@@ -86,7 +86,6 @@ export const triedApplications: readonly TriedApplication[] = [
   {
     template: "postgresql",
     packages: ["postgresql"],
-    lab: { packages: { alpha: ["postgresql"], bravo: ["postgresql"] } },
     clients: ["postgresql-client"],
     data: "/var/lib/postgresql",
     async prepare(host) {
@@ -101,7 +100,6 @@ export const triedApplications: readonly TriedApplication[] = [
   {
     template: "mariadb",
     packages: ["mariadb-server"],
-    lab: { packages: { alpha: ["mariadb-server"], bravo: ["mariadb-server"] } },
     clients: ["mariadb-client"],
     data: "/var/lib/mysql",
     async prepare(host) {

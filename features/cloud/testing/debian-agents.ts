@@ -1,6 +1,6 @@
 import { type Moto, REGION } from "@/features/cloud/testing/moto";
 import { KEY, type StandIn } from "@/features/cloud/testing/stand-in";
-import { extraPackages, installPackages } from "@/lab/bench-packages";
+import { installOffered } from "@/lab/install-offered";
 import type { LabHost } from "@/lab/lab";
 
 const AGENTS = ["/usr/sbin/fence_aws", "/usr/lib/ocf/resource.d/heartbeat/aws-vpc-move-ip"];
@@ -8,7 +8,7 @@ const AGENTS = ["/usr/sbin/fence_aws", "/usr/lib/ocf/resource.d/heartbeat/aws-vp
 /** Debian's agents have the real addresses in their source. This host's copies get those of the stand-ins. */
 export async function redirectDebianAgents(host: LabHost, ec2: StandIn, moto: Moto): Promise<void> {
   await host.resizeDisk(2 ** 30);
-  await installPackages(host, await extraPackages(["awscli", "curl"], console.log, "trixie"));
+  await installOffered(host, ["awscli", "curl"]);
   const environment = Object.entries({
     AWS_ENDPOINT_URL: moto.url,
     AWS_EC2_METADATA_DISABLED: "true",

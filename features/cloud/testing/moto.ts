@@ -1,4 +1,4 @@
-import { extraPackages, installPackages } from "@/lab/bench-packages";
+import { installOffered } from "@/lab/install-offered";
 import type { LabHost } from "@/lab/lab";
 import { until } from "@/lab/stand/until";
 
@@ -14,12 +14,11 @@ export interface Moto {
 export const textOf = (xml: string, element: string): string =>
   new RegExp(`<${element}>(.*?)<`).exec(xml)?.[1] ?? "";
 
+export const motoPackages = ["python3-moto", "python3-flask", "python3-flask-cors"];
+
 /** Runs Debian 13's python3-moto, an independent implementation of the EC2 API, on a lab host. */
 export async function startMoto(host: LabHost): Promise<Moto> {
-  await installPackages(
-    host,
-    await extraPackages(["python3-moto", "python3-flask", "python3-flask-cors"], console.log, "trixie"),
-  );
+  await installOffered(host, motoPackages);
   const address = host.addresses.public;
   const settings = ["AWS_EC2_METADATA_DISABLED=true", "MOTO_EC2_LOAD_DEFAULT_AMIS=false"].map(
     (each) => `--setenv=${each}`,

@@ -1,11 +1,10 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
-import { existsSync } from "node:fs";
-import { cp, mkdir, mkdtemp, readFile, rename, rm } from "node:fs/promises";
-import { basename, dirname, join } from "node:path";
-import { extraPackages } from "@/lab/bench-packages";
-import { cacheFolder, debianCache } from "@/lab/debian-root";
+import { mkdir, readFile, rm } from "node:fs/promises";
+import { join } from "node:path";
+import { debianCache } from "@/lab/debian-root";
 import { enterHost } from "@/lab/enter-host";
+import { preparedHost } from "@/lab/prepared-host";
 import { type CommandResult, command, tryCommand } from "@/lab/run-command";
 import { defaultSuite } from "@/lab/suite";
 
@@ -74,34 +73,9 @@ export class BenchNode {
   }
 }
 
-/** The layers of a root with both engines. They are installed once, and kept in the lab's cache. */
+/** The layers of a root with both engines. */
 export async function engineLayers(): Promise<string> {
-  const { cluster } = await debianCache(await defaultSuite(), console.log, "cluster");
-  const layer = join(cacheFolder(), `databases-${basename(dirname(cluster))}`);
-  if (!existsSync(layer)) {
-    const folder = await mkdtemp(join(cacheFolder(), "databases-new-"));
-    const node = new BenchNode("localhost", folder, cluster);
-    try {
-      await node.boot();
-      for (const name of ["postgresql", "mariadb-server", "mariadb-backup"])
-        for (const file of await extraPackages([name], console.log))
-          await cp(file, join(folder, "shared", basename(file)));
-      await node.run([
-        "sh",
-        "-ec",
-        `printf '#!/bin/sh\\nexit 101\\n' >/usr/sbin/policy-rc.d; chmod +x /usr/sbin/policy-rc.d
-        DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends /run/bench/*.deb
-        systemctl disable postgresql mariadb; echo 127.0.0.1 localhost >/etc/hosts; : >/etc/resolv.conf`,
-      ]);
-      await node.crash();
-      await rename(join(folder, node.name, "upper"), layer).catch((error) => {
-        // Another test file may have been faster.
-        if (!existsSync(layer)) throw error;
-      });
-    } finally {
-      await node.crash();
-      await rm(folder, { recursive: true });
-    }
-  }
-  return `${layer}:${cluster}`;
+  const cache = await debianCache(await defaultSuite(), console.log);
+  const engines = ["postgresql", "mariadb-server", "mariadb-backup"];
+  return `${await preparedHost("localhost", engines, { root: cache.cluster }, cache, console.log)}:${cache.cluster}`;
 }

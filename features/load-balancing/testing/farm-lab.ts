@@ -1,6 +1,6 @@
 import { setTimeout as pause } from "node:timers/promises";
 import type { Farm, LiveFarm } from "@/features/load-balancing/protocol";
-import { extraPackages, installPackages } from "@/lab/bench-packages";
+import { installOffered } from "@/lab/install-offered";
 import type { Lab, LabHost } from "@/lab/lab";
 import { cableOf, firstNetworks } from "@/lab/layout";
 import { command } from "@/lab/run-command";
@@ -19,11 +19,10 @@ export interface FarmLab {
 
 /** nginx starts at boot. Its start page names the host, and /health is the same everywhere. */
 export async function startWebServers(hosts: LabHost[], packages: string[]): Promise<void> {
-  const files = await extraPackages(packages, console.log);
   await writeStartPages(hosts);
   await Promise.all(
     hosts.map(async (host) => {
-      await installPackages(host, files);
+      await installOffered(host, packages);
       await host.writeFile("/var/www/html/health", "all is well, 正常\n");
       await host.run(["systemctl", "enable", "--now", "nginx"], slow);
     }),

@@ -1,5 +1,5 @@
 import { Resolver } from "node:dns/promises";
-import { extraPackages, installPackages } from "@/lab/bench-packages";
+import { installOffered } from "@/lab/install-offered";
 import type { LabHost } from "@/lab/lab";
 import { until } from "@/lab/stand/until";
 
@@ -29,7 +29,7 @@ export async function resolveAt(server: string, hostname: string): Promise<strin
 
 export async function installDnsServers(host: LabHost): Promise<void> {
   await host.writeFile("/usr/sbin/policy-rc.d", "#!/bin/sh\nexit 101\n", 0o755);
-  await installPackages(host, await extraPackages(PACKAGES, console.log));
+  await installOffered(host, PACKAGES);
 }
 
 /** The zone lab.test. Returns the key file, which may write every name but `locked`. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { type DiskScene, setDiskScene } from "@/e2e/disk-scene";
-import { installOffered, readPackageLists } from "@/lab/install-offered";
+import { readPackageLists } from "@/lab/install-offered";
 import type { LabHost } from "@/lab/lab";
 import { addNode } from "@/lab/stand/cluster-commands";
 import { joinServer } from "@/lab/stand/join-servers";
@@ -17,15 +17,14 @@ const PLACEMENT = `cibadmin --query --xpath "//rsc_location[@rsc-pattern]"`;
 let scene: DiskScene;
 let active: LabHost;
 let standby: LabHost;
+const forFolders = ["openssh-server", "unison"];
 setDiskScene(
   "folder-nodes",
-  { kernel: "machine", servers: 3 },
+  { kernel: "machine", servers: 3, packages: { alpha: forFolders, bravo: forFolders, charlie: forFolders } },
   (ready) => {
     scene = ready;
   },
   async (stand) => {
-    await Promise.all(stand.lab.hosts.map((host) => installOffered(host, ["openssh-server", "unison"])));
-    for (const host of stand.lab.hosts) await host.run(["systemctl", "enable", "--now", "ssh"]);
     return (await makeWebCluster(stand, { name: "web", hosts: ["alpha", "bravo"] })).id;
   },
 );

@@ -12,7 +12,7 @@ import {
 } from "@/e2e/stand";
 import { createStorage } from "@/e2e/storage-screen";
 import type { FolderSettings } from "@/features/storage/synced-folders/protocol";
-import { extraPackages, installPackages } from "@/lab/bench-packages";
+import { installOffered } from "@/lab/install-offered";
 import type { LabHost } from "@/lab/lab";
 
 const FOLDER = "/srv/web 网站";
@@ -55,8 +55,7 @@ test("bad folders are refused with their reason, and leave nothing behind", asyn
     expect(synchronise(stand, webCluster, settings)).rejects.toThrow(reason);
   await active.run(["mkdir", "-p", FOLDER]);
   await refused({}, /no SSH server/);
-  const packages = await extraPackages(["unison", "openssh-server"], console.log);
-  await Promise.all(nodes.map((host) => installPackages(host, packages)));
+  await Promise.all(nodes.map((host) => installOffered(host, ["unison", "openssh-server"])));
   for (const host of nodes) await host.run(["systemctl", "enable", "--now", "ssh"]);
   await refused({ directory: "/etc" }, /each node needs its own/);
   await refused({ directory: "/var/lib/mysql/shop" }, /holds database data/);
@@ -300,6 +299,8 @@ test("a watched file that differs raises a warning that leads to the difference"
   await page.getByRole("button", { name: "Show Storage" }).first().click();
   await panel.getByRole("button", { name: "Compare Now" }).click();
   await expect(panel.getByRole("row", { name: /extra.conf Missing/ })).toBeVisible(slow);
+  expect((await stand.client.state()).clusters[webCluster.id]?.verdicts.Web?.answer).toBe("no");
+  await stand.lab.host("bravo").run(["rm", "/etc/nginx/extra.conf"]);
 });
 
 test("expected loss and time are on the cluster's page and in a drill", async ({

@@ -1,8 +1,7 @@
 import { execFile, spawn } from "node:child_process";
 import { randomUUID } from "node:crypto";
 import { once } from "node:events";
-import { existsSync } from "node:fs";
-import { cp, mkdir, mkdtemp, readFile, writeFile } from "node:fs/promises";
+import { cp, mkdtemp, readFile, writeFile } from "node:fs/promises";
 import { promisify } from "node:util";
 import { build } from "esbuild";
 import { onTestFinished } from "vitest";
@@ -11,8 +10,8 @@ import { readCib } from "@/compiler/cib-model/read";
 import { CIB_FILE, placesOf } from "@/features/storage/synced-folders/agent/places";
 import type { Progress } from "@/features/storage/synced-folders/agent/sync-command";
 import { placementsIn } from "@/features/storage/synced-folders/compiler/placement";
-import { extraPackages } from "@/lab/bench-packages";
 import { debianCache } from "@/lab/debian-root";
+import { preparedHost } from "@/lab/prepared-host";
 import { until } from "@/lab/stand/until";
 import { defaultSuite } from "@/lab/suite";
 
@@ -47,11 +46,15 @@ else:
 /** Puts Debian's Unison and the product's programs into `directory`. */
 export async function prepareSandboxes(directory: string): Promise<void> {
   const files = `${directory}/files`;
-  await mkdir(`${files}/usr/sbin`, { recursive: true });
-  const { cluster } = await debianCache(await defaultSuite(), console.log);
-  const packages = existsSync(`${cluster}/usr/sbin/mkfs.ext4`) ? ["unison"] : ["unison", "e2fsprogs"];
-  for (const file of await extraPackages(packages, console.log))
-    await run("dpkg", ["--extract", file, files]);
+  const cache = await debianCache(await defaultSuite(), console.log);
+  const unison = await preparedHost(
+    "sandbox",
+    ["unison", "e2fsprogs"],
+    { root: cache.cluster },
+    cache,
+    console.log,
+  );
+  await run("cp", ["--archive", unison, files]);
   await cp(`${FEATURE}/agent/ocf`, `${files}/usr/lib/ocf/resource.d/understudy`, { recursive: true });
   await run("chmod", ["-R", "+x", `${files}/usr/lib/ocf`]);
   for (const source of [`${FEATURE}/agent/ocf-lib`, "agent/python"])
