@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { cleanUpIfLeft, renewKeys, revokeMissed } from "@/server/applications/departures";
-import { ALPHA, sampleDefinition } from "@/server/clusters/sample-reports";
-import { OperationRun } from "@/server/operations/engine/operation-run";
+import { sampleDefinition } from "@/server/clusters/sample-reports";
+import { alpha, runWith } from "@/server/operations/testing/operation-scene";
 
 const departure = {
   serverId: "left",
@@ -30,14 +30,8 @@ function scene({ key = "old", change = null as object | null, isNode = false, no
     executorParts: { lifecycles: {}, participant: (serverId: string) => ({ name: serverId, serverId }) },
     log: { info() {} },
   } as never;
-  const run = new OperationRun(ALPHA, "console", { runTask } as never, () => {});
-  const renew = () =>
-    renewKeys(
-      run,
-      parts,
-      { clusterId: "c", definition: sampleDefinition },
-      { name: "alpha", serverId: ALPHA },
-    );
+  const cluster = { clusterId: "c", definition: sampleDefinition };
+  const renew = () => renewKeys(runWith(runTask), parts, cluster, alpha);
   return { done, parts, renew };
 }
 

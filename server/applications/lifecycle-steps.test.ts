@@ -1,10 +1,8 @@
 import { expect, it } from "vitest";
 import { withReplicatedDisk } from "@/features/storage/replicated-disks/compiler/with-replicated-disk";
-import type { AgentHub } from "@/server/agents/agent-hub";
 import { prepareForChange } from "@/server/applications/lifecycle-steps";
 import { ALPHA, sampleDefinition } from "@/server/clusters/sample-reports";
-import type { ClusterParts } from "@/server/operations/engine/commander";
-import { OperationRun } from "@/server/operations/engine/operation-run";
+import { partsWith, runWith } from "@/server/operations/testing/operation-scene";
 
 it("nodes note the network of their applications before its addresses change, and follow afterwards (L5)", async () => {
   const before = withReplicatedDisk(sampleDefinition, { group: "Data", minor: 0, mountPoint: "/srv/data" });
@@ -12,16 +10,13 @@ it("nodes note the network of their applications before its addresses change, an
   const moved = after.networks[0]?.interfaces[0] ?? { address: "" };
   moved.address = "203.0.113.7";
   const told: boolean[] = [];
-  const hub = {
-    isConnected: () => true,
-    runTask: async (server: string, _type: string, { nodes }: { nodes: object }) => {
-      if (server === ALPHA) told.push(JSON.stringify(nodes).includes(moved.address));
-      return {};
-    },
-  } as unknown as AgentHub;
+  const run = runWith(async (server, _type, { nodes }: { nodes: object }) => {
+    if (server === ALPHA) told.push(JSON.stringify(nodes).includes(moved.address));
+    return {};
+  });
   const afterwards = await prepareForChange(
-    new OperationRun(ALPHA, "root", hub, () => {}),
-    { lifecycles: {} } as ClusterParts,
+    run,
+    partsWith(before),
     { clusterId: ALPHA, before, after },
     { eraseData: false, managed: [] },
   );

@@ -2,13 +2,10 @@ import { expect, it } from "vitest";
 import { applyElementEdit } from "@/compiler/editing/configuration-elements";
 import { withForeignClone } from "@/compiler/safety/testing/data-cluster";
 import { explain } from "@/compiler/why/explain";
-import { featureConclusions } from "@/features/server";
 import type { PromotionScore } from "@/protocol/cluster-view";
 import { waitForSuccessors } from "@/server/applications/wait-for-successors";
-import { mergeCluster } from "@/server/clusters/merge";
 import { ALPHA, BETA, sampleDefinition, sampleResource } from "@/server/clusters/sample-reports";
-import { provenTest } from "@/server/clusters/sample-state";
-import { NOW, viewOf, well } from "@/server/clusters/testing/merged-reports";
+import { merge, viewOf, well } from "@/server/clusters/testing/merged-reports";
 import { requireDataElsewhere } from "@/server/operations/checks/require-data";
 
 const definition = withForeignClone(sampleDefinition);
@@ -25,21 +22,7 @@ function stateWith(scores: PromotionScore[] | undefined, defined = definition) {
     );
     pacemaker.promotionScores = scores;
   }
-  return mergeCluster({
-    id: ALPHA,
-    definition: defined,
-    revision: 1,
-    approval: false,
-    creation: null,
-    reports,
-    previous: null,
-    now: NOW,
-    lastFailovers: {},
-    fenceTests: { Power: provenTest },
-    drift: null,
-    changing: false,
-    features: featureConclusions,
-  });
+  return merge(reports, { definition: defined });
 }
 const standings = (scores: PromotionScore[] | undefined) =>
   stateWith(scores).applications.Ledger?.dataSets[0]?.copies.map(({ standing }) => standing);

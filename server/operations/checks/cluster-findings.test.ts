@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { ClusterState } from "@/protocol/console-state";
 import type { FenceDeviceState } from "@/protocol/group-state";
+import { provenTest, wellState } from "@/server/clusters/sample-state";
 import {
   checkDrift,
   checkFencingState,
@@ -12,22 +13,7 @@ import {
   checkTiming,
 } from "@/server/operations/checks/cluster-findings";
 
-const power = {
-  name: "power",
-  type: "fence_x",
-  state: "online",
-  reason: null,
-  since: null,
-  owner: "alpha",
-  plugs: {},
-  delay: null,
-  test: {
-    at: 1,
-    by: "admin",
-    current: true,
-    answers: [{ from: "alpha", target: "bravo", power: "on" as const, text: "", tookMs: 300 }],
-  },
-} satisfies FenceDeviceState;
+const power = wellState().fencing.devices.Power as FenceDeviceState;
 const node = (name: string, pause: { ms: number; at: number } | null = null) => ({
   name,
   state: "up",
@@ -40,15 +26,22 @@ const well = {
   seenBy: "alpha",
   survives: 1,
   verdicts: {},
-  nodes: { alpha: node("alpha"), bravo: node("bravo") },
+  nodes: { alpha: node("alpha"), beta: node("beta") },
   networks: {},
   witness: null,
   attention: [],
   timing: { tokenMs: 300, consensusMs: 150, linkMode: "active", differs: [] },
   quorum: { quorate: true, votes: 2, expected: 2, needed: 1 },
   resources: { web: { name: "web", state: "online", failCounts: [] } },
-  fencing: { enabled: true, devices: { power }, history: [] },
+  fencing: { enabled: true, devices: { Power: power }, history: [] },
 } as unknown as ClusterState;
+const withPower = (change: Partial<FenceDeviceState>) => ({
+  fencing: { ...well.fencing, devices: { Power: { ...power, ...change } } },
+});
+const slowTest = {
+  ...provenTest,
+  answers: provenTest.answers.map((answer) => ({ ...answer, tookMs: 4000 })),
+};
 const all = [
   checkDrift,
   checkMembers,
@@ -95,32 +88,12 @@ describe("a validation of a cluster", () => {
       "check.quorum.some",
     ],
     ["fencing off", checkFencingState, { fencing: { ...well.fencing, enabled: false } }, "check.fencing.off"],
-    [
-      "a slow device",
-      checkHeadStart,
-      {
-        witness: null,
-        fencing: {
-          ...well.fencing,
-          devices: {
-            power: {
-              ...power,
-              delay: { node: "alpha", seconds: 2 },
-              test: {
-                ...power.test,
-                answers: power.test.answers.map((answer) => ({ ...answer, tookMs: 4000 })),
-              },
-            },
-          },
-        },
-      },
-      "check.headstart.short",
-    ],
+    ["a slow device", checkHeadStart, withPower({ test: slowTest }), "check.headstart.short"],
     ["no device", checkFencingState, { fencing: { ...well.fencing, devices: {} } }, "check.fencing.none"],
     [
       "a host that pauses",
       checkTiming,
-      { nodes: { bravo: node("bravo", { ms: 412, at: 1 }) } } as never,
+      { nodes: { beta: node("beta", { ms: 412, at: 1 }) } } as never,
       "check.timing.pause",
     ],
     [
@@ -137,24 +110,19 @@ describe("a validation of a cluster", () => {
   });
 
   it("names a device that does not run, and resources that failed", () => {
-    const withPower = (change: Partial<FenceDeviceState>) =>
-      checkFencingState({
-        ...well,
-        fencing: { ...well.fencing, devices: { power: { ...power, ...change } } },
-      });
-    const broken = withPower({ state: "failed" });
-    const answers = [{ from: "alpha", target: "bravo", power: null, text: "no route", tookMs: null }];
+    const broken = checkFencingState({ ...well, ...withPower({ state: "failed" }) });
+    const answers = [{ from: "alpha", target: "beta", power: null, text: "no route", tookMs: null }];
     const asked = [
-      { ...power.test, current: false },
-      { ...power.test, answers },
-      { ...power.test, answers: [] },
+      { ...provenTest, current: false },
+      { ...provenTest, answers },
+      { ...provenTest, answers: [] },
     ];
     for (const test of [null, ...asked])
-      expect(withPower({ test })).toMatchObject({
+      expect(checkFencingState({ ...well, ...withPower({ test }) })).toMatchObject({
         state: "warning",
-        finding: { code: "check.fencing.untested", params: { devices: "power" } },
+        finding: { code: "check.fencing.untested", params: { devices: "Power" } },
       });
-    expect(broken.finding?.params).toEqual({ devices: "power" });
+    expect(broken.finding?.params).toEqual({ devices: "Power" });
     const failed = { web: { name: "web", state: "online", failCounts: [{}] } } as never;
     expect(checkResources({ ...well, resources: failed }).finding?.params).toEqual({ resources: "web" });
   });

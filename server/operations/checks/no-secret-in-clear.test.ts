@@ -1,11 +1,11 @@
 import { randomUUID } from "node:crypto";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { beforeAll, describe, expect, it } from "vitest";
 import { applyEdit } from "@/compiler/editing/apply-edit";
 import { everyRow } from "@/lab/stand/every-row";
 import { sampleDefinition } from "@/server/clusters/sample-reports";
+import { fenceEdit } from "@/server/clusters/testing/fence-edit";
 import { requireNoSecretInClear } from "@/server/operations/checks/no-secret-in-clear";
-import { ConsoleUnderTest } from "@/server/testing/console-under-test";
-import { joinedCluster } from "@/server/testing/joined-cluster";
+import { sharedConsole } from "@/server/testing/shared-console";
 
 const SECRET = "hidden-horse-battery";
 const setElement = (xml: string, id: string | null = null) =>
@@ -22,21 +22,16 @@ it("a fence agent's secret written as XML is refused, also inside a clone", () =
 });
 
 describe("a secret in clear is refused at its field, and is in no answer and no row afterwards", () => {
-  let tested: ConsoleUnderTest;
-  let cookie: string;
+  const shared = sharedConsole();
+  const { call, joinCluster } = shared;
   let clusterId: string;
   beforeAll(async () => {
-    tested = await ConsoleUnderTest.start();
-    cookie = await tested.signIn();
-    await tested.confirmAll();
-    ({ clusterId } = await joinedCluster(tested, cookie, { definition: sampleDefinition }));
-  }, 60_000);
-  afterAll(() => tested?.stop());
+    ({ clusterId } = await joinCluster({ definition: sampleDefinition }));
+  });
 
   const lender = `<primitive id="Lender" class="ocf" provider="pacemaker" type="Dummy">${pair("word", ` value="${SECRET}"`)}</primitive>`;
   const borrower =
     '<primitive id="B" class="stonith" type="fence_ipmilan"><instance_attributes id="B-a"><nvpair id-ref="F-p" name="passwd"/></instance_attributes></primitive>';
-  const device = { type: "set-fence-device", device: null, name: "New", fenceType: "fence_ipmilan" };
   const asked: [how: string, field: string, edits: object[]][] = [
     ["as XML", "edits.0.xml", [setElement(cloned(` value="${SECRET}"`))]],
     [
@@ -57,28 +52,20 @@ describe("a secret in clear is refused at its field, and is in no answer and no 
     [
       "among the plain ones of a new fence device",
       "edits.0.parameters.passwd",
-      [
-        {
-          ...device,
-          parameters: { passwd: SECRET },
-          secretParameters: [],
-          plugs: { alpha: "1" },
-          delay: null,
-        },
-      ],
+      [fenceEdit({ device: null, name: "New", parameters: { passwd: SECRET }, plugs: { alpha: "1" } })],
     ],
   ];
   it.each(asked)("%s", async (_how, field, edits) => {
     const request = { id: randomUUID(), type: "configuration.change", clusterId, expectedRevision: 1, edits };
     const answers = [
-      await tested.call("POST", "/api/v1/operations", cookie, request),
-      await tested.call("POST", "/api/v1/operations", cookie, { ...request, clusterId: randomUUID() }),
-      await tested.call("POST", "/api/v1/operations", "", request),
+      await call("POST", "operations", request),
+      await call("POST", "operations", { ...request, clusterId: randomUUID() }),
+      await call("POST", "operations", request, ""),
     ];
     expect(Object.keys(answers[0]?.body.detail?.fields ?? answers[0]?.body)).toEqual([field]);
     expect(answers.every(({ status }) => status >= 400)).toBe(true);
     expect(JSON.stringify(answers)).not.toContain(SECRET);
-    const rows = await everyRow((statement) => tested.parts.database.prisma.$queryRawUnsafe(statement));
+    const rows = await everyRow((statement) => shared.parts.database.prisma.$queryRawUnsafe(statement));
     expect(rows).toContain("configuration.change");
     expect(rows).not.toContain(SECRET);
   });

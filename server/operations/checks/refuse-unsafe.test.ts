@@ -1,67 +1,45 @@
-import { randomUUID } from "node:crypto";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { beforeAll, describe, expect, it } from "vitest";
 import { withoutNode } from "@/compiler/editing/edit-nodes";
 import { definitionOfPlan } from "@/compiler/plan/definition-of-plan";
 import { threeNodes } from "@/compiler/safety/testing/three-nodes";
 import { clusterPlanSchema } from "@/protocol/cluster-plan";
-import { ConsoleUnderTest } from "@/server/testing/console-under-test";
-import { joinedCluster } from "@/server/testing/joined-cluster";
+import { sharedConsole } from "@/server/testing/shared-console";
 
 const definition = definitionOfPlan(clusterPlanSchema.parse(threeNodes));
 const address = (ip: string) => ({ name: "Till", type: "ocf:heartbeat:IPaddr2", parameters: { ip } });
 
 describe("the API refuses at the request's own field, before anything is done,", () => {
-  let tested: ConsoleUnderTest;
-  let cookie: string;
+  const shared = sharedConsole();
+  const { operate, joinCluster } = shared;
   let clusterId: string;
   beforeAll(async () => {
-    tested = await ConsoleUnderTest.start();
-    cookie = await tested.signIn();
-    await tested.confirmAll();
-    ({ clusterId } = await joinedCluster(tested, cookie, { definition }));
-  }, 120_000);
-  afterAll(() => tested?.stop());
+    ({ clusterId } = await joinCluster({ definition }));
+  });
 
   const refused = async (request: object) => {
-    const body = { id: randomUUID(), clusterId, ...request };
-    const answer = await tested.call("POST", "/api/v1/operations", cookie, body);
+    const answer = await operate({ clusterId, ...request });
     expect(answer.status).toBeGreaterThanOrEqual(400);
     return [answer.body.code, answer.body.detail.fields];
   };
 
-  it("a group with an address that another group has", async () => {
-    const group = { name: "Shop", resources: [address("192.0.2.50")] };
-    expect(await refused({ type: "group.create", group })).toEqual([
-      "safety.used-twice",
-      { "group.resources.0.parameters.ip": "address.taken" },
-    ]);
-  });
+  const group = (ip: string) => ({ type: "group.create", group: { name: "Shop", resources: [address(ip)] } });
+  const resource = (ip: string) => ({ type: "resource.create", group: "Web", resource: address(ip) });
+  const application = (ip: string) => ({ type: "application.add", group: "Web", resources: [address(ip)] });
+  const edit = (ip: string) => {
+    const edits = [{ type: "set-parameters", resource: "Address", parameters: { ip } }];
+    return { type: "configuration.change", expectedRevision: 1, edits };
+  };
 
-  it("a resource with the broadcast address, or a node's", async () => {
-    const create = (ip: string) => refused({ type: "resource.create", group: "Web", resource: address(ip) });
-    expect(await create("192.0.2.255")).toEqual([
-      "safety.address-not-of-network",
-      { "resource.parameters.ip": "address.not-in-subnet" },
-    ]);
-    expect(await create("192.0.2.12")).toEqual([
-      "safety.address-of-node",
-      { "resource.parameters.ip": "address.taken" },
-    ]);
-  });
-
-  it("an application whose address a node has", async () => {
-    const request = { type: "application.add", group: "Web", resources: [address("192.0.2.12")] };
+  it.each([
+    ["another group has", group("192.0.2.50"), "group.resources.0", "used-twice", "taken"],
+    ["is for broadcasts", resource("192.0.2.255"), "resource", "address-not-of-network", "not-in-subnet"],
+    ["a node has", resource("192.0.2.12"), "resource", "address-of-node", "taken"],
+    ["a node has, for an application", application("192.0.2.12"), "resources.0", "address-of-node", "taken"],
+    ["is the network's, in an edit", edit("192.0.2.0"), "edits.0", "address-not-of-network", "not-in-subnet"],
+  ])("an address that %s", async (_, request, place, rule, fault) => {
     expect(await refused(request)).toEqual([
-      "safety.address-of-node",
-      { "resources.0.parameters.ip": "address.taken" },
-    ]);
-  });
-
-  it("an edit of an address", async () => {
-    const edit = { type: "set-parameters", resource: "Address", parameters: { ip: "192.0.2.0" } };
-    expect(await refused({ type: "configuration.change", expectedRevision: 1, edits: [edit] })).toEqual([
-      "safety.address-not-of-network",
-      { "edits.0.parameters.ip": "address.not-in-subnet" },
+      `safety.${rule}`,
+      { [`${place}.parameters.ip`]: `address.${fault}` },
     ]);
   });
 
@@ -76,7 +54,7 @@ describe("the API refuses at the request's own field, before anything is done,",
       rules: [],
       other: [],
     }));
-    const { clusters } = tested.parts;
+    const { clusters } = shared.parts;
     const now = clusters.require(clusterId).definition;
     const bound = { ...now, configuration: { ...now.configuration, constraints: onlyCharlie } } as typeof now;
     const change = { author: "root", reason: "test", creationOperationId: null };

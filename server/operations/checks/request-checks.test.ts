@@ -4,14 +4,14 @@ import type { RequestOf } from "@/protocol/operation";
 import { ALPHA } from "@/server/clusters/sample-reports";
 import { checkAdoption, checkChange } from "@/server/operations/checks/request-checks";
 import type { CheckParts } from "@/server/operations/engine/operation-kind";
+import { partsWith, storedOf, WITNESS } from "@/server/operations/testing/operation-scene";
 
-const WITNESS = "0f6f4a62-6a0c-4f0f-8b35-4f9a4b1f0077";
 const refusal = (fields: Record<string, string>) =>
   expect.objectContaining({ problem: expect.objectContaining({ detail: { fields } }) });
 
 it("refuses a witness that already serves a cluster with the same name in corosync.conf", async () => {
   const definition = adoptedPair("hacluster", "berlin");
-  const stored = { clusterId: ALPHA, revision: 1, definition, secrets: {}, creationOperationId: null };
+  const stored = { ...storedOf(definition), revision: 1 };
   const witness = { serverId: WITNESS, address: "203.0.113.7" };
   const request: RequestOf<"configuration.change"> = {
     id: ALPHA,
@@ -22,18 +22,11 @@ it("refuses a witness that already serves a cluster with the same name in corosy
     edits: [{ type: "set-witness", witness }],
     secrets: {},
   };
-  const check = async (served: string[]) =>
-    checkChange(
-      request,
-      {
-        clusterNames: () => ["berlin"],
-        namesAtWitness: () => served,
-        stateOf: () => undefined,
-        participant: (serverId: string) => ({ name: "witness", serverId }),
-        around: () => ({ subnets: [], isComplete: false }),
-      } as unknown as CheckParts,
-      stored,
-    );
+  const around = () => ({ subnets: [], isComplete: false });
+  const check = async (served: string[]) => {
+    const more = { clusterNames: () => ["berlin"], namesAtWitness: () => served, around };
+    return checkChange(request, partsWith(definition, more), stored);
+  };
   await expect(check(["hacluster"])).rejects.toEqual(
     refusal({ "edits.0.witness.serverId": "witness.name-taken" }),
   );

@@ -1,17 +1,17 @@
 import { expect, it } from "vitest";
 import type { Definition } from "@/protocol/definition";
-import type { AgentHub } from "@/server/agents/agent-hub";
 import { ALPHA, sampleDefinition, sampleHost } from "@/server/clusters/sample-reports";
 import { wellState } from "@/server/clusters/sample-state";
 import { requireConfWritable, requireEngineTakes } from "@/server/operations/checks/require-supported";
 import type { ExecutorParts } from "@/server/operations/engine/operation-kind";
-import { OperationRun } from "@/server/operations/engine/operation-run";
+import type { OperationRun } from "@/server/operations/engine/operation-run";
 import { addNode } from "@/server/operations/executors/add-node";
 import { installEngine } from "@/server/operations/executors/create-cluster";
 import { evictNode } from "@/server/operations/executors/evict-node";
 import { replaceKey } from "@/server/operations/executors/replace-key";
 import { putBack } from "@/server/operations/executors/settle-drift";
 import { changeDefinition } from "@/server/operations/steps/change-definition";
+import { partsWith, runWith } from "@/server/operations/testing/operation-scene";
 
 function stateWith(corosync: string, pacemaker: string, names = ["alpha", "beta"]) {
   const state = wellState();
@@ -20,8 +20,6 @@ function stateWith(corosync: string, pacemaker: string, names = ["alpha", "beta"
   return state;
 }
 
-const runWith = (runTask: () => Promise<unknown>) =>
-  new OperationRun(ALPHA, "root", { isConnected: () => true, runTask } as unknown as AgentHub, () => {});
 const slower = (before: Definition): Definition => ({
   ...before,
   timing: { ...before.timing, tokenMs: 9000 },
@@ -39,14 +37,8 @@ it.each<[string, (run: OperationRun, request: never, parts: ExecutorParts) => Pr
   ["restoring corosync.conf", putBack],
   ["another timing", (run, _, parts) => changeDefinition(run, parts, ALPHA, "", slower)],
 ])("%s is refused on Corosync 2 before any agent is asked", async (_, execute) => {
-  const parts = {
-    commandNode: async () => "alpha",
-    stateOf: () => ({
-      ...stateWith("2.4.6-1", "2.1.5-1"),
-      drift: { changes: [{ element: "corosync.conf" }] },
-    }),
-    definitions: { load: async () => ({ clusterId: ALPHA, definition: sampleDefinition, secrets: {} }) },
-  } as unknown as ExecutorParts;
+  const state = { ...stateWith("2.4.6-1", "2.1.5-1"), drift: { changes: [{ element: "corosync.conf" }] } };
+  const parts = partsWith(sampleDefinition, { stateOf: () => state });
   const run = runWith(() => Promise.reject(new Error("an agent was asked")));
   const request = { clusterId: ALPHA, node: "beta", confirmName: "beta" } as never;
   await expect(execute(run, request, parts)).rejects.toThrow("alpha has Corosync 2.4.6");

@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import type { HostInterface, HostReport } from "@/protocol/host-report";
 import { sampleHost } from "@/server/clusters/sample-reports";
+import { sampleAdapter } from "@/server/clusters/testing/sample-adapter";
 import { checkSeparate, leaseChecks } from "@/server/operations/checks/adapter-findings";
 import { type Checked, type Server, systemChecks } from "@/server/operations/checks/server-findings";
 import { localSubnets, sharedNetworks } from "@/server/operations/steps/shared-networks";
@@ -48,18 +49,10 @@ it("an older feature set fails only where every node would refuse it", () => {
   );
 });
 
-const adapter = (name: string, address: string | null, more: Partial<HostInterface> = {}): HostInterface => ({
-  name,
-  mac: null,
-  mtu: 1500,
-  up: true,
-  carrier: true,
-  loopback: false,
-  addresses: address
-    ? [{ family: "ipv4", address, prefix: 24, secondary: false, linkLocal: false, dynamic: true }]
-    : [],
-  ...more,
-});
+function adapter(name: string, address: string | null, more: Partial<HostInterface> = {}): HostInterface {
+  const plain = address ? sampleAdapter(name, address) : sampleAdapter(name);
+  return { ...plain, addresses: plain.addresses.map((each) => ({ ...each, dynamic: true })), ...more };
+}
 
 const pairWith = (...more: ((n: number) => HostInterface)[]) =>
   [1, 2].map((n) =>

@@ -1,79 +1,51 @@
 import { randomUUID } from "node:crypto";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { PROTOCOL_VERSION } from "@/protocol/agent-protocol";
-import { connect } from "@/server/testing/agent-under-test";
-import { ConsoleUnderTest, eventually } from "@/server/testing/console-under-test";
-import { joinedCluster } from "@/server/testing/joined-cluster";
+import { beforeAll, describe, expect, it } from "vitest";
+import { failed, type Identity, keepPulsing, takeTasks } from "@/server/testing/agent-under-test";
+import { eventually } from "@/server/testing/console-under-test";
+import { sharedConsole } from "@/server/testing/shared-console";
 
 describe("cancelling an operation", { timeout: 60_000 }, () => {
-  let tested: ConsoleUnderTest;
-  let admin: string;
-  let viewer: string;
+  const shared = sharedConsole();
+  const { call, operate, joinCluster, connectAgent } = shared;
   let serverIds: string[];
-  let stop = () => {};
+  let identities: Identity[];
   /** Ends the agent's running tasks. */
   let release = () => {};
   let given = 0;
 
   beforeAll(async () => {
-    tested = await ConsoleUnderTest.start();
-    admin = await tested.signIn();
-    await tested.confirmAll();
-    viewer = await tested.addPerson(admin, "ann", { console: "viewer", clusters: {} });
-    const { identities, servers } = await joinedCluster(tested, admin);
-    const [identity] = identities;
-    if (!identity) throw new Error("the cluster has nodes");
-    serverIds = servers;
-    const held: string[] = [];
-    const ca = tested.parts.authority.certificatePem;
-    const socket = await connect(tested.agentPort, ca, identity, { protocol: PROTOCOL_VERSION }, (made) =>
-      made.on("task", ({ id }: { id: string }, ack: (answer: unknown) => void) => {
-        held.push(id);
-        given += 1;
-        ack({ accepted: true });
-      }),
-    );
-    release = () => {
-      for (const taskId of held.splice(0))
-        socket.emit("task-end", {
-          taskId,
-          outcome: "failed",
-          problem: { code: "host.busy", message: "Busy." },
-        });
-    };
-    const beat = setInterval(() => socket.emit("pulse", { at: Date.now(), reportSequence: 1 }), 300);
-    stop = () => {
-      clearInterval(beat);
-      socket.close();
-    };
-  }, 60_000);
-  afterAll(async () => {
-    stop();
-    await tested?.stop();
+    ({ identities, servers: serverIds } = await joinCluster());
   });
 
+  async function connectBusyAgent() {
+    const held: string[] = [];
+    const socket = keepPulsing(await connectAgent(identities[0]));
+    takeTasks(socket, ({ id }) => {
+      held.push(id);
+      given += 1;
+    });
+    release = () => {
+      for (const taskId of held.splice(0)) socket.emit("task-end", { taskId, ...failed("host.busy") });
+    };
+  }
   const begin = async (request: object) => {
-    const id = randomUUID();
+    await connectBusyAgent();
     const before = given;
-    const { status, body } = await tested.call("POST", "/api/v1/operations", admin, { id, ...request });
+    const { status, body } = await operate(request);
     expect(status, JSON.stringify(body)).toBe(200);
     await eventually("the agent is at it", async () => given > before);
-    return id;
+    return body.id;
   };
-  const cancel = (id: string, as = admin) =>
-    tested.call("POST", `/api/v1/operations/${id}/cancellation`, as, {});
+  const cancel = (id: string, as?: string) => call("POST", `operations/${id}/cancellation`, {}, as);
   const ended = (id: string) =>
     eventually("its end", async () => {
-      const { body } = await tested.call("GET", `/api/v1/operations/${id}`, admin);
+      const { body } = await call("GET", `operations/${id}`);
       return body.state === "running" || body.state === "accepted" ? null : body;
     });
 
   it("ends a check before its next step, names the user, and works only once", async () => {
-    const id = await begin({
-      type: "configuration.analyse",
-      clusterName: "new",
-      serverIds,
-    });
+    const viewer = await shared.tested.addPerson(shared.cookie, "ann", { console: "viewer", clusters: {} });
+    const id = await begin({ type: "configuration.analyse", clusterName: "new", serverIds });
     expect((await cancel(id, viewer)).status).toBe(403);
     expect(await cancel(id)).toMatchObject({ status: 200, body: { state: "running", cancelledBy: "admin" } });
     const asked = given;

@@ -13,16 +13,12 @@ const looks = (...seen: (Seen | null)[]) => {
   return () => seen[Math.min(at++, seen.length - 1)] ?? null;
 };
 
-it("commands go to the node that reports the cluster's state", async () => {
-  expect(await commandNode(looks(well))).toBe("alpha");
-});
-
 it("a view that is overdue for a moment is waited for, as is a cluster that was just made", async () => {
   expect(await commandNode(looks(unknown, unknown, well))).toBe("alpha");
   expect(await commandNode(looks({ ...unknown, state: "creating" }, well))).toBe("alpha");
 });
 
-it("a wait is shown, and only where there is one", async () => {
+it("commands go to the reporting node, and a wait for it is shown only where there is one", async () => {
   const waited: (string | null)[] = [];
   const shown = async (wait: () => Promise<Seen | null>) => {
     const seen = await wait();

@@ -1,8 +1,9 @@
 import { expect, it } from "vitest";
-import { ProblemError } from "@/protocol/problem";
 import { Rollback } from "@/server/operations/engine/rollback";
+import { failure } from "@/server/operations/testing/operation-scene";
 
-const refused = new ProblemError({ code: "cib.changed", message: "Changed meanwhile." });
+const refused = failure("cib.changed", "Changed meanwhile.");
+const lost = (node: string) => () => Promise.reject(failure("agent.lost", `${node} was lost.`));
 
 it("undoes everything in reverse order, and answers the error of the change", async () => {
   const undone: string[] = [];
@@ -16,9 +17,7 @@ it("undoes the rest when one part cannot be undone, and says which one", async (
   const undone: string[] = [];
   const rollback = new Rollback();
   rollback.add(async () => undone.push("links"));
-  rollback.add(async () => {
-    throw new ProblemError({ code: "agent.lost", message: "The agent was lost." });
-  });
+  rollback.add(lost("The agent"));
   expect(await rollback.after(refused)).toMatchObject({
     problem: { code: "cib.changed", detail: { text: "Not rolled back: The agent was lost." } },
   });
@@ -27,9 +26,6 @@ it("undoes the rest when one part cannot be undone, and says which one", async (
 
 it("as a part of a larger rollback, undoes everything and names each failure", async () => {
   const undone: string[] = [];
-  const lost = (node: string) => async () => {
-    throw new ProblemError({ code: "agent.lost", message: `${node} was lost.` });
-  };
   const inner = new Rollback();
   inner.add(async () => undone.push("links"));
   inner.add(lost("alpha"));

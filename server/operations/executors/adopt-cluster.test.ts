@@ -2,11 +2,10 @@ import { expect, it } from "vitest";
 import { foundPair } from "@/compiler/adopt/testing/found-pair";
 import type { TaskType } from "@/protocol/agent-task";
 import type { Definition } from "@/protocol/definition";
-import type { AgentHub } from "@/server/agents/agent-hub";
 import { ALPHA, sampleHost } from "@/server/clusters/sample-reports";
 import type { DefinitionBook } from "@/server/operations/engine/definition-book";
-import { OperationRun } from "@/server/operations/engine/operation-run";
 import { adoptCluster } from "@/server/operations/executors/adopt-cluster";
+import { runWith } from "@/server/operations/testing/operation-scene";
 
 /** Adopts a cluster with this name in corosync.conf. Answers its definition, and which tasks the agents had. */
 async function adopted(found: string | null, taken: string[], name?: string) {
@@ -18,12 +17,11 @@ async function adopted(found: string | null, taken: string[], name?: string) {
     if (type === "host.report") return { ...sampleHost(1), ...server };
     return type === "cib.read" ? { xml: cib, epoch: "0.1.0" } : { corosyncConf, authkeyFingerprint: "same" };
   };
-  const hub = { isConnected: () => true, runTask } as unknown as AgentHub;
   const made: Definition[] = [];
   const create: DefinitionBook["create"] = async ({ definition }) => void made.push(definition);
   const serverIds = servers.map(({ serverId }) => serverId);
   const request = { id: ALPHA, type: "cluster.adopt" as const, serverIds, name };
-  await adoptCluster(new OperationRun(ALPHA, "root", hub, () => {}), request, {
+  await adoptCluster(runWith(runTask), request, {
     definitions: { create } as DefinitionBook,
     participant: (serverId) => ({ name: serverId, serverId }),
     clusterMade: () => {},

@@ -1,18 +1,21 @@
 import { describe, expect, it } from "vitest";
-import { compile } from "@/compiler/compile";
 import { definitionOfPlan } from "@/compiler/plan/definition-of-plan";
 import { featureNodeSettings } from "@/features/server";
 import type { TaskType } from "@/protocol/agent-task";
 import { CLUSTER_ADDRESS_RESOURCE } from "@/protocol/definition";
 import type { RequestOf } from "@/protocol/operation";
-import { ProblemError } from "@/protocol/problem";
-import type { AgentHub } from "@/server/agents/agent-hub";
 import { ALPHA, BETA, sampleHost, samplePlan } from "@/server/clusters/sample-reports";
-import { OperationRun } from "@/server/operations/engine/operation-run";
 import { createCluster, resumeCreate, undoCreate } from "@/server/operations/executors/create-cluster";
-import { destroyCluster } from "@/server/operations/executors/remove-cluster";
+import {
+  confOf,
+  failure,
+  nameOf,
+  partsWith,
+  refusal,
+  runWith,
+  storedOf,
+} from "@/server/operations/testing/operation-scene";
 
-const refusal = new ProblemError({ code: "engine.not-started", message: "Corosync did not start." });
 const plan = {
   ...samplePlan,
   address: { network: "Public", address: "192.0.2.20" },
@@ -24,7 +27,6 @@ const definition = definitionOfPlan(plan);
 function scene(
   options: {
     fails?: [string, TaskType];
-    silent?: string;
     slow?: [string, TaskType];
     taken?: boolean;
     /** Server → its corosync.conf; the console's own where none is given. */
@@ -41,57 +43,38 @@ function scene(
     }),
     "address.check": () => ({ taken: options.taken ?? false, by: null }),
     "cluster.read-configuration": (server) => ({
-      corosyncConf: options.confs?.[server] ?? compile(definition, "masked").corosyncConf,
+      corosyncConf: options.confs?.[server] ?? confOf(definition),
     }),
     "time.keep": () => ({ source: "203.0.113.7", stratum: 3 }),
   };
   const runTask = async (server: string, type: TaskType) => {
     if (is(options.slow, server, type)) await new Promise((resolve) => setImmediate(resolve));
-    told.push(`${type} ${server === ALPHA ? "alpha" : "beta"}`);
-    if (is(options.fails, server, type)) throw refusal;
+    told.push(`${type} ${nameOf(server)}`);
+    if (is(options.fails, server, type)) throw failure("engine.not-started");
     return answers[type]?.(server) ?? {};
   };
-  const isConnected = (server: string) => server !== options.silent;
-  const hub = { isConnected, isReachable: isConnected, runTask } as unknown as AgentHub;
-  const run = new OperationRun("6f6f4a62-6a0c-4f0f-8b35-4f9a4b1f0009", "root", hub, () => {});
+  const run = runWith(runTask);
   const book: string[] = [];
   let seen = 0;
-  const parts = {
-    commandNode: async () => "alpha",
+  const parts = partsWith(definition, {
     nodeSettings: featureNodeSettings,
-    lifecycles: {},
-    namesAtWitness: () => [],
-    stateOf: () => null,
-    participant: (serverId: string) => ({ name: serverId, serverId }),
     // Told one look later than the tasks know it.
-    nodeState: () => (seen++ === 0 ? ("joining" as const) : ("up" as const)),
+    nodeState: () => (seen++ === 0 ? "joining" : "up"),
     fenceChecksOf: () => ({}),
-    recordDeparture: async () => {},
     clusterMade: () => {},
     definitions: {
       create: async () => void book.push("created"),
       creationDone: async () => void book.push("done"),
       remove: async () => void book.push("removed"),
-      load: async () => ({
-        clusterId: ALPHA,
-        revision: 1,
-        definition,
-        secrets: {},
-        creationOperationId: "6f6f4a62-6a0c-4f0f-8b35-4f9a4b1f0009",
-      }),
-      revision: async () => definition,
-      save: async () => Promise.reject(new Error("not part of this")),
+      load: async () => ({ ...storedOf(definition), creationOperationId: run.id }),
     },
-  };
-  const request = {
-    plan,
-    secrets: {},
-    confirmNoFencing: null,
-  } as unknown as RequestOf<"cluster.create">;
+  });
+  const request = { plan, secrets: {}, confirmNoFencing: null } as unknown as RequestOf<"cluster.create">;
   return { told, book, run, create: () => createCluster(run, request, parts), parts };
 }
 const first = (told: string[], type: TaskType) => told.findIndex((entry) => entry.startsWith(`${type} `));
 const last = (told: string[], type: TaskType) => told.findLastIndex((entry) => entry.startsWith(`${type} `));
+const removed = (told: string[]) => told.filter((entry) => entry.startsWith("cluster.remove"));
 
 describe("cluster.create", () => {
   it("checks all, then sets all clocks, then writes all, then starts all, then applies once", async () => {
@@ -102,7 +85,7 @@ describe("cluster.create", () => {
     expect(last(told, "cluster.write-configuration")).toBeLessThan(first(told, "cluster.start"));
     expect(last(told, "cluster.start")).toBeLessThan(first(told, "cib.apply"));
     expect(told.filter((entry) => entry.startsWith("cib.apply"))).toEqual(["cib.apply alpha"]);
-    expect(told.some((entry) => entry.startsWith("cluster.remove"))).toBe(false);
+    expect(removed(told)).toEqual([]);
     expect(book).toEqual(["created", "done"]);
     expect(run.steps.map(({ title }) => title.fallback).join()).toContain(CLUSTER_ADDRESS_RESOURCE);
     expect(run.steps.every(({ state }) => state === "succeeded")).toBe(true);
@@ -111,7 +94,7 @@ describe("cluster.create", () => {
 
   it("writes nothing where the cluster's address is taken", async () => {
     const { told, book, create } = scene({ taken: true });
-    await expect(create()).rejects.toMatchObject({ problem: { code: "address.in-use" } });
+    await expect(create()).rejects.toMatchObject(refusal("address.in-use"));
     expect(first(told, "cluster.write-configuration")).toBe(-1);
     expect(book).toEqual([]);
   });
@@ -120,11 +103,8 @@ describe("cluster.create", () => {
     "puts every server back when %s fails on one, and stays resumable",
     async (type) => {
       const { told, book, create } = scene({ fails: [BETA, type] });
-      await expect(create()).rejects.toMatchObject({ problem: { code: "engine.not-started" } });
-      expect(told.filter((entry) => entry.startsWith("cluster.remove")).sort()).toEqual([
-        "cluster.remove alpha",
-        "cluster.remove beta",
-      ]);
+      await expect(create()).rejects.toMatchObject(refusal("engine.not-started"));
+      expect(removed(told).sort()).toEqual(["cluster.remove alpha", "cluster.remove beta"]);
       expect(book).toEqual(["created"]);
     },
   );
@@ -138,10 +118,9 @@ describe("cluster.create", () => {
 });
 
 describe("a creation that failed", () => {
-  const conf = compile(definition, "masked").corosyncConf;
+  const conf = confOf(definition);
   /** A cluster with the same name and nodes, made with another tool since then. */
   const confs = { [BETA]: conf.replace(/^#.*\n/, "") };
-  const removed = (told: string[]) => told.filter((entry) => entry.startsWith("cluster.remove"));
 
   it("is undone on the servers that it prepared, whatever another cluster is called", async () => {
     const { told, book, run, parts } = scene({ confs });
@@ -157,22 +136,5 @@ describe("a creation that failed", () => {
     expect(removed(told).sort()).toEqual(["cluster.remove alpha", "cluster.remove beta"]);
     expect(last(told, "cluster.remove")).toBeLessThan(first(told, "cluster.write-configuration"));
     expect(book).toEqual(["done"]);
-  });
-});
-
-describe("cluster.destroy", () => {
-  const request = { clusterId: ALPHA, confirmName: "Shop" } as RequestOf<"cluster.destroy">;
-  it("names a server that cannot be reached in a warning, and still forgets the cluster", async () => {
-    const { told, book, run, parts } = scene({ silent: BETA });
-    await destroyCluster(run, request, parts);
-    expect(told).toEqual(["cluster.read-configuration alpha", "cluster.remove alpha"]);
-    expect(run.steps.find(({ node }) => node === "beta")).toMatchObject({ state: "warning" });
-    expect(book).toEqual(["removed"]);
-  });
-
-  it("does nothing without the typed name", async () => {
-    const { told, book, run, parts } = scene();
-    await expect(destroyCluster(run, { ...request, confirmName: "shop" }, parts)).rejects.toThrow();
-    expect([told, book]).toEqual([[], []]);
   });
 });

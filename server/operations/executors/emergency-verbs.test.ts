@@ -1,24 +1,28 @@
 import { describe, expect, it } from "vitest";
-import { compile } from "@/compiler/compile";
 import { groupsOf } from "@/compiler/editing/cluster-objects";
 import { withGroup } from "@/compiler/editing/edit-groups";
 import { withMaintenance } from "@/compiler/editing/maintenance";
 import { driftOf } from "@/compiler/live-configuration";
 import { featureNodeSettings } from "@/features/server";
 import type { TaskInput, TaskType } from "@/protocol/agent-task";
-import type { ClusterState } from "@/protocol/console-state";
 import { type Definition, groupDefinitionSchema } from "@/protocol/definition";
-import { ProblemError } from "@/protocol/problem";
-import type { AgentHub, RunTaskOptions } from "@/server/agents/agent-hub";
+import type { RunTaskOptions } from "@/server/agents/agent-hub";
+import { failure as failedStart } from "@/server/attention/testing/changed-reports";
 import { ALPHA, sampleDefinition } from "@/server/clusters/sample-reports";
-import { OperationRun } from "@/server/operations/engine/operation-run";
 import { deleteGroup, setGroupOnline } from "@/server/operations/executors/group-operations";
 import { setMaintenance } from "@/server/operations/executors/maintenance";
 import { pauseNode } from "@/server/operations/executors/node-operations";
+import {
+  cibOf,
+  confOf,
+  failure,
+  partsWith,
+  refusal,
+  runWith,
+  storedOf,
+} from "@/server/operations/testing/operation-scene";
 
-const cibOf = (definition: Definition) => `<cib>${compile(definition, {}).configuration}</cib>`;
-const failure = { resource: "Address", node: "alpha", operation: "start", exitCode: 1 };
-const failures = [{ ...failure, exitText: "error", reason: "no such adapter", at: 1 }];
+const failures = [failedStart("Address", "alpha", "no such adapter")];
 
 /** A cluster that obeys every task. Other tools may have changed it. */
 function scene(
@@ -32,52 +36,29 @@ function scene(
   let cib = options.live ?? cibOf(sampleDefinition);
   let decided = options.decided ?? sampleDefinition;
   const done: string[] = [];
-  const runTask = async (
-    _server: string,
-    type: TaskType,
-    input: unknown,
-    { signal }: RunTaskOptions = {},
-  ) => {
+  const runTask = async (_server: string, type: TaskType, input: unknown, { signal }: RunTaskOptions) => {
     if (type === "cib.read") return { xml: cib, epoch: "0.7.3" };
-    if (type === "cluster.read-configuration") return { corosyncConf: compile(decided, {}).corosyncConf };
+    if (type === "cluster.read-configuration") return { corosyncConf: confOf(decided) };
     done.push(type);
     if (type === "cib.apply") cib = `<cib>${(input as TaskInput<"cib.apply">).configuration}</cib>`;
     if (type === "cib.apply") return { epoch: "0.8.0" };
     if (type === "resources.wait") return (await options.waits?.(signal)) ?? { waitedMs: 1 };
     return {};
   };
-  const hub = { isConnected: () => true, runTask } as unknown as AgentHub;
-  const stored = () => ({
-    clusterId: ALPHA,
-    revision: 4,
-    definition: decided,
-    secrets: {},
-    creationOperationId: null,
-  });
-  const state = { failures: options.failed ? failures : [], resources: {} } as unknown as ClusterState;
-  const parts = {
-    commandNode: async () => "alpha",
+  const parts = partsWith(decided, {
     nodeSettings: featureNodeSettings,
-    lifecycles: {},
-    namesAtWitness: () => [],
-    participant: (serverId: string) => ({ name: serverId, serverId }),
-    nodeState: () => "up" as const,
-    stateOf: () => state,
+    stateOf: () => ({ failures: options.failed ? failures : [], resources: {} }),
     groupsOn: () => [],
     definitions: {
-      load: async () => stored(),
+      load: async () => storedOf(decided),
       async save(_before: unknown, { definition }: { definition: Definition }) {
         done.push("recorded");
         decided = definition;
-        return stored();
+        return storedOf(decided);
       },
-      create: async () => {},
-      creationDone: async () => {},
-      remove: async () => {},
-      revision: async () => decided,
     },
-  };
-  const run = new OperationRun(ALPHA, "root", hub, () => {});
+  });
+  const run = runWith(runTask);
   const request = { id: ALPHA, clusterId: ALPHA, group: "Web" };
   return {
     done,
@@ -114,14 +95,12 @@ describe("in an emergency", () => {
     const cluster = scene({ live: renamed });
     await cluster.takeOffline();
     expect(cluster.done).toEqual(["recorded"]);
-    await expect(scene().takeOffline("Nothing")).rejects.toMatchObject({
-      problem: { code: "group.unknown" },
-    });
+    await expect(scene().takeOffline("Nothing")).rejects.toMatchObject(refusal("group.unknown"));
   });
 
   it("what is in maintenance on the cluster is refused before anything is changed", async () => {
     const cluster = scene({ live: cibOf(withMaintenance(sampleDefinition, "Web", true)), failed: true });
-    await expect(cluster.bringOnline()).rejects.toMatchObject({ problem: { code: "object.in-maintenance" } });
+    await expect(cluster.bringOnline()).rejects.toMatchObject(refusal("object.in-maintenance"));
     expect(cluster.done).toEqual([]);
   });
 });
@@ -129,16 +108,14 @@ describe("in an emergency", () => {
 it("maintenance of an empty group is refused, because the cluster has no place for it", async () => {
   const decided = withGroup(sampleDefinition, groupDefinitionSchema.parse({ name: "Later" }));
   const cluster = scene({ decided });
-  await expect(cluster.maintain("Later")).rejects.toMatchObject({
-    problem: { code: "group.without-members" },
-  });
+  await expect(cluster.maintain("Later")).rejects.toMatchObject(refusal("group.without-members"));
   expect(cluster.done).toEqual([]);
   await cluster.maintain("Web");
   expect(cluster.done).toEqual(["cib.apply", "recorded"]);
 });
 
 it("a group is deleted with the resources that were confirmed, and with no others", async () => {
-  await expect(scene().remove([])).rejects.toMatchObject({ problem: { code: "group.not-empty" } });
+  await expect(scene().remove([])).rejects.toMatchObject(refusal("group.not-empty"));
   const cluster = scene();
   await cluster.remove(["Address"]);
   // Stopped in order before it is taken out.
@@ -157,7 +134,7 @@ describe("brought online", () => {
   });
 
   it("it can be cancelled while it waits: what was decided stays and is said", async () => {
-    const cancelled = new ProblemError({ code: "task.cancelled", message: "Cancelled." });
+    const cancelled = failure("task.cancelled", "Cancelled.");
     const waits = (signal?: AbortSignal) =>
       new Promise((_resolve, reject) => signal?.addEventListener("abort", () => reject(cancelled)));
     const cluster = scene({ waits });
@@ -174,7 +151,7 @@ describe("brought online", () => {
   it("cancelled before it waits, it does not begin to", async () => {
     const cluster = scene();
     cluster.run.cancel("ann");
-    await expect(cluster.bringOnline()).rejects.toMatchObject({ problem: { code: "cancelled.online" } });
+    await expect(cluster.bringOnline()).rejects.toMatchObject(refusal("cancelled.online"));
     expect(cluster.done).toEqual([]);
   });
 });

@@ -1,19 +1,24 @@
 import { describe, expect, it } from "vitest";
-import { compile } from "@/compiler/compile";
 import { namesWitness } from "@/compiler/corosync-conf/names-witness";
 import { withNode } from "@/compiler/editing/edit-nodes";
-import { withoutWitness, withWitness } from "@/compiler/editing/edit-witness";
+import { withoutWitness } from "@/compiler/editing/edit-witness";
 import type { Definition } from "@/protocol/definition";
-import { ProblemError } from "@/protocol/problem";
 import { ALPHA, sampleDefinition } from "@/server/clusters/sample-reports";
-import { OperationRun } from "@/server/operations/engine/operation-run";
 import { evictNode } from "@/server/operations/executors/evict-node";
 import { putBack } from "@/server/operations/executors/settle-drift";
+import {
+  cibOf,
+  confOf,
+  failure,
+  nameOf,
+  partsWith,
+  refusal,
+  runWith,
+  witnessed,
+} from "@/server/operations/testing/operation-scene";
 
-const witness = { name: "witness", serverId: ALPHA.replace(/..$/, "77") };
-const witnessed = withWitness(sampleDefinition, { serverId: witness.serverId, address: "203.0.113.7" });
-const withIt = compile(witnessed, "masked").corosyncConf;
-const without = compile(sampleDefinition, "masked").corosyncConf;
+const [withIt, without] = [confOf(witnessed), confOf(sampleDefinition)];
+const edited = withIt.replace("to_syslog: yes", "to_syslog: no");
 const trio = withNode(witnessed, {
   node: { name: "gamma", nodeId: 3, serverId: ALPHA.replace(/..$/, "99"), description: "", paused: null },
   interfaces: {
@@ -22,7 +27,12 @@ const trio = withNode(witnessed, {
   },
   plugs: { Power: "3" },
 });
-const conf = (each: Definition) => compile(each, "masked").corosyncConf;
+/** Its node beta is lost. */
+const trioWithoutBeta = () => ({
+  definition: trio,
+  files: { alpha: confOf(trio), gamma: confOf(trio) },
+  away: "beta",
+});
 
 interface Situation {
   definition?: Definition;
@@ -40,7 +50,6 @@ interface Situation {
 
 /** Servers that keep their corosync.conf from one operation to the next. */
 function cluster({ definition = witnessed, files, away, failsOnce, betaStopped, ...about }: Situation) {
-  const nameOf = (id: string) => definition.nodes.find(({ serverId }) => serverId === id)?.name ?? "witness";
   const nodes: Record<string, { state: string; agent?: string }> = {
     alpha: { state: "up" },
     ...(files.gamma && { gamma: { state: "up" } }),
@@ -51,16 +60,15 @@ function cluster({ definition = witnessed, files, away, failsOnce, betaStopped, 
   const changes: string[] = [];
   const warnings: (string | undefined)[] = [];
   const runTask = async (server: string, type: string, input: { corosyncConf: string }) => {
-    const name = nameOf(server);
+    const name = nameOf(server, definition);
     if (type === failsOnce) {
       failsOnce = undefined;
-      throw new ProblemError({ code: "refused", message: `${type} refused` });
+      throw failure("refused", `${type} refused`);
     }
-    if (type === "cib.read")
-      return { xml: `<cib>${compile(definition, "masked").configuration}</cib>`, epoch: "0.1.0" };
+    if (type === "cib.read") return { xml: cibOf(definition), epoch: "0.1.0" };
     if (type === "cluster.read-links") return { links: null };
     if (type.endsWith("-configuration") && !files[name])
-      throw new ProblemError({ code: "corosync-conf.missing", message: "The server is clean" });
+      throw failure("corosync-conf.missing", "The server is clean");
     if (type === "cluster.read-configuration") return { corosyncConf: files[name], authkeyFingerprint: null };
     if (type === "cluster.write-configuration") files[name] = input.corosyncConf;
     if (type === "cluster.remove") [files[name], nodes[name]] = ["", { state: "down" }];
@@ -68,21 +76,14 @@ function cluster({ definition = witnessed, files, away, failsOnce, betaStopped, 
     if (type === "witness.revoke") return { isKnown: !about.isUnregistered };
     return type === "witness.retire" ? { stopped: true } : {};
   };
-  const hub = { isConnected: (id: string) => nameOf(id) !== away, runTask };
-  const parts = {
+  const parts = partsWith(definition, {
     definitions: {
-      load: async () => ({ clusterId: ALPHA, definition, secrets: "masked" }),
       save: async () => {
-        if (about.cannotSave) throw new ProblemError({ code: "refused", message: "The database is down" });
+        if (about.cannotSave) throw failure("refused", "The database is down");
         changes.push("saved");
       },
     },
-    recordDeparture: async () => {},
-    lifecycles: {},
-    nodeSettings: [],
     namesAtWitness: () => (about.isShared ? ["other"] : []),
-    participant: () => witness,
-    commandNode: async () => "alpha",
     stateOf: () => ({
       nodes,
       applications: {},
@@ -90,12 +91,12 @@ function cluster({ definition = witnessed, files, away, failsOnce, betaStopped, 
       witness: definition.witness || about.withVote ? vote : null,
     }),
     nodeState: (_cluster: string, node: string) => nodes[node]?.state,
-  };
+  });
   const request = { clusterId: ALPHA, node: "beta", confirmName: "beta", reason: "" };
   const start = (operation: typeof evictNode | typeof putBack) => async () => {
     changes.length = 0;
-    const run = new OperationRun(ALPHA, "root", hub as never, () => {});
-    await operation(run, request as never, parts as never).finally(() =>
+    const run = runWith(runTask, { isConnected: (id) => nameOf(id, definition) !== away });
+    await operation(run, request as never, parts).finally(() =>
       warnings.push(
         ...run.steps.filter(({ state }) => state === "warning").map(({ finding }) => finding?.code),
       ),
@@ -103,8 +104,6 @@ function cluster({ definition = witnessed, files, away, failsOnce, betaStopped, 
   };
   return { changes, warnings, files, nodes, evict: start(evictNode), restore: start(putBack) };
 }
-
-const refusal = (code: string) => ({ problem: { code } });
 
 describe("Restore Configuration", () => {
   it("gives the nodes new keys for a witness that has left their files", async () => {
@@ -132,7 +131,6 @@ describe("Restore Configuration", () => {
   });
 
   it("does not interrupt the witness's vote on a node that runs alone", async () => {
-    const edited = withIt.replace("to_syslog: yes", "to_syslog: no");
     const { changes, files, restore } = cluster({
       files: { alpha: edited },
       away: "beta",
@@ -143,12 +141,11 @@ describe("Restore Configuration", () => {
     expect(changes).not.toContain("alpha: witness.connect");
   });
 
-  it("reconnects only the node that lacks the vote", async () => {
-    const edited = withIt.replace("to_syslog: yes", "to_syslog: no");
-    const { changes, restore } = cluster({
-      files: { alpha: edited, beta: withIt },
-      withVote: ["alpha"],
-    });
+  it.each([
+    ["lacks the vote", { alpha: edited, beta: withIt }, ["alpha"]],
+    ["had another witness", { alpha: withIt, beta: withIt.replace("113.7", "113.8") }, ["alpha", "beta"]],
+  ])("reconnects only the node that %s", async (_, files, withVote) => {
+    const { changes, restore } = cluster({ files, withVote });
     await restore();
     expect(changes.filter((each) => each.endsWith("witness.connect"))).toEqual(["beta: witness.connect"]);
   });
@@ -160,16 +157,6 @@ describe("Restore Configuration", () => {
     });
     await expect(restore()).rejects.toMatchObject(refusal("refused"));
     expect(changes).not.toContain("witness: witness.retire");
-  });
-
-  it("reconnects a node whose file named another witness", async () => {
-    const edited = withIt.replace("203.0.113.7", "203.0.113.8");
-    const { changes, restore } = cluster({
-      files: { alpha: withIt, beta: edited },
-      withVote: ["alpha", "beta"],
-    });
-    await restore();
-    expect(changes.filter((each) => each.endsWith("witness.connect"))).toEqual(["beta: witness.connect"]);
   });
 
   it("keeps the keys of a quorum device that other tools added (L4)", async () => {
@@ -208,13 +195,7 @@ describe("Restore Configuration", () => {
 });
 
 describe("an eviction", () => {
-  it("takes a lost node although the witness has left the other's file", async () => {
-    const { changes, evict } = cluster({ files: { alpha: without }, away: "beta" });
-    await evict();
-    expect(changes).toContain("saved");
-  });
-
-  it("stops that witness, so that it cannot vote for the lost node", async () => {
+  it("takes a lost node although the witness has left the other's file, and stops that witness", async () => {
     const { changes, warnings, evict } = cluster({ files: { alpha: without }, away: "beta" });
     await evict();
     expect(changes.slice(-3)).toEqual(["alpha: witness.disconnect", "witness: witness.retire", "saved"]);
@@ -233,17 +214,11 @@ describe("an eviction", () => {
 
   it.each<[string, Situation]>([
     ["is shared", { files: { alpha: withIt }, isShared: true }],
-    ["returns for the other nodes", { definition: trio, files: { alpha: conf(trio), gamma: conf(trio) } }],
-    [
-      "is shared and returns",
-      { definition: trio, files: { alpha: conf(trio), gamma: conf(trio) }, isShared: true },
-    ],
+    ["returns for the other nodes", trioWithoutBeta()],
+    ["is shared and returns", { ...trioWithoutBeta(), isShared: true }],
     ["cannot be stopped", { files: { alpha: without }, failsOnce: "witness.retire" }],
     ["is left by a failure", { files: { alpha: without }, failsOnce: "cib.apply" }],
-    [
-      "returns before a failure",
-      { definition: trio, files: { alpha: conf(trio), gamma: conf(trio) }, cannotSave: true },
-    ],
+    ["returns before a failure", { ...trioWithoutBeta(), cannotSave: true }],
   ])("begins by revoking the lost node's key at a witness which %s (L12)", async (_, situation) => {
     const { changes, warnings, evict } = cluster({ ...situation, away: "beta" });
     await evict().catch(() => {});
@@ -266,13 +241,7 @@ describe("an eviction", () => {
   });
 
   it("counts the shorter list of nodes when it is repeated after the node has left it", async () => {
-    const files = { alpha: conf(trio), gamma: conf(trio) };
-    const { changes, nodes, evict } = cluster({
-      definition: trio,
-      files,
-      away: "beta",
-      failsOnce: "cib.apply",
-    });
+    const { changes, nodes, evict } = cluster({ ...trioWithoutBeta(), failsOnce: "cib.apply" });
     await expect(evict()).rejects.toMatchObject(refusal("refused"));
     nodes.gamma = { state: "down" };
     nodes.beta = { state: "down", agent: "silent" };
@@ -287,7 +256,7 @@ describe("an eviction", () => {
   });
 
   it("is refused if the running nodes need a witness that has left only a stopped node's file", async () => {
-    const files = { alpha: conf(trio), gamma: conf(withoutWitness(trio)) };
+    const files = { alpha: confOf(trio), gamma: confOf(withoutWitness(trio)) };
     const { changes, nodes, evict } = cluster({ definition: trio, files, away: "beta", withVote: ["alpha"] });
     nodes.gamma = { state: "down" };
     nodes.beta = { state: "down", agent: "silent" };
@@ -295,7 +264,7 @@ describe("an eviction", () => {
     expect(changes).toEqual([]);
   });
 
-  it("does not bring that witness back without its keys when it fails", async () => {
+  it("does not bring such a witness back without its keys when it fails", async () => {
     const { files, evict } = cluster({
       files: { alpha: without },
       away: "beta",
@@ -305,14 +274,19 @@ describe("an eviction", () => {
     expect(namesWitness(files.alpha ?? "")).toBe(false);
   });
 
-  it("is refused for that difference while the node runs", async () => {
-    const { evict } = cluster({ files: { alpha: without, beta: without } });
-    await expect(evict()).rejects.toMatchObject(refusal("cluster.drifted"));
+  it("of a running node is refused while another node is off", async () => {
+    const definition = withoutWitness(trio);
+    const files = { alpha: confOf(definition), beta: confOf(definition) };
+    const { changes, evict } = cluster({ definition, files, away: "gamma" });
+    await expect(evict()).rejects.toThrow(/The agents on gamma are not connected/);
+    expect(changes).toEqual([]);
   });
 
-  it("is refused for any other difference", async () => {
-    const { evict } = cluster({ files: { alpha: `${without}system {\n  priority: max\n}\n` }, away: "beta" });
-    await expect(evict()).rejects.toMatchObject(refusal("cluster.drifted"));
+  it.each<[string, Situation]>([
+    ["a file without the witness while the node runs", { files: { alpha: without, beta: without } }],
+    ["any other difference", { files: { alpha: `${without}system {\n  priority: max\n}\n` }, away: "beta" }],
+  ])("is refused for %s", async (_, situation) => {
+    await expect(cluster(situation).evict()).rejects.toMatchObject(refusal("cluster.drifted"));
   });
 
   it.each([

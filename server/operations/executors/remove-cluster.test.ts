@@ -1,63 +1,66 @@
-import { describe, expect, it } from "vitest";
-import { compile } from "@/compiler/compile";
+import { describe, expect, it, vi } from "vitest";
 import { withReplicatedDisk } from "@/features/storage/replicated-disks/compiler/with-replicated-disk";
-import type { AgentHub } from "@/server/agents/agent-hub";
 import { ALPHA, BETA, sampleDefinition } from "@/server/clusters/sample-reports";
 import { participantsOf } from "@/server/operations/engine/commander";
-import { OperationRun } from "@/server/operations/engine/operation-run";
+import type { OperationRun } from "@/server/operations/engine/operation-run";
 import { destroyCluster, removeFromServers } from "@/server/operations/executors/remove-cluster";
-import type { RevokingParts } from "@/server/operations/steps/revoke-servers";
+import {
+  answering,
+  cibOf,
+  confOf,
+  nameOf,
+  partsWith,
+  refusal,
+  runWith,
+} from "@/server/operations/testing/operation-scene";
 
-/** A run whose agents do everything they are asked; `away` is not connected, or has another release's agent. */
-function runWithout(away?: string, hasOtherAgent = false) {
-  const hub = {
-    isConnected: (server: string) => server !== away,
-    isReachable: (server: string) => server !== away || hasOtherAgent,
-    runTask: async () => ({}),
-  };
-  return new OperationRun(ALPHA, "root", hub as unknown as AgentHub, () => {});
-}
+const request = {
+  id: ALPHA,
+  type: "cluster.destroy",
+  clusterId: ALPHA,
+  confirmName: "Shop",
+  reason: "",
+} as const;
+const isConnected = (server: string) => server !== BETA;
 const stepsOf = (run: OperationRun) =>
   run.steps.map(({ title, section, state }) => [section, title.code, state]);
 
 it("a destroyed cluster is cleaned up on its servers, which is not shown as a rollback", async () => {
-  const run = runWithout(BETA);
+  const tasks: string[] = [];
+  const run = runWith(async (server, type) => tasks.push(`${nameOf(server)}: ${type}`), { isConnected });
   const removed: string[] = [];
-  const parts = {
-    definitions: {
-      load: async () => ({ clusterId: ALPHA, definition: sampleDefinition }),
-      remove: async (id: string) => void removed.push(id),
-    },
-    nodeSettings: [],
-    lifecycles: {},
-    stateOf: () => null,
+  const parts = partsWith(sampleDefinition, {
+    definitions: { remove: async (id: string) => void removed.push(id) },
     recordDeparture: async ({ serverId }: { serverId: string }) => void removed.push(serverId),
-  } as unknown as RevokingParts;
-  const request = { id: ALPHA, type: "cluster.destroy", clusterId: ALPHA, reason: "" } as const;
-  await destroyCluster(run, { ...request, confirmName: sampleDefinition.name }, parts);
+  });
+  await destroyCluster(run, request, parts);
   expect(stepsOf(run)).toEqual([
     ["section.clean-up", "step.clean-up", "succeeded"],
     ["section.clean-up", "step.clean-up", "warning"],
   ]);
+  expect(run.steps.map(({ node }) => node)).toEqual(["alpha", "beta"]);
+  expect(tasks).toEqual(["alpha: cluster.read-configuration", "alpha: cluster.remove"]);
   expect(removed).toEqual([BETA, ALPHA]);
 });
 
+it("nothing is destroyed without the typed name", async () => {
+  const [runTask, remove] = [vi.fn(), vi.fn()];
+  const parts = partsWith(sampleDefinition, { definitions: { remove } });
+  const destroyed = destroyCluster(runWith(runTask), { ...request, confirmName: "shop" }, parts);
+  await expect(destroyed).rejects.toMatchObject(refusal("name.not-confirmed"));
+  expect([runTask.mock.calls, remove.mock.calls]).toEqual([[], []]);
+});
+
 it("a cluster is not destroyed while a node runs with another release's agent (L3)", async () => {
-  const run = runWithout(BETA, true);
-  const parts = { definitions: { load: async () => ({ clusterId: ALPHA, definition: sampleDefinition }) } };
-  const request = { id: ALPHA, type: "cluster.destroy", clusterId: ALPHA, reason: "" } as const;
-  await expect(
-    destroyCluster(
-      run,
-      { ...request, confirmName: sampleDefinition.name },
-      parts as unknown as RevokingParts,
-    ),
-  ).rejects.toMatchObject({ problem: { code: "agent.not-understood", params: { server: "beta" } } });
+  const run = runWith(answering({}), { isConnected, isReachable: () => true });
+  await expect(destroyCluster(run, request, partsWith(sampleDefinition))).rejects.toMatchObject({
+    problem: { code: "agent.not-understood", params: { server: "beta" } },
+  });
   expect(run.steps).toEqual([]);
 });
 
 it("what a failed creation left is removed as a rollback", async () => {
-  const run = runWithout();
+  const run = runWith();
   await removeFromServers(run, sampleDefinition, participantsOf(sampleDefinition), "undo");
   expect(stepsOf(run)[0]).toEqual(["section.undo", "step.remove-configuration", "succeeded"]);
 });
@@ -68,34 +71,26 @@ describe("a cluster with replicated data", () => {
     minor: 0,
     mountPoint: "/srv/data",
   });
-  const { configuration, corosyncConf } = compile(definition, "masked");
   const copies = [{ standing: "newest" }, { standing: "current" }];
 
   /** Returns the tasks that change something, and the warnings. */
   async function destroy(commandNode: string | null) {
     const tasks: [string, object][] = [];
     const runTask = async (_server: string, type: string, input: object) => {
-      if (type === "cib.read") return { xml: `<cib>${configuration}</cib>`, epoch: "0.1.0" };
-      if (type === "cluster.read-configuration") return { corosyncConf };
+      if (type === "cib.read") return { xml: cibOf(definition), epoch: "0.1.0" };
+      if (type === "cluster.read-configuration") return { corosyncConf: confOf(definition) };
       tasks.push([type, input]);
       return {};
     };
-    const hub = { isConnected: () => true, isReachable: () => true, runTask };
-    const run = new OperationRun(ALPHA, "root", hub as unknown as AgentHub, () => {});
-    const parts = {
-      definitions: {
-        load: async () => ({ clusterId: ALPHA, definition, secrets: "masked" }),
-        remove: async () => {},
-      },
-      nodeSettings: [],
-      lifecycles: {},
+    const run = runWith(runTask);
+    const parts = partsWith(definition, {
+      definitions: { remove: async () => {} },
       commandNode: async () => commandNode,
       stateOf: () => ({
         applications: { Data: { dataSets: [{ resource: "Data-Copy", places: "nodes", copies }] } },
       }),
-    } as unknown as RevokingParts;
-    const request = { id: ALPHA, type: "cluster.destroy", clusterId: ALPHA, reason: "" } as const;
-    await destroyCluster(run, { ...request, confirmName: definition.name }, parts);
+    });
+    await destroyCluster(run, request, parts);
     return { tasks, warnings: run.steps.flatMap(({ finding }) => finding?.code ?? []) };
   }
   const removal = ["cluster.remove", expect.objectContaining({ seconds: 300 })];

@@ -1,10 +1,8 @@
 import { expect, it } from "vitest";
 import type { TaskType } from "@/protocol/agent-task";
-import { ProblemError } from "@/protocol/problem";
-import type { AgentHub } from "@/server/agents/agent-hub";
 import { ALPHA, BETA } from "@/server/clusters/sample-reports";
-import { OperationRun } from "@/server/operations/engine/operation-run";
 import { installPackages } from "@/server/operations/executors/server-operations";
+import { failure, runWith } from "@/server/operations/testing/operation-scene";
 
 it("an installation that failed on one server ends after those on the others, so that every step has its result", async () => {
   let finish = () => {};
@@ -19,10 +17,9 @@ it("an installation that failed on one server ends after those on the others, so
       await installed;
       return {};
     }
-    throw new ProblemError({ code: "packages.failed", message: "No package source answers." });
+    throw failure("packages.failed", "No package source answers.");
   };
-  const hub = { isConnected: () => true, runTask } as unknown as AgentHub;
-  const run = new OperationRun(ALPHA, "root", hub, () => {});
+  const run = runWith(runTask);
   const parts = { participant: (serverId: string) => ({ name: serverId, serverId }), clockOf: () => null };
   const request = { id: ALPHA, type: "packages.install" as const, serverIds: [ALPHA, BETA] };
   await expect(installPackages(run, request, parts)).rejects.toThrow("No package source answers.");

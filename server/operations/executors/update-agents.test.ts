@@ -1,12 +1,10 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { TaskType } from "@/protocol/agent-task";
-import { ProblemError } from "@/protocol/problem";
-import type { AgentHub } from "@/server/agents/agent-hub";
-import { OperationRun } from "@/server/operations/engine/operation-run";
+import type { ProblemError } from "@/protocol/problem";
 import { updateAgents } from "@/server/operations/executors/update-agents";
+import { failure, runWith } from "@/server/operations/testing/operation-scene";
 
-const ID = "00000000-0000-4000-8000-000000000001";
 const [OLD, NEW] = ["a".repeat(64), "b".repeat(64)];
 const offered = { version: "2", digest: NEW, packageDigest: "c".repeat(64), packageBytes: 7 };
 /** How a server's update goes; `lost`: well, but the answer to the task is lost with the agent, as may be. */
@@ -22,10 +20,10 @@ function scene(fates: Record<string, Fate>, has: Record<string, string | null> =
     const fate = fates[server];
     if (type === "agent.update") {
       asked.push(server);
-      if (fate === "refused") throw new ProblemError({ code: "agent.package-differs", message: "No." });
+      if (fate === "refused") throw failure("agent.package-differs", "No.");
       begun.set(server, input.id);
       if (fate === "silent") away.push(server);
-      if (fate === "lost") throw new ProblemError({ code: "agent.lost", message: "Gone." });
+      if (fate === "lost") throw failure("agent.lost", "Gone.");
       return {};
     }
     if (begun.get(server) !== input.id) return { outcome: "none", text: "" };
@@ -36,8 +34,7 @@ function scene(fates: Record<string, Fate>, has: Record<string, string | null> =
     if (agents.get(server) !== NEW) setTimeout(() => agents.set(server, NEW), 5);
     return { outcome: "updated", text: "" };
   };
-  const hub = { isReachable: (server: string) => !away.includes(server), runTask } as unknown as AgentHub;
-  const run = new OperationRun(ID, "root", hub, () => {});
+  const run = runWith(runTask, { isReachable: (server) => !away.includes(server) });
   // Only an agent that never answers uses up the whole time.
   const isLost = Object.values(fates).some((fate) => fate === "never" || fate === "silent");
   const withinMs = isLost ? 2_000 : 10_000;

@@ -1,16 +1,20 @@
 import { describe, expect, it } from "vitest";
 import { readMembers } from "@/compiler/adopt/corosync-members";
-import { compile } from "@/compiler/compile";
 import { settleLinks } from "@/compiler/corosync-conf/links";
 import { applyNetworkEdit } from "@/compiler/editing/edit-networks";
-import type { TaskInput, TaskType } from "@/protocol/agent-task";
 import type { Definition } from "@/protocol/definition";
 import type { NetworkEdit } from "@/protocol/network-edits";
-import { ProblemError } from "@/protocol/problem";
-import type { AgentHub } from "@/server/agents/agent-hub";
-import { ALPHA, sampleDefinition } from "@/server/clusters/sample-reports";
-import { OperationRun } from "@/server/operations/engine/operation-run";
+import { ALPHA, BETA, sampleDefinition } from "@/server/clusters/sample-reports";
 import { changeLinks } from "@/server/operations/steps/change-links";
+import {
+  type Answers,
+  alpha,
+  answering,
+  confOf,
+  failure,
+  refusal,
+  runWith,
+} from "@/server/operations/testing/operation-scene";
 
 const nodes = sampleDefinition.nodes;
 const before = settleLinks({ networks: [] }, sampleDefinition);
@@ -32,8 +36,8 @@ const wanted = (...edits: NetworkEdit[]) =>
 
 /** Two nodes whose Corosync takes at a reload what stands in the file, as the real one does. */
 function cluster(options: { broken?: string[]; away?: string; byHand?: string } = {}) {
-  const files = new Map(nodes.map(({ serverId }) => [serverId, compile(before, "masked").corosyncConf]));
-  if (options.byHand) files.set(nodes[1]?.serverId ?? "", options.byHand);
+  const files = new Map(nodes.map(({ serverId }) => [serverId, confOf(before)]));
+  if (options.byHand) files.set(BETA, options.byHand);
   const addresses = (serverId: string) => {
     const nodeId = nodes.find((node) => node.serverId === serverId)?.nodeId;
     const rings =
@@ -43,7 +47,7 @@ function cluster(options: { broken?: string[]; away?: string; byHand?: string } 
   const live = new Map(nodes.map(({ serverId }) => [serverId, addresses(serverId)]));
   const connects = (address: string) => !options.broken?.some((start) => address.startsWith(start));
   const reloads: string[] = [];
-  const answers: { [T in TaskType]?: (server: string, input: TaskInput<T>) => unknown } = {
+  const answers: Answers = {
     "cluster.read-configuration": (server) => ({ corosyncConf: files.get(server), authkeyFingerprint: null }),
     "cluster.write-configuration": (server, { corosyncConf }) => void files.set(server, corosyncConf),
     "cluster.read-links": (server) => ({
@@ -70,7 +74,7 @@ function cluster(options: { broken?: string[]; away?: string; byHand?: string } 
         live.set(serverId, now);
       }
       reloads.push(
-        addresses(nodes[0]?.serverId ?? "")
+        addresses(ALPHA)
           .map(({ link, address }) => `${link}:${address}`)
           .join(" "),
       );
@@ -79,22 +83,13 @@ function cluster(options: { broken?: string[]; away?: string; byHand?: string } 
       const missing = connected.filter(
         ({ link }) => !live.get(server)?.some((own) => own.link === link && connects(own.address)),
       );
-      if (missing.length > 0)
-        throw new ProblemError({ code: "link.not-connected", message: "not connected" });
+      if (missing.length > 0) throw failure("link.not-connected", "not connected");
     },
   };
-  const hub = {
-    isConnected: (server: string) => server !== options.away,
-    runTask: async (server: string, type: TaskType, input: never) =>
-      (answers[type] as ((server: string, input: never) => unknown) | undefined)?.(server, input) ?? {},
-  } as unknown as AgentHub;
-  const run = new OperationRun(ALPHA, "root", hub, () => {});
-  const [first] = nodes;
-  const on = { name: first?.name ?? "", serverId: first?.serverId ?? "" };
-  return { reloads, files, change: (next: Definition) => changeLinks(run, before, next, on) };
+  const run = runWith(answering(answers), { isConnected: (server) => server !== options.away });
+  return { reloads, files, change: (next: Definition) => changeLinks(run, before, next, alpha) };
 }
-const untouched = compile(before, "masked").corosyncConf;
-const refusal = (code: string) => expect.objectContaining({ problem: expect.objectContaining({ code }) });
+const untouched = confOf(before);
 
 describe("a change of the links of a running cluster", () => {
   it("adds new links before it removes old ones, and rolls back in the same way", async () => {
@@ -108,7 +103,7 @@ describe("a change of the links of a running cluster", () => {
 
   it("that does not connect is rolled back on every node", async () => {
     const { files, change } = cluster({ broken: ["203.0.113"] });
-    await expect(change(wanted({ type: "add-network", ...spare }))).rejects.toEqual(
+    await expect(change(wanted({ type: "add-network", ...spare }))).rejects.toMatchObject(
       refusal("link.not-connected"),
     );
     expect([...files.values()]).toEqual(nodes.map(() => untouched));
@@ -117,7 +112,7 @@ describe("a change of the links of a running cluster", () => {
   it("is refused where nothing that stays joins the nodes, before anything is written", async () => {
     const [first] = before.networks.find(({ name }) => name === "Public")?.interfaces ?? [];
     const { reloads, change } = cluster({ broken: [first?.address.replace(/\d+$/, "") ?? ""] });
-    await expect(change(wanted({ type: "remove-network", network: "Private" }))).rejects.toEqual(
+    await expect(change(wanted({ type: "remove-network", network: "Private" }))).rejects.toMatchObject(
       refusal("network.nodes-apart"),
     );
     expect(reloads).toEqual([]);
@@ -125,10 +120,10 @@ describe("a change of the links of a running cluster", () => {
 
   it("is refused while an agent is away, or where a file was changed by hand", async () => {
     const add = wanted({ type: "add-network", ...spare });
-    const away = cluster({ away: nodes[1]?.serverId });
-    await expect(away.change(add)).rejects.toEqual(refusal("network.agents-missing"));
+    const away = cluster({ away: BETA });
+    await expect(away.change(add)).rejects.toMatchObject(refusal("network.agents-missing"));
     const byHand = cluster({ byHand: untouched.replace("token: 1000", "token: 2000") });
-    await expect(byHand.change(add)).rejects.toEqual(refusal("network.conf-differs"));
+    await expect(byHand.change(add)).rejects.toMatchObject(refusal("network.conf-differs"));
     expect([...away.reloads, ...byHand.reloads]).toEqual([]);
   });
 });

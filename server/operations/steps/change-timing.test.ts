@@ -1,20 +1,24 @@
 import { describe, expect, it } from "vitest";
-import { compile } from "@/compiler/compile";
 import { readSections } from "@/compiler/corosync-conf/sections";
 import { readTiming, timingOf, withTiming } from "@/compiler/corosync-conf/timing-values";
-import type { TaskInput, TaskType } from "@/protocol/agent-task";
 import type { Definition } from "@/protocol/definition";
-import { ProblemError } from "@/protocol/problem";
 import { type LinkMode, runningTiming, type Timing, timingSchema, writtenPings } from "@/protocol/timing";
 import { profileTiming } from "@/protocol/timing-profile";
-import type { AgentHub } from "@/server/agents/agent-hub";
 import { ALPHA, sampleDefinition } from "@/server/clusters/sample-reports";
-import { OperationRun } from "@/server/operations/engine/operation-run";
 import { changeTiming } from "@/server/operations/steps/change-timing";
+import {
+  type Answers,
+  alpha,
+  answering,
+  confOf,
+  failure,
+  linksOf,
+  nameOf,
+  refusal,
+  runWith,
+} from "@/server/operations/testing/operation-scene";
 
 const nodes = sampleDefinition.nodes;
-const nameOf = (server: string) => nodes.find(({ serverId }) => serverId === server)?.name ?? "";
-const refusal = (code: string) => expect.objectContaining({ problem: expect.objectContaining({ code }) });
 const fast = withTiming(sampleDefinition, profileTiming("lan-fast", 2));
 /** As LAN-safe, but over one network at a time. */
 const oneByOne = withTiming(sampleDefinition, timingSchema.parse({ tokenMs: 1000 }));
@@ -24,7 +28,7 @@ function cluster(
   options: { refusesToken?: number; away?: string; doesNotStart?: string; partedLooks?: number } = {},
   before: Definition = sampleDefinition,
 ) {
-  const conf = compile(before, "masked").corosyncConf;
+  const conf = confOf(before);
   const files = new Map(nodes.map(({ serverId }) => [serverId, conf]));
   const timing = (server: string): Timing => readTiming(readSections(files.get(server) ?? ""));
   const modes = new Map<string, LinkMode>(nodes.map(({ serverId }) => [serverId, timing(serverId).linkMode]));
@@ -36,21 +40,10 @@ function cluster(
   let parted = 0;
   /** What was seen, in its order: the token at each reload, starts, and maintenance. */
   const seen: string[] = [];
-  const answers: { [T in TaskType]?: (server: string, input: TaskInput<T>) => unknown } = {
+  const answers: Answers = {
     "cluster.read-configuration": (server) => ({ corosyncConf: files.get(server), authkeyFingerprint: null }),
     "cluster.write-configuration": (server, { corosyncConf }) => void files.set(server, corosyncConf),
-    "cluster.read-links": (server) => {
-      const connected = parted-- <= 0;
-      return {
-        links: [0, 1].map((link) => ({
-          link,
-          localAddress: "",
-          peers: nodes
-            .filter(({ serverId }) => serverId !== server)
-            .map(({ nodeId }) => ({ nodeId, connected, active: true })),
-        })),
-      };
-    },
+    "cluster.read-links": (server) => linksOf(server, parted-- <= 0),
     "cluster.reload-corosync": () => {
       const [one, other] = nodes.map(({ serverId }) => timing(serverId).tokenMs);
       if (one !== other || one === undefined) throw new Error("the nodes work by different tokens");
@@ -58,7 +51,7 @@ function cluster(
       const active = [...modes.values()].every((mode) => mode === "active");
       if (one < 500 && !active) throw new Error("a pulled cable would cost a node");
       // What is not said is derived from the token that ran until now.
-      const said = writtenPings(timing(nodes[0]?.serverId ?? ""));
+      const said = writtenPings(timing(ALPHA));
       pings = {
         ...pings,
         pingIntervalMs: said.pingIntervalMs ?? Math.trunc(token / 4),
@@ -72,8 +65,7 @@ function cluster(
       const { tokenMs, consensusMs } = runningTiming(timing(server), 2);
       const { pingIntervalMs, pingTimeoutMs } = pings;
       expect({ tokenMs, consensusMs, pingIntervalMs, pingTimeoutMs }).toEqual(wanted);
-      if (token === options.refusesToken)
-        throw new ProblemError({ code: "timing.not-taken", message: "not taken" });
+      if (token === options.refusesToken) throw failure("timing.not-taken", "not taken");
     },
     simulate: () => ({ summary: [], actions: [], outcome: { Address: ["alpha"], Power: ["beta"] } }),
     "cib.apply": (_server, { configuration }) => {
@@ -82,7 +74,7 @@ function cluster(
       return { epoch: "0.2" };
     },
     "cluster.wait-online": () => {
-      if (down) throw new ProblemError({ code: "cluster.not-online", message: `${down} is missing` });
+      if (down) throw failure("cluster.not-online", `${down} is missing`);
       return { waitedMs: 1, dc: null };
     },
     "resources.wait": (_server, { active }) => {
@@ -95,19 +87,12 @@ function cluster(
       seen.push(`${nameOf(server)} ${timing(server).linkMode}`);
       if (nameOf(server) === options.doesNotStart) {
         down = nameOf(server);
-        throw new ProblemError({ code: "command.failed", message: "did not start" });
+        throw failure("command.failed", "did not start");
       }
     },
   };
-  const hub = {
-    isConnected: (server: string) => nameOf(server) !== options.away,
-    runTask: async (server: string, type: TaskType, input: never) =>
-      (answers[type] as ((server: string, input: never) => unknown) | undefined)?.(server, input) ?? {},
-  } as unknown as AgentHub;
-  const run = new OperationRun(ALPHA, "root", hub, () => {});
-  const [first] = nodes;
-  const on = { name: first?.name ?? "", serverId: first?.serverId ?? "" };
-  const change = (wanted: Definition) => changeTiming(run, before, wanted, {}, on);
+  const run = runWith(answering(answers), { isConnected: (server) => nameOf(server) !== options.away });
+  const change = (wanted: Definition) => changeTiming(run, before, wanted, {}, alpha);
   return { seen, files, change, conf };
 }
 
@@ -136,7 +121,7 @@ describe("a change of the timing of a running cluster", () => {
       ...["1000", "held still", "alpha active", "beta active", "managed"],
       ...["500", "300"],
     ]);
-    expect([...to.files.values()]).toEqual(nodes.map(() => compile(fast, "masked").corosyncConf));
+    expect([...to.files.values()]).toEqual(nodes.map(() => confOf(fast)));
     const from = cluster({}, fast);
     await from.change(oneByOne);
     expect(from.seen).toEqual([
@@ -159,25 +144,25 @@ describe("a change of the timing of a running cluster", () => {
 
   it("that does not come to work everywhere is walked back", async () => {
     const { seen, files, change, conf } = cluster({ refusesToken: 500 }, oneByOne);
-    await expect(change(fast)).rejects.toEqual(refusal("timing.not-taken"));
+    await expect(change(fast)).rejects.toMatchObject(refusal("timing.not-taken"));
     expect([...files.values()]).toEqual(nodes.map(() => conf));
     expect(seen.slice(-5)).toEqual(["1000", "held still", "alpha passive", "beta passive", "managed"]);
   });
 
   it("leaves the cluster in maintenance where a node is not back: what runs there must not start twice", async () => {
     const { seen, change } = cluster({ doesNotStart: "alpha" }, oneByOne);
-    await expect(change(fast)).rejects.toEqual(refusal("engine.left-in-maintenance"));
+    await expect(change(fast)).rejects.toMatchObject(refusal("engine.left-in-maintenance"));
     expect(seen).toEqual(["1000", "held still", "alpha active"]);
   });
 
   it("is refused without a node's agent, and where a resource needs Corosync all the time", async () => {
     const away = cluster({ away: "beta" }, oneByOne);
-    await expect(away.change(fast)).rejects.toEqual(refusal("network.agents-missing"));
+    await expect(away.change(fast)).rejects.toMatchObject(refusal("network.agents-missing"));
     const { configuration } = oneByOne;
     const lock = { ...configuration.resources?.[0], id: "DLM", class: "ocf", type: "controld" } as never;
     const locks: Definition = { ...oneByOne, configuration: { ...configuration, resources: [lock] } };
     const { seen, change } = cluster({}, locks);
-    await expect(change(withTiming(locks, profileTiming("lan-fast", 2)))).rejects.toEqual(
+    await expect(change(withTiming(locks, profileTiming("lan-fast", 2)))).rejects.toMatchObject(
       refusal("engine.restart-refused"),
     );
     expect([...away.seen, ...seen]).toEqual([]);

@@ -5,19 +5,16 @@ import { applyEdits } from "@/compiler/editing/apply-edit";
 import { withWitness } from "@/compiler/editing/edit-witness";
 import { agentTasks, type TaskType } from "@/protocol/agent-task";
 import type { Definition } from "@/protocol/definition";
-import type { AgentHub } from "@/server/agents/agent-hub";
 import { isOurs } from "@/server/clusters/evidence";
 import { ALPHA, sampleHost, sampleView } from "@/server/clusters/sample-reports";
-import type { ExecutorParts } from "@/server/operations/engine/operation-kind";
-import { OperationRun } from "@/server/operations/engine/operation-run";
 import { addNode } from "@/server/operations/executors/add-node";
 import { removeFromServers } from "@/server/operations/executors/remove-cluster";
 import { attachWitness } from "@/server/operations/steps/attach-witness";
 import { changeConf } from "@/server/operations/steps/change-conf";
 import { detachWitness } from "@/server/operations/steps/detach-witness";
+import { alpha, partsWith, runWith, storedOf, WITNESS } from "@/server/operations/testing/operation-scene";
 
 const CHARLIE = "6f6f4a62-6a0c-4f0f-8b35-4f9a4b1f0003";
-const WITNESS = "0f6f4a62-6a0c-4f0f-8b35-4f9a4b1f0077";
 const addCharlie = {
   id: ALPHA,
   type: "cluster.add-node" as const,
@@ -51,27 +48,17 @@ function scene(definition: Definition, found: string | null) {
       if (typeof name === "string") names.add(name);
     return answers[type] ?? {};
   };
-  const hub = { isConnected: () => true, runTask } as unknown as AgentHub;
-  const run = new OperationRun(ALPHA, "root", hub, () => {});
+  const run = runWith(runTask);
   const nodes = definition.nodes.map(({ name, serverId }) => ({ name, serverId }));
-  const [on = { name: "", serverId: "" }] = nodes;
-  const stored = { clusterId: ALPHA, revision: 1, definition, secrets: {}, creationOperationId: null };
   const saved: Definition[] = [];
-  const parts = {
-    commandNode: async () => "alpha",
-    nodeSettings: [],
-    lifecycles: {},
-    namesAtWitness: () => [],
+  const parts = partsWith(definition, {
     stateOf: () => ({ nodes: { alpha: { state: "up" }, bravo: { state: "up" } } }),
-    participant: (serverId: string) => ({ name: "witness", serverId }),
     hostnameOf: () => "charlie",
-    nodeState: () => "up" as const,
     definitions: {
-      load: async () => stored,
       save: async (_: unknown, next: { definition: Definition }) => void saved.push(next.definition),
     },
-  } as unknown as ExecutorParts;
-  return { names: () => [...names], tasks, run, nodes, on, stored, parts, saved };
+  });
+  return { names: () => [...names], tasks, run, nodes, parts, saved };
 }
 
 describe.each([
@@ -95,9 +82,9 @@ describe.each([
   });
 
   it("and are not asked for anything when it is renamed", async () => {
-    const { tasks, run, parts, stored, on } = scene(definition, found);
+    const { tasks, run, parts } = scene(definition, found);
     const renamed = applyEdits(definition, [{ type: "rename-cluster", name: "munich" }]);
-    await changeConf(run, parts, stored, renamed, on);
+    await changeConf(run, parts, storedOf(definition), renamed, alpha);
     expect(tasks).toEqual([]);
   });
 
@@ -113,8 +100,8 @@ it("a witness knows an adopted cluster by the name in corosync.conf, from the fi
     serverId: WITNESS,
     address: "203.0.113.7",
   });
-  const { names, tasks, run, nodes, on, parts } = scene(definition, "hacluster");
-  const cluster = { clusterId: ALPHA, nodes, on, replaces: "hacluster" };
+  const { names, tasks, run, nodes, parts } = scene(definition, "hacluster");
+  const cluster = { clusterId: ALPHA, nodes, on: alpha, replaces: "hacluster" };
   await attachWitness(run, definition, cluster, parts);
   await detachWitness(run, definition, cluster, parts);
   expect(tasks).toContain("witness.sign-certificate");

@@ -1,11 +1,9 @@
 import { expect, it } from "vitest";
-import { compile } from "@/compiler/compile";
-import type { AgentHub } from "@/server/agents/agent-hub";
 import { ALPHA, BETA, sampleDefinition } from "@/server/clusters/sample-reports";
-import { OperationRun } from "@/server/operations/engine/operation-run";
 import { putConfBack } from "@/server/operations/steps/put-conf-back";
+import { alpha, confOf, runWith } from "@/server/operations/testing/operation-scene";
 
-const { corosyncConf } = compile(sampleDefinition, "masked");
+const corosyncConf = confOf(sampleDefinition);
 
 /** Beta has another file, and is not connected to alpha. Returns the servers that reread theirs. */
 async function putBack(isAlphaKnown: boolean): Promise<string[]> {
@@ -24,9 +22,7 @@ async function putBack(isAlphaKnown: boolean): Promise<string[]> {
     if (type === "cluster.reload-corosync") reloads.push(server);
     return {};
   };
-  const hub = { isConnected: () => true, runTask } as unknown as AgentHub;
-  const run = new OperationRun(ALPHA, "root", hub, () => {});
-  await putConfBack(run, sampleDefinition, { name: "alpha", serverId: ALPHA });
+  await putConfBack(runWith(runTask), sampleDefinition, alpha);
   return reloads;
 }
 

@@ -1,18 +1,14 @@
 import { expect, it } from "vitest";
 import type { NodeState } from "@/protocol/console-state";
-import type { AgentHub } from "@/server/agents/agent-hub";
-import { ALPHA, BETA } from "@/server/clusters/sample-reports";
-import { OperationRun } from "@/server/operations/engine/operation-run";
+import { ALPHA, sampleDefinition } from "@/server/clusters/sample-reports";
 import { waitReportedUp } from "@/server/operations/steps/wait-reported";
+import { runWith } from "@/server/operations/testing/operation-scene";
 
-const nodes = [
-  { name: "alpha", serverId: ALPHA },
-  { name: "beta", serverId: BETA },
-];
+const { nodes } = sampleDefinition;
 
 /** @param told what is reported of beta, one look after the other; the last for good */
 function scene(...told: NodeState["state"][]) {
-  const run = new OperationRun(ALPHA, "root", {} as AgentHub, () => {});
+  const run = runWith();
   let look = 0;
   const nodeState = (_cluster: string, node: string) =>
     node === "alpha" ? "up" : (told[Math.min(look++, told.length - 1)] ?? null);

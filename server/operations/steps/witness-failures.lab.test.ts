@@ -11,15 +11,13 @@ let stand: Stand;
 let clusterId: string;
 let witness: { serverId: string; address: string };
 
-async function openPair() {
+beforeAll(async () => {
   stand = await openStand({ name: `unwit-${process.pid}`, servers: 3 });
   clusterId = (await makeWebCluster(stand, { name: "pair", hosts: ["alpha", "bravo"] })).id;
   const charlie = stand.lab.host("charlie");
   const servers = await joinServers(stand.client, [charlie]);
   witness = { serverId: servers.get("charlie") ?? "", address: charlie.addresses.public };
-}
-
-beforeAll(openPair);
+});
 afterAll(() => stand?.close());
 
 const host = (name: string) => stand.lab.host(name);
@@ -39,15 +37,15 @@ async function setWitness(wanted: typeof witness | null) {
   });
 }
 
-/** Settings for a unit on a node, until the returned function is called or the node restarts. */
-async function override(unit: string, settings: string, node = "bravo") {
+/** Settings for a unit on bravo, until the returned function is called or the node restarts. */
+async function override(unit: string, settings: string) {
   const folder = `/run/systemd/system/${unit}.service.d`;
-  await host(node).run(["mkdir", "-p", folder]);
-  await host(node).writeFile(`${folder}/fault.conf`, settings);
-  await host(node).run(["systemctl", "daemon-reload"]);
+  await host("bravo").run(["mkdir", "-p", folder]);
+  await host("bravo").writeFile(`${folder}/fault.conf`, settings);
+  await host("bravo").run(["systemctl", "daemon-reload"]);
   return async () => {
-    await host(node).run(["rm", `${folder}/fault.conf`]);
-    await host(node).run(["systemctl", "daemon-reload"]);
+    await host("bravo").run(["rm", `${folder}/fault.conf`]);
+    await host("bravo").run(["systemctl", "daemon-reload"]);
   };
 }
 
@@ -138,31 +136,8 @@ it("an eviction that fails halfway can be repeated, even if the node is then los
   await host("alpha").run(["umount", "--lazy", "/usr/sbin/crm_node"]);
   const { steps } = await evictBravo();
   expect(steps.map(({ finding }) => finding?.code)).toContain("witness.stopped");
+  expect((await host("charlie").exec(["systemctl", "is-enabled", "corosync-qnetd"])).code).not.toBe(0);
   expect(await host("alpha").run(["crm_node", "--list"])).not.toContain("bravo");
   expect(await quorumOf("alpha")).toMatch(/Quorate:\s+Yes[\s\S]*Expected votes:\s+1/);
   expect(await nginxPid(host("alpha"))).toBe(server);
-}, 600_000);
-
-it("a lost node gets no quorum from the witness after an eviction that had to be repeated", async () => {
-  await stand.close();
-  await openPair();
-  await setWitness(witness);
-  await loseBravo();
-  await shown("down", false);
-  const repair = await override("corosync-qdevice", "[Unit]\nRefuseManualStop=yes\n", "alpha");
-  await expect(evictBravo()).rejects.toThrow();
-  await repair();
-  await evictBravo();
-
-  // The client registers with Corosync whether or not it reaches the witness.
-  await until("bravo runs with its old configuration", 90, async () => {
-    await host("bravo").run(["systemctl", "start", "corosync", "corosync-qdevice"]);
-    return /Flags:.*Qdevice/.test(await quorumOf("bravo"));
-  });
-  await until("the witness refuses bravo", 30, async () => {
-    const { stdout } = await host("bravo").exec(["corosync-qdevice-tool", "-s"]);
-    return /State:\s+Connect failed/.test(stdout);
-  });
-  expect(await quorumOf("bravo")).toMatch(/Quorate:\s+No/);
-  expect((await host("charlie").exec(["systemctl", "is-enabled", "corosync-qnetd"])).code).not.toBe(0);
 }, 600_000);

@@ -1,19 +1,21 @@
 import { describe, expect, it } from "vitest";
-import { compile } from "@/compiler/compile";
-import { withWitness } from "@/compiler/editing/edit-witness";
 import type { TaskType } from "@/protocol/agent-task";
-import { ProblemError } from "@/protocol/problem";
-import type { AgentHub } from "@/server/agents/agent-hub";
 import { ALPHA, BETA, sampleDefinition } from "@/server/clusters/sample-reports";
-import { OperationRun } from "@/server/operations/engine/operation-run";
 import { attachWitness, restoreWitness } from "@/server/operations/steps/attach-witness";
 import { detachWitness } from "@/server/operations/steps/detach-witness";
+import {
+  alpha,
+  confOf,
+  failure,
+  nameOf,
+  refusal,
+  runWith,
+  WITNESS,
+  witnessed,
+} from "@/server/operations/testing/operation-scene";
 
-const WITNESS = "0f6f4a62-6a0c-4f0f-8b35-4f9a4b1f0077";
 const nodes = sampleDefinition.nodes.map(({ name, serverId }) => ({ name, serverId }));
-const without = compile(sampleDefinition, "masked").corosyncConf;
-const definition = withWitness(sampleDefinition, { serverId: WITNESS, address: "203.0.113.7" });
-const withIt = compile(definition, "masked").corosyncConf;
+const [withIt, without] = [confOf(witnessed), confOf(sampleDefinition)];
 
 interface Faults {
   /** Fails on every server; with `times`, only that often. */
@@ -30,11 +32,10 @@ function scene(options: Faults & { up?: string[]; conf?: string; others?: string
   const done: string[] = [];
   const files = new Map(nodes.map(({ serverId }) => [serverId, options.conf ?? without]));
   const runTask = async (server: string, type: TaskType, input: { corosyncConf?: string }) => {
-    const name = nodes.find(({ serverId }) => serverId === server)?.name ?? "witness";
+    const name = nameOf(server);
     if (type === options.crashAt && server === BETA) away = BETA;
-    if (server === away) throw new ProblemError({ code: "lost", message: `${name} is lost` });
-    if (type === options.refuse && times-- > 0)
-      throw new ProblemError({ code: "refused", message: `${type} refused` });
+    if (server === away) throw failure("lost", `${name} is lost`);
+    if (type === options.refuse && times-- > 0) throw failure("refused", `${type} refused`);
     done.push(`${name}: ${type}`);
     if (type === "cluster.write-configuration") files.set(server, input.corosyncConf ?? "");
     if (type === "witness.serve") return { authority: "authority" };
@@ -42,8 +43,7 @@ function scene(options: Faults & { up?: string[]; conf?: string; others?: string
     if (type === "witness.sign-certificate") return { certificate: "signed" };
     return {};
   };
-  const hub = { isConnected: (server: string) => server !== away, runTask } as unknown as AgentHub;
-  const run = new OperationRun(ALPHA, "root", hub, () => {});
+  const run = runWith(runTask, { isConnected: (server) => server !== away });
   const parts = {
     participant: (serverId: string) => ({ name: "witness", serverId }),
     namesAtWitness: (serverId: string, except: string) =>
@@ -51,18 +51,16 @@ function scene(options: Faults & { up?: string[]; conf?: string; others?: string
     nodeState: (_: string, node: string) =>
       (options.up ?? nodes.map(({ name }) => name)).includes(node) ? ("up" as const) : ("down" as const),
   };
-  const [on = { name: "", serverId: "" }] = nodes;
-  const cluster = { clusterId: ALPHA, nodes, on, replaces: definition.name };
+  const cluster = { clusterId: ALPHA, nodes, on: alpha, replaces: witnessed.name };
   return {
     done,
     run,
     files: () => [...files.values()],
-    attach: () => attachWitness(run, definition, cluster, parts),
-    restore: () => restoreWitness(run, definition, cluster, parts),
-    detach: () => detachWitness(run, definition, cluster, parts),
+    attach: () => attachWitness(run, witnessed, cluster, parts),
+    restore: () => restoreWitness(run, witnessed, cluster, parts),
+    detach: () => detachWitness(run, witnessed, cluster, parts),
   };
 }
-const refusal = (code: string) => expect.objectContaining({ problem: expect.objectContaining({ code }) });
 const everywhere = (conf: string) => nodes.map(() => conf);
 
 describe("a witness that is added", () => {
@@ -80,13 +78,13 @@ describe("a witness that is added", () => {
 
   it("changes nothing while a server is away", async () => {
     const { done, attach } = scene({ away: WITNESS });
-    await expect(attach()).rejects.toEqual(refusal("witness.agents-missing"));
+    await expect(attach()).rejects.toMatchObject(refusal("witness.agents-missing"));
     expect(done).toEqual([]);
   });
 
   it("changes no configuration while a node is not in the cluster: the others would lose the majority", async () => {
     const { files, attach } = scene({ refuse: "cluster.wait-online" });
-    await expect(attach()).rejects.toEqual(refusal("refused"));
+    await expect(attach()).rejects.toMatchObject(refusal("refused"));
     expect(files()).toEqual(everywhere(without));
   });
 
@@ -94,7 +92,7 @@ describe("a witness that is added", () => {
     "leaves no keys or settings behind if %s fails, and writes no configuration",
     async (refuse) => {
       const { done, attach } = scene({ refuse });
-      await expect(attach()).rejects.toEqual(refusal("refused"));
+      await expect(attach()).rejects.toMatchObject(refusal("refused"));
       expect(done.slice(-nodes.length - 1)).toEqual([
         ...nodes.map(({ name }) => `${name}: witness.disconnect`),
         "witness: witness.retire",
@@ -105,13 +103,13 @@ describe("a witness that is added", () => {
 
   it("is stopped again if it does not answer, and the nodes are not touched", async () => {
     const { done, attach } = scene({ refuse: "witness.serve" });
-    await expect(attach()).rejects.toEqual(refusal("refused"));
+    await expect(attach()).rejects.toMatchObject(refusal("refused"));
     expect(done.filter((each) => each.includes(": witness."))).toEqual(["witness: witness.retire"]);
   });
 
   it("is rolled back everywhere if a node does not get its vote", async () => {
     const { done, files, attach } = scene({ refuse: "witness.connect" });
-    await expect(attach()).rejects.toEqual(refusal("refused"));
+    await expect(attach()).rejects.toMatchObject(refusal("refused"));
     expect(files()).toEqual(everywhere(without));
     expect(done.filter((each) => each.endsWith("witness.disconnect"))).toHaveLength(nodes.length);
     expect(done.at(-1)).toBe("witness: witness.retire");
@@ -119,7 +117,7 @@ describe("a witness that is added", () => {
 
   it("stays connected if a node crashes while connecting, because the other needs its vote", async () => {
     const { run, done, attach } = scene({ crashAt: "witness.connect" });
-    await expect(attach()).rejects.toEqual(refusal("lost"));
+    await expect(attach()).rejects.toMatchObject(refusal("lost"));
     expect(done.slice(done.indexOf("alpha: witness.connect") + 1)).toEqual([
       "alpha: cluster.write-configuration",
     ]);
@@ -162,19 +160,19 @@ describe("a witness that is removed", () => {
 
   it("stays while the nodes that are up would have no majority without it", async () => {
     const { done, detach } = scene({ conf: withIt, up: [] });
-    await expect(detach()).rejects.toEqual(refusal("witness.needed"));
+    await expect(detach()).rejects.toMatchObject(refusal("witness.needed"));
     expect(done).toEqual([]);
   });
 
   it("keeps its vote when a node cannot be written to", async () => {
     const { files, detach } = scene({ conf: withIt, refuse: "cluster.reload-corosync" });
-    await expect(detach()).rejects.toEqual(refusal("refused"));
+    await expect(detach()).rejects.toMatchObject(refusal("refused"));
     expect(files()).toEqual(everywhere(withIt));
   });
 
   it("gets new keys and its vote again if a node fails to disconnect", async () => {
     const { done, files, detach } = scene({ conf: withIt, refuse: "witness.disconnect", times: 1 });
-    await expect(detach()).rejects.toEqual(refusal("refused"));
+    await expect(detach()).rejects.toMatchObject(refusal("refused"));
     expect(files()).toEqual(everywhere(withIt));
     expect(done).toContain("beta: witness.request-certificate");
     expect(done.slice(-2)).toEqual(nodes.map(({ name }) => `${name}: witness.connect`));
@@ -182,7 +180,7 @@ describe("a witness that is removed", () => {
 
   it("stays out of corosync.conf if a node crashes while disconnecting, and a warning says so", async () => {
     const { run, files, detach } = scene({ conf: withIt, crashAt: "witness.disconnect" });
-    await expect(detach()).rejects.toEqual(refusal("lost"));
+    await expect(detach()).rejects.toMatchObject(refusal("lost"));
     expect(files()).toEqual(everywhere(without));
     expect(run.steps.at(-1)).toMatchObject({ state: "warning", finding: { code: "witness.left-out" } });
   });
