@@ -1,42 +1,29 @@
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { beforeAll, describe, expect, it } from "vitest";
 import { run } from "@/cli/run";
 import { triedDefinition } from "@/compiler/editing/testing/bad-edits";
 import { version } from "@/package.json";
-import { ConsoleUnderTest } from "@/server/testing/console-under-test";
+import { consoleWithOwner, everywhere, testConsole } from "@/server/identity/testing/console-with-people";
 import { joinedCluster } from "@/server/testing/joined-cluster";
 
 /** Against a console with two clusters whose agents are not connected: what it does to a real one is e2e/move-group.e2e.ts. */
 describe("the command line", { timeout: 60_000 }, () => {
-  let tested: ConsoleUnderTest;
-  let owner: string;
+  const scene = consoleWithOwner();
   let env: Record<string, string>;
   beforeAll(async () => {
-    tested = await ConsoleUnderTest.start();
-    owner = await tested.signIn();
-    await tested.confirmAll();
+    const { tested, owner } = scene;
     for (const name of ["shop", "mail"]) {
       const definition = { ...triedDefinition(), name };
       await joinedCluster(tested, owner, { definition, hostPrefix: `${name}-` });
     }
-    const made = await tested.call("POST", "/api/v1/service-tokens", owner, {
-      name: "cli",
-      rights: { console: "viewer", clusters: {} },
-      dangerous: false,
-      validDays: 1,
-    });
+    const made = await scene.makeToken(owner, { rights: everywhere("viewer") }, "service");
     env = { UNDERSTUDY_URL: tested.url, UNDERSTUDY_TOKEN: made.body.secret };
   }, 60_000);
-  afterAll(() => tested?.stop());
 
   const understudy = async (line: string, as: Record<string, string> = env) => {
     const told = { out: "", err: "" };
     const exit = await run(line.split(" ").filter(Boolean), as, {
-      out: (text) => {
-        told.out += `${text}\n`;
-      },
-      err: (text) => {
-        told.err += `${text}\n`;
-      },
+      out: (text) => (told.out += `${text}\n`),
+      err: (text) => (told.err += `${text}\n`),
     });
     return { exit, ...told };
   };
@@ -71,16 +58,11 @@ describe("the command line", { timeout: 60_000 }, () => {
   });
 
   it("what is dangerous takes a reason, and is not done where it waits for a second person's approval", async () => {
-    const { clusters, database } = tested.parts;
-    const token = await tested.call("POST", "/api/v1/service-tokens", owner, {
-      name: "night",
-      rights: { console: "administrator", clusters: {} },
-      dangerous: true,
-      validDays: 1,
-    });
+    const { clusters, database } = scene.tested.parts;
+    const token = await scene.makeToken(scene.owner, { dangerous: true }, "service");
     const as = { ...env, UNDERSTUDY_TOKEN: token.body.secret };
     expect(await understudy("fence beta --cluster shop", as)).toMatchObject({ exit: 2 });
-    await tested.addPerson(owner, "ann", { console: "administrator", clusters: {} });
+    await scene.person(everywhere("administrator"));
     const shop = clusters.all().find(({ definition }) => definition.name === "shop")?.id ?? "";
     await clusters.setApproval(shop, true);
     const { exit, out, err } = await understudy("fence beta --cluster shop --reason Hangs", as);
@@ -92,8 +74,7 @@ describe("the command line", { timeout: 60_000 }, () => {
   });
 
   it("says how to reach a console that uses TLS with its own certificate", async () => {
-    const secured = await ConsoleUnderTest.start({ UNDERSTUDY_TLS: "own" });
-    onTestFinished(() => secured.stop());
+    const secured = await testConsole({ UNDERSTUDY_TLS: "own" });
     const address = `127.0.0.1:${new URL(secured.url).port}`;
     const plain = await understudy("status", { ...env, UNDERSTUDY_URL: `http://${address}` });
     expect(plain.exit).toBe(3);

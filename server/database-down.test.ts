@@ -1,40 +1,22 @@
 import { readFile } from "node:fs/promises";
-import { io } from "socket.io-client";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { connect, joinAs } from "@/server/testing/agent-under-test";
-import { ConsoleUnderTest, eventually } from "@/server/testing/console-under-test";
+import { describe, expect, it } from "vitest";
+import { openLive } from "@/server/http/testing/open-live";
+import { consoleWithOwner } from "@/server/identity/testing/console-with-people";
+import { connect } from "@/server/testing/agent-under-test";
+import { eventually } from "@/server/testing/console-under-test";
 
 describe("while the database is down", () => {
-  let tested: ConsoleUnderTest;
-  beforeAll(async () => {
-    tested = await ConsoleUnderTest.start();
-  }, 60_000);
-  afterAll(() => tested?.stop());
+  const scene = consoleWithOwner();
 
   it("the live state goes on and says so, what needs the database is refused, agents stay, and all heals", async () => {
-    const cookie = await tested.signIn();
+    const { tested, owner: cookie } = scene;
     const ended = await tested.signIn();
-    expect((await tested.call("GET", "/api/v1/session", ended)).status).toBe(200);
-    await fetch(`${tested.url}/api/auth/sign-out`, {
-      method: "POST",
-      headers: { cookie: ended, origin: tested.url, "content-type": "application/json" },
-      body: "{}",
-    });
+    expect(await scene.statusOf(ended)).toBe(200);
+    await scene.postAuth("sign-out", {}, ended);
     await tested.call("GET", "/api/v1/session", cookie);
     const ca = tested.parts.authority.certificatePem;
-    const agent = await connect(
-      tested.agentPort,
-      ca,
-      await joinAs(tested.agentPort, ca, (await tested.joinSecret(cookie)).secret, "alpha"),
-    );
-    const open = () =>
-      io(tested.url, {
-        path: "/live",
-        extraHeaders: { cookie },
-        transports: ["websocket"],
-        reconnection: false,
-        forceNew: true,
-      });
+    const agent = await connect(tested.agentPort, ca, await scene.joinServer("alpha"));
+    const open = () => openLive(tested.url, { cookie });
     const browser = open();
     const told: string[] = [];
     browser.on("patch", ({ patch }) => patch.set?.database && told.push(patch.set.database));
@@ -50,11 +32,9 @@ describe("while the database is down", () => {
       expect((await tested.call("GET", "/api/v1/state", cookie)).body.state.database).toBe("down");
       const refused = await tested.call("POST", "/api/v1/join-tokens", cookie);
       expect([refused.status, refused.body.code]).toEqual([503, "database.down"]);
-      expect((await tested.call("GET", "/api/v1/session", "understudy.session_token=un.known")).status).toBe(
-        503,
-      );
+      expect(await scene.statusOf("understudy.session_token=un.known")).toBe(503);
       // Seen not long ago, but it was ended since.
-      expect((await tested.call("GET", "/api/v1/session", ended)).status).toBe(503);
+      expect(await scene.statusOf(ended)).toBe(503);
       const ack = await agent.timeout(2000).emitWithAck("pulse", { at: Date.now(), reportSequence: 0 });
       expect(ack.now).toBeGreaterThan(0);
       const reloaded = open();

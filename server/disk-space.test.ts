@@ -1,33 +1,26 @@
 import { execFile } from "node:child_process";
-import { chmod, mkdtemp, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { consoleWithOwner } from "@/server/identity/testing/console-with-people";
+import { suiteFolder } from "@/server/start/testing/test-folders";
 import { ConsoleUnderTest, eventually } from "@/server/testing/console-under-test";
 
 const run = promisify(execFile);
 
 /** On a small disk of its own, which only root can mount. */
 describe.runIf(process.getuid?.() === 0)("a full disk", () => {
-  let tested: ConsoleUnderTest;
-  let disk: string;
+  const disk = suiteFolder();
   beforeAll(async () => {
-    disk = await mkdtemp(join(tmpdir(), "understudy-disk-"));
     await run("mount", ["-t", "tmpfs", "-o", "size=200m,mode=0755", "tmpfs", disk]);
-    await chmod(disk, 0o755);
-    tested = await ConsoleUnderTest.start({ UNDERSTUDY_DATA: join(disk, "data") });
-  }, 60_000);
-  afterAll(async () => {
-    await tested?.stop();
-    await run("umount", [disk]);
-    await rm(disk, { recursive: true });
   });
+  afterAll(() => run("umount", [disk]));
+  const scene = consoleWithOwner(() => ConsoleUnderTest.start({ UNDERSTUDY_DATA: join(disk, "data") }));
 
   it("is named in /healthz and in the live state, until there is space again", async () => {
-    const health = async () => (await tested.call("GET", "/healthz", "")).body;
-    const cookie = await tested.signIn();
-    const shown = async () => (await tested.call("GET", "/api/v1/state", cookie)).body.state.disk;
+    const health = async () => (await scene.tested.call("GET", "/healthz", "")).body;
+    const shown = async () => (await scene.read("state")).state.disk;
     expect(await health()).toMatchObject({ status: "ok", disk: "ok" });
     expect(await shown()).toBe("ok");
     const filler = join(disk, "filler");

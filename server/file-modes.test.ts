@@ -1,11 +1,10 @@
 import { execFile } from "node:child_process";
-import { lstat, mkdtemp, readdir, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { lstat, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { beforeAll, describe, expect, it } from "vitest";
 import { LabIdentityProvider } from "@/lab/stand/identity-provider";
-import { ConsoleUnderTest } from "@/server/testing/console-under-test";
+import { consoleWithSilentProvider } from "@/server/identity/provider/testing/console-with-provider";
 
 const run = promisify(execFile);
 const isRoot = process.getuid?.() === 0;
@@ -15,29 +14,21 @@ const asNobody = (program: string, ...args: string[]) =>
   run("setpriv", [`--reuid=${NOBODY}`, `--regid=${NOBODY}`, "--clear-groups", program, ...args]);
 
 describe("files and sockets of the console (permissions of a socket leaked a token, pcs CVE-2022-2735)", () => {
-  let tested: ConsoleUnderTest;
-  let provider: LabIdentityProvider;
-  let settings: string;
+  const scene = consoleWithSilentProvider(LabIdentityProvider.start);
+  let dataDir: string;
   let all: { path: string; mode: number; kind: "file" | "directory" | "socket" }[];
   beforeAll(async () => {
-    provider = await LabIdentityProvider.start();
-    settings = await mkdtemp(join(tmpdir(), "understudy-modes-"));
-    tested = await ConsoleUnderTest.start(await provider.settingsIn(settings));
-    await tested.joinSecret(await tested.signIn());
-    const entries = await readdir(tested.dataDir, { recursive: true, withFileTypes: true });
+    ({ dataDir } = scene.tested);
+    await scene.tested.joinSecret(scene.owner);
+    const entries = await readdir(dataDir, { recursive: true, withFileTypes: true });
     all = await Promise.all(
-      [tested.dataDir, ...entries.map((each) => join(each.parentPath, each.name))].map(async (path) => {
+      [dataDir, ...entries.map((each) => join(each.parentPath, each.name))].map(async (path) => {
         const found = await lstat(path);
         const kind = found.isDirectory() ? "directory" : found.isSocket() ? "socket" : "file";
-        return { path: path.slice(tested.dataDir.length), mode: found.mode & 0o777, kind } as const;
+        return { path: path.slice(dataDir.length), mode: found.mode & 0o777, kind } as const;
       }),
     );
   }, 60_000);
-  afterAll(async () => {
-    await tested?.stop();
-    await provider?.close();
-    await rm(settings, { recursive: true, force: true });
-  });
 
   it("are closed to others, each by its own mode", () => {
     // The ways in: through the data directory passes Postgres where the console runs as root; what is below is closed.
@@ -60,8 +51,8 @@ describe("files and sockets of the console (permissions of a socket leaked a tok
   });
 
   it.runIf(isRoot)("tried as an ordinary user: nothing is listed, read, or connected to", async () => {
-    await expect(asNobody("ls", tested.dataDir)).rejects.toThrow(/Permission denied/);
-    const files = all.filter(({ kind }) => kind === "file").map(({ path }) => join(tested.dataDir, path));
+    await expect(asNobody("ls", dataDir)).rejects.toThrow(/Permission denied/);
+    const files = all.filter(({ kind }) => kind === "file").map(({ path }) => join(dataDir, path));
     expect(files.length).toBeGreaterThan(100);
     const tried = ["/etc/passwd", ...files];
     const { stdout } = await asNobody(
@@ -75,7 +66,7 @@ describe("files and sockets of the console (permissions of a socket leaked a tok
     const socket = all.find(({ kind, path }) => kind === "socket" && path.includes("PGSQL"));
     expect(socket, "the socket of the database").toBeDefined();
     const connect = 'print IO::Socket::UNIX->new(Peer => $ARGV[0]) ? "connected" : $!';
-    const path = join(tested.dataDir, socket?.path ?? "");
+    const path = join(dataDir, socket?.path ?? "");
     const { stdout: said } = await asNobody("perl", "-MIO::Socket::UNIX", "-e", connect, path);
     expect(said).toBe("Permission denied");
   });

@@ -1,11 +1,13 @@
 import { connect as connectTcp } from "node:net";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
-import { io, type Socket } from "socket.io-client";
+import type { Socket } from "socket.io-client";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { openLive } from "@/server/http/testing/open-live";
+import { consoleWithOwner } from "@/server/identity/testing/console-with-people";
 import { portOf } from "@/server/start/ports";
-import { connect, joinAs } from "@/server/testing/agent-under-test";
-import { ConsoleUnderTest, eventually } from "@/server/testing/console-under-test";
+import { connect, type Identity } from "@/server/testing/agent-under-test";
+import { eventually } from "@/server/testing/console-under-test";
 
 const seed = Number(process.env.FUZZ_SEED);
 const ROUNDS = 250;
@@ -81,36 +83,23 @@ describe(`frames that are malformed, oversized, out of order or sent again (FUZZ
   timeout: 120_000,
 }, () => {
   const random = randomFrom(seed);
-  let tested: ConsoleUnderTest;
-  let cookie: string;
-  let ca: string;
+  const scene = consoleWithOwner();
   let agent: Socket;
   let browser: Socket;
   let pulses = 0;
   beforeAll(async () => {
-    tested = await ConsoleUnderTest.start();
-    cookie = await tested.signIn();
-    ca = tested.parts.authority.certificatePem;
-    agent = await connect(tested.agentPort, ca, await joinNew("bystander"));
+    agent = await openAgent(await scene.joinServer("bystander"));
     browser = openBrowser();
     browser.on("pulse", () => pulses++);
     await new Promise((resolve) => browser.once("snapshot", resolve));
   }, 60_000);
-  afterAll(async () => {
+  afterAll(() => {
     agent?.close();
     browser?.close();
-    await tested?.stop();
   });
-  const joinNew = async (name: string) =>
-    joinAs(tested.agentPort, ca, (await tested.joinSecret(cookie)).secret, name);
-  const openBrowser = () =>
-    io(tested.url, {
-      path: "/live",
-      extraHeaders: { cookie },
-      transports: ["websocket"],
-      reconnection: false,
-      forceNew: true,
-    });
+  const openAgent = (identity: Identity) =>
+    connect(scene.tested.agentPort, scene.tested.parts.authority.certificatePem, identity);
+  const openBrowser = () => openLive(scene.tested.url, { cookie: scene.owner });
   /** Past socket.io, straight into the websocket. */
   const throwAt = (socket: Socket, frame: string | Buffer) => {
     const { transport } = socket.io.engine as unknown as { transport: { ws: { send(data: unknown): void } } };
@@ -120,8 +109,8 @@ describe(`frames that are malformed, oversized, out of order or sent again (FUZZ
   /** The console lives, and whoever did nothing wrong is served as before. */
   async function othersAreServed(): Promise<void> {
     const seen = pulses;
-    expect((await tested.call("GET", "/healthz", "")).body.status).toBe("ok");
-    expect((await tested.call("GET", "/api/v1/state", cookie)).status).toBe(200);
+    expect((await scene.tested.call("GET", "/healthz", "")).body.status).toBe("ok");
+    expect((await scene.call(scene.owner, "GET", "state")).status).toBe(200);
     const ack = await agent.timeout(3000).emitWithAck("pulse", { at: Date.now(), reportSequence: 0 });
     expect(ack.now).toBeGreaterThan(0);
     await eventually("the next pulse", () => pulses > seen, 5);
@@ -138,7 +127,7 @@ describe(`frames that are malformed, oversized, out of order or sent again (FUZZ
       }
       throwAt(socket, frame());
       // It may have cost the connection: known once the console has read it.
-      if (round % 10 === 9) await tested.call("GET", "/healthz", "");
+      if (round % 10 === 9) await scene.tested.call("GET", "/healthz", "");
     }
     socket.close();
   }
@@ -158,12 +147,12 @@ describe(`frames that are malformed, oversized, out of order or sent again (FUZZ
   });
 
   it("on the agents' socket cost at most their sender's connection, and no memory", async () => {
-    const identity = await joinNew("thrower");
+    const identity = await scene.joinServer("thrower");
     const events = ["hello", "pulse", "report", "events", "renew", "task-step", "task-end"];
     const frame = () => frameOf(random, "/agent,", events);
-    await throwFrames(() => connect(tested.agentPort, ca, identity), frame);
+    await throwFrames(() => openAgent(identity), frame);
     const before = heapAfterCollection();
-    for (let i = 0; i < 3; i++) await throwFrames(() => connect(tested.agentPort, ca, identity), frame);
+    for (let i = 0; i < 3; i++) await throwFrames(() => openAgent(identity), frame);
     expect(heapAfterCollection() - before).toBeLessThan(24 * MIB);
     await othersAreServed();
   });
@@ -172,7 +161,7 @@ describe(`frames that are malformed, oversized, out of order or sent again (FUZZ
     const socket = await connected(openBrowser());
     throwAt(socket, `42["resync",{"x":"${"x".repeat(65 * 1024)}"}]`);
     await eventually("cut", () => !socket.connected);
-    const agentSocket = await connect(tested.agentPort, ca, await joinNew("long"));
+    const agentSocket = await openAgent(await scene.joinServer("long"));
     throwAt(agentSocket, `42/agent,["report",{"x":"${"x".repeat(9 * MIB)}"}]`);
     await eventually("cut", () => !agentSocket.connected);
     await othersAreServed();
@@ -212,12 +201,12 @@ describe(`frames that are malformed, oversized, out of order or sent again (FUZZ
         socket.on("close", () => resolve(told));
       });
     for (let round = 0; round < ROUNDS; round += 25) {
-      const all = Array.from({ length: 25 }, () => exchange(portOf(tested.parts.web), request()));
+      const all = Array.from({ length: 25 }, () => exchange(portOf(scene.tested.parts.web), request()));
       for (const told of await Promise.all(all)) {
         if (told !== "") expect(told).toMatch(/^HTTP\/1\.1 (200|307|4\d\d) /);
         expect(told).not.toMatch(/^HTTP\/1\.1 5|at .+\.(ts|js):\d+/m);
       }
-      await Promise.all(Array.from({ length: 5 }, () => exchange(tested.agentPort, request())));
+      await Promise.all(Array.from({ length: 5 }, () => exchange(scene.tested.agentPort, request())));
     }
     await othersAreServed();
   });

@@ -1,13 +1,12 @@
 import { generateKeyPairSync, randomBytes, randomUUID } from "node:crypto";
-import { mkdtemp, readFile, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { unzipSync } from "fflate";
-import { io } from "socket.io-client";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { settleLinks } from "@/compiler/corosync-conf/links";
 import { applyEdit } from "@/compiler/editing/apply-edit";
 import { triedDefinition } from "@/compiler/editing/testing/bad-edits";
+import { webhookChannel } from "@/features/notifications/testing/webhook-channel";
 import { everyAnswer } from "@/lab/stand/every-answer";
 import { everyRow } from "@/lab/stand/every-row";
 import { LabIdentityProvider } from "@/lab/stand/identity-provider";
@@ -18,9 +17,12 @@ import { SecretSearch } from "@/lab/stand/secret-search";
 import { totpOf } from "@/lab/stand/totp";
 import { api, type EndpointName } from "@/protocol/api";
 import { MASK } from "@/protocol/secret-name";
+import { openLive } from "@/server/http/testing/open-live";
+import { consoleWithSilentProvider } from "@/server/identity/provider/testing/console-with-provider";
 import { createLog } from "@/server/log";
+import { testFolder } from "@/server/start/testing/test-folders";
 import { goodInAddress } from "@/server/testing/bad-addresses";
-import { ConsoleUnderTest, eventually, PASSWORD } from "@/server/testing/console-under-test";
+import { type ConsoleUnderTest, eventually, PASSWORD } from "@/server/testing/console-under-test";
 import { joinedCluster } from "@/server/testing/joined-cluster";
 import { excusedEndpoints, isCallOf } from "@/server/testing/planted-endpoints";
 import { standInNodes } from "@/server/testing/stand-in-nodes";
@@ -37,8 +39,6 @@ describe("secrets in API objects (Rancher CVE-2021-36782): planted ones are nowh
   timeout: 300_000,
 }, () => {
   let tested: ConsoleUnderTest;
-  let provider: LabIdentityProvider;
-  let directory: string;
   let owner: string;
   let clusterId: string;
   let joined: Awaited<ReturnType<typeof joinedCluster>>;
@@ -49,27 +49,23 @@ describe("secrets in API objects (Rancher CVE-2021-36782): planted ones are nowh
   let logged = "";
   const search = new SecretSearch();
   const told = new ResponseRecord();
+  const log = createLog("trace", {
+    write: (line: string) => {
+      logged += line;
+    },
+  });
+  const scene = consoleWithSilentProvider(LabIdentityProvider.start, {}, log);
 
   beforeAll(async () => {
-    provider = await LabIdentityProvider.start();
-    directory = await mkdtemp(join(tmpdir(), "understudy-planted-"));
-    const log = createLog("trace", {
-      write: (line: string) => {
-        logged += line;
-      },
-    });
-    tested = await ConsoleUnderTest.start(await provider.settingsIn(directory), log);
-    search.plant("the client's secret", provider.clientSecret);
+    ({ tested, owner } = scene);
+    search.plant("the client's secret", scene.provider.clientSecret);
     search.plant("the password", PASSWORD);
-    owner = await signIn("admin");
-    await tested.confirmAll();
+    search.plant("the signature of the owner's session", decodeURIComponent(owner).split(".").at(-1) ?? "");
     const tried = settleLinks(triedDefinition(), triedDefinition());
     const definition = { ...tried, secretParameters: { [DEVICE]: ["password"] } };
     joined = await joinedCluster(tested, owner, { definition });
     ({ clusterId } = joined);
-    const kept = marked();
-    search.plant("a fence device's secret", kept);
-    const secrets = { [DEVICE]: { password: kept } };
+    const secrets = { [DEVICE]: { password: planted("a fence device's secret") } };
     await tested.parts.clusters.save(clusterId, {
       definition: tested.parts.clusters.require(clusterId).definition,
       secrets,
@@ -85,19 +81,11 @@ describe("secrets in API objects (Rancher CVE-2021-36782): planted ones are nowh
     for (const who of ["authority", "console"])
       search.plant(`the key of the ${who}`, await keyInFile(tested.dataDir, who));
   }, 120_000);
-  afterAll(async () => {
+  afterAll(() => {
     nodes?.close();
-    await tested?.stop();
-    await provider?.close();
     told.close();
-    await rm(directory, { recursive: true, force: true });
   });
 
-  const signIn = async (name: string) => {
-    const cookie = await tested.signIn(PASSWORD, name);
-    search.plant(`the signature of ${name}'s session`, decodeURIComponent(cookie).split(".").at(-1) ?? "");
-    return cookie;
-  };
   /** Asks, and keeps what was answered to be looked through. */
   const ask = async (method: string, path: string, as: string, body?: unknown) => {
     const answer = await tested.call(method, path, as, body);
@@ -163,23 +151,12 @@ describe("secrets in API objects (Rancher CVE-2021-36782): planted ones are nowh
     for (const code of body.backupCodes) search.plant("a recovery code", code);
     await post("verify-totp", { code: totpOf(body.totpURI) });
     await post("verify-backup-code", { code: body.backupCodes[0] }).catch(() => {});
-    const rights = { console: "viewer", clusters: {} };
-    const { body: invited } = await tested.call("POST", "/api/v1/invitations", owner, {
-      name: "bob",
-      rights,
-    });
-    search.plant("an invitation", String(invited.path).split("#")[1] ?? "");
-    const wanted = { rights, dangerous: false, validDays: 1 };
-    const { body: token } = await tested.call("POST", "/api/v1/api-tokens", owner, {
-      name: "one",
-      ...wanted,
-    });
-    search.plant("a token", token.secret);
-    await ask("GET", "/api/v1/state", `Bearer ${token.secret}`);
+    search.plant("an invitation", (await scene.invite()).secret);
+    const token = planted("a token", (await scene.makeToken(owner)).body.secret);
+    await ask("GET", "/api/v1/state", `Bearer ${token}`);
     search.plant("a join line", (await tested.joinSecret(owner)).secret);
     // What is wrong beside it must not make the refusal repeat it.
-    const wrong = marked();
-    search.plant("a password that was refused", wrong);
+    const wrong = planted("a password that was refused");
     for (const body of [
       { password: [wrong] },
       { password: wrong, more: 1 },
@@ -197,8 +174,7 @@ describe("secrets in API objects (Rancher CVE-2021-36782): planted ones are nowh
   });
 
   it("fence devices': given with a request that is taken, refused, or malformed, in every place there is", async () => {
-    const secret = marked();
-    search.plant("a fence device's secret in a request", secret);
+    const secret = planted("a fence device's secret in a request");
     const edit = {
       type: "set-fence-device",
       device: null,
@@ -426,28 +402,12 @@ describe("secrets in API objects (Rancher CVE-2021-36782): planted ones are nowh
 
   it("channels' and backups', and one in a refused request to every endpoint", async () => {
     const url = `http://127.0.0.1:${tested.agentPort}/${planted("a channel's address", randomUUID())}`;
-    const rule = {
-      clusters: null,
-      level: "at-risk",
-      kinds: ["failover"],
-      quietHours: null,
-      timeZone: "UTC",
-      language: "en",
-    };
-    const channel = {
-      name: "Chat",
-      enabled: false,
-      target: {
-        kind: "webhook",
-        settings: {},
-        secrets: { url, signingSecret: planted("a signing secret", randomUUID()) },
-      },
-      rule,
-    };
+    const channel = { ...webhookChannel(url, {}, planted("a signing secret", randomUUID())), enabled: false };
     const { body: created } = await ask("POST", api.createNotificationChannel.path, owner, channel);
     expect(created).toHaveProperty("id");
     await ask("PUT", `${api.createNotificationChannel.path}/${created.id}`, owner, channel);
-    const plan = { enabled: false, time: "03:00", keep: 7, place: { kind: "directory", path: directory } };
+    const place = { kind: "directory", path: await testFolder() };
+    const plan = { enabled: false, time: "03:00", keep: 7, place };
     await ask("PUT", api.changeBackupPlan.path, owner, {
       ...plan,
       secrets: { passphrase: planted("a passphrase") },
@@ -475,11 +435,7 @@ describe("secrets in API objects (Rancher CVE-2021-36782): planted ones are nowh
     expect.soft(unsearched.sort()).toEqual([...excusedEndpoints].sort());
     expect(answers.filter(({ status }) => status >= 500 && status !== 503)).toEqual([]);
     for (const { path, text } of answers) told.add(`answer of GET ${path}`, text);
-    const socket = io(tested.url, {
-      path: "/live",
-      extraHeaders: { cookie: owner },
-      transports: ["websocket"],
-    });
+    const socket = openLive(tested.url, { cookie: owner });
     const frames: string[] = [];
     socket.onAny((...frame) => frames.push(JSON.stringify(frame)));
     await eventually("a snapshot and a pulse", () => frames.length > 1);

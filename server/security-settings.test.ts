@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
-import { afterEach, describe, expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import { featureEnvironment, readConfig } from "@/server/config";
-import { ConsoleUnderTest } from "@/server/testing/console-under-test";
+import { testConsole } from "@/server/identity/testing/console-with-people";
 
 /** Settings that protect something → the test with missing or wrong ones: FILE › TITLE. */
 const protecting: Record<string, string> = {
@@ -25,7 +25,7 @@ const protecting: Record<string, string> = {
   UNDERSTUDY_CHECK_NETWORKS:
     "features/availability/server/service-watch.test.ts › asks no address that the settings do not allow",
   UNDERSTUDY_BACKUP_HOSTS:
-    "features/backups/server/places/s3-hosts.test.ts › sends nothing to a host that the settings do not allow",
+    "features/backups/server/places/s3-faults.test.ts › sends nothing to a host that the settings do not allow",
   UNDERSTUDY_PROXY:
     "features/notifications/channels/channels.test.ts › a webhook and an e-mail arrive, and a failure names the proxy",
   UNDERSTUDY_NO_PROXY: "server/outgoing/proxy.test.ts › applies to %s, port %i: %s",
@@ -39,9 +39,6 @@ const others = [
 ];
 
 describe("a security option that was silently ignored (booth CVE-2022-2553)", { timeout: 60_000 }, () => {
-  let tested: ConsoleUnderTest | undefined;
-  afterEach(() => tested?.stop());
-
   it("every setting that protects something has a test that shows it", () => {
     const declared = readFileSync("server/config.ts", "utf8").matchAll(/^ {2}([A-Z][A-Z_]+):/gm);
     const names = [...[...declared].map(([, name]) => name), ...Object.keys(featureEnvironment)];
@@ -62,14 +59,14 @@ describe("a security option that was silently ignored (booth CVE-2022-2553)", { 
   );
 
   it.each([5, 720])("the idle minutes are those that were set: %i", async (minutes) => {
-    tested = await ConsoleUnderTest.start({ UNDERSTUDY_IDLE_MINUTES: String(minutes) });
+    const tested = await testConsole({ UNDERSTUDY_IDLE_MINUTES: String(minutes) });
     const { session } = tested.parts.database.prisma;
     const idleFor = async (ms: number) => {
-      const cookie = (await tested?.signIn()) ?? "";
+      const cookie = await tested.signIn();
       const seenAt = new Date(Date.now() - ms);
       // Twelve hours after it began a session ends anyway.
       await session.updateMany({ data: { seenAt, expiresAt: new Date(Date.now() + 3600_000) } });
-      return (await tested?.call("GET", "/api/v1/session", cookie))?.status;
+      return (await tested.call("GET", "/api/v1/session", cookie)).status;
     };
     expect(await idleFor((minutes - 0.5) * 60_000)).toBe(200);
     expect(await idleFor((minutes + 0.5) * 60_000)).toBe(401);

@@ -1,4 +1,4 @@
-import { type ChildProcess, spawn } from "node:child_process";
+import { spawn } from "node:child_process";
 import { expect, it } from "vitest";
 import { eventually } from "@/server/testing/console-under-test";
 
@@ -11,11 +11,7 @@ const program = `
   setInterval(() => {}, 1000);
   console.log("ready");`;
 
-function start(command = [process.execPath]): {
-  child: ChildProcess;
-  said: () => string;
-  ended: Promise<number | null>;
-} {
+async function start(command = [process.execPath]) {
   const [first = "", ...args] = [...command, "--import", "tsx", "--input-type=module", "--eval", program];
   const child = spawn(first, args, {
     stdio: ["ignore", "pipe", "inherit"],
@@ -23,14 +19,15 @@ function start(command = [process.execPath]): {
   });
   let said = "";
   child.stdout?.on("data", (chunk) => (said += chunk));
-  return { child, said: () => said, ended: new Promise((resolve) => child.once("exit", resolve)) };
+  const ended = new Promise((resolve) => child.once("exit", resolve));
+  await eventually("ready", () => said.includes("ready"), 30);
+  return { child, said: () => said, ended };
 }
 
 it.each(["SIGTERM", "SIGINT", "SIGHUP"] as const)(
   "%s ends the console in order, also if each program that started it passes the signal on",
   async (signal) => {
-    const { child, said, ended } = start();
-    await eventually("ready", () => said().includes("ready"), 30);
+    const { child, said, ended } = await start();
     for (let times = 0; times < 3; times++) child.kill(signal);
     expect(await ended).toBe(0);
     expect(said()).toContain("part ended");
@@ -38,8 +35,7 @@ it.each(["SIGTERM", "SIGINT", "SIGHUP"] as const)(
 );
 
 it("a second signal after a second ends it at once", async () => {
-  const { child, said, ended } = start();
-  await eventually("ready", () => said().includes("ready"), 30);
+  const { child, said, ended } = await start();
   child.kill("SIGINT");
   const again = setInterval(() => child.kill("SIGINT"), 1200);
   expect(await ended).toBe(130);
@@ -48,8 +44,7 @@ it("a second signal after a second ends it at once", async () => {
 });
 
 it("the end of the shell in which npm started it ends the console", async () => {
-  const shell = start(["/bin/sh", "-c", '"$@"; true', "sh", process.execPath]);
-  await eventually("ready", () => shell.said().includes("ready"), 30);
+  const shell = await start(["/bin/sh", "-c", '"$@"; true', "sh", process.execPath]);
   shell.child.kill("SIGTERM");
   await shell.ended;
   await eventually("the part's end", () => shell.said().includes("part ended"), 10);

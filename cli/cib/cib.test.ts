@@ -1,10 +1,10 @@
-import { mkdtemp, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { beforeAll, expect, test } from "vitest";
 import { run } from "@/cli/run";
+import { suiteFolder } from "@/server/start/testing/test-folders";
 
-let folder: string;
+const folder = suiteFolder();
 const file = (name: string) => join(folder, name);
 
 async function cib(...args: string[]) {
@@ -18,13 +18,11 @@ async function cib(...args: string[]) {
 }
 
 beforeAll(async () => {
-  folder = await mkdtemp(join(tmpdir(), "cib-"));
   await writeFile(file("cib.xml"), '<cib epoch="1"><configuration><nodes/></configuration></cib>');
   await writeFile(file("page.xml"), "<html/>");
   await writeFile(file("broken.json"), "{");
   await writeFile(file("other.json"), '{"configuration": {"nodes": [{"id": 1}]}}');
 });
-afterAll(() => rm(folder, { recursive: true, force: true }));
 
 test("adopt prints a definition that compile turns into the CIB again", async () => {
   const adopted = await cib("adopt", file("cib.xml"));

@@ -1,6 +1,7 @@
 import { chooseCommand } from "@/e2e/menus";
 import { seen } from "@/e2e/seen";
 import { expect, locate, test, waitHealthy } from "@/e2e/stand";
+import { webhookChannel } from "@/features/notifications/testing/webhook-channel";
 import { HttpReceiver } from "@/lab/stand/http-receiver";
 
 // A node that other tests crashed in the last ten minutes counts as flapping, and its next crash is not reported.
@@ -21,23 +22,7 @@ test("a maintenance window silences a failover, and ends by itself", async ({
   const dialog = page.getByRole("dialog");
   const notice = page.locator('[data-attention^="maintenance-window"]');
   const { id } = await stand.client.call("createNotificationChannel", {
-    body: {
-      name: "Windows",
-      enabled: true,
-      rule: {
-        clusters: null,
-        level: "at-risk",
-        kinds: ["service-down", "failover"],
-        quietHours: null,
-        timeZone: "UTC",
-        language: "en",
-      },
-      target: {
-        kind: "webhook",
-        settings: {},
-        secrets: { url: receiver.url, signingSecret: "x".repeat(20) },
-      },
-    },
+    body: webhookChannel(receiver.url, { kinds: ["service-down", "failover"] }),
   });
   const failOver = async () => {
     const [lost = ""] = await locate(stand, "alpha", "Web-Server");

@@ -1,6 +1,7 @@
 import { seen } from "@/e2e/seen";
 import { expect, type Stand, test, type WebCluster, waitHealthy, webNodes } from "@/e2e/stand";
-import { MailReceiver } from "@/features/notifications/testing/mail-receiver";
+import { MailReceiver, mailTarget } from "@/features/notifications/testing/mail-receiver";
+import { webhookChannel } from "@/features/notifications/testing/webhook-channel";
 import { HttpReceiver } from "@/lab/stand/http-receiver";
 import { until } from "@/lab/stand/until";
 import { servedBy } from "@/lab/stand/web-page";
@@ -84,18 +85,7 @@ async function crashOwner(stand: Stand, cluster: WebCluster) {
 }
 
 async function addChannels({ client }: Stand): Promise<void> {
-  const rule = {
-    ...({ clusters: null, level: "at-risk", kinds: ["service-down", "failover", "recovered"] } as const),
-    ...({ quietHours: null, timeZone: "UTC", language: "en" } as const),
-  };
-  const from = { from: "cluster@example.com", to: ["ops@example.com"] };
-  const server = { host: "127.0.0.1", port: mails.port, security: "none" };
-  const targets = {
-    Mail: { kind: "email", settings: { ...server, ...from }, secrets: {} },
-    Pager: { kind: "webhook", settings: {}, secrets: { url: service.url, signingSecret: "x".repeat(20) } },
-  } as const;
-  for (const [name, target] of Object.entries(targets))
-    await client.call("createNotificationChannel", {
-      body: { name, enabled: true, rule: { ...rule, kinds: [...rule.kinds] }, target },
-    });
+  const pager = webhookChannel(service.url, { kinds: ["service-down", "failover", "recovered"] });
+  const mail = { ...pager, name: "Mail", target: mailTarget(mails.port) };
+  for (const body of [mail, pager]) await client.call("createNotificationChannel", { body });
 }

@@ -5,12 +5,13 @@ import { api, type EndpointName } from "@/protocol/api";
 import { operationTypeSchema } from "@/protocol/operation";
 import { endpointRules, operationRules } from "@/server/access/access-table";
 import { consoleWithEveryone, enough, people } from "@/server/access/testing/console-with-everyone";
+import { bearerOf } from "@/server/identity/testing/console-with-people";
 import { goodInAddress } from "@/server/testing/bad-addresses";
 import { badRequests } from "@/server/testing/bad-requests";
 
 describe("who may do what", { timeout: 120_000 }, () => {
   const scene = consoleWithEveryone(LabIdentityProvider.start);
-  const { cookies, taken, call, outcome } = scene;
+  const { cookies, taken, callAs, outcome } = scene;
 
   /** The value of {id}: the test's cluster or server, or an id that does not exist. */
   const idFor = (name: EndpointName) => {
@@ -39,7 +40,7 @@ describe("who may do what", { timeout: 120_000 }, () => {
     const rule = endpointRules[name];
     it.each(people)(`answers %s as the table says`, async (who) => {
       const { method } = api[name];
-      const said = outcome(await call(who, method.toUpperCase(), addressFor(name)));
+      const said = outcome(await callAs(who, method.toUpperCase(), addressFor(name)));
       if (rule === "anyone") return expect(said).toBe("let through");
       if (who === "nobody") return expect(said).toBe("stranger");
       if (typeof rule === "string") return expect(said).toBe("let through");
@@ -51,13 +52,7 @@ describe("who may do what", { timeout: 120_000 }, () => {
   describe("a token that lends an owner's rights up to administrator", () => {
     let bearer: string;
     beforeAll(async () => {
-      const { body } = await call("owner", "POST", "/api/v1/api-tokens", {
-        name: "walk",
-        rights: { console: "administrator", clusters: {} },
-        dangerous: true,
-        validDays: 1,
-      });
-      bearer = `Bearer ${body.secret}`;
+      bearer = bearerOf(await scene.makeToken(cookies.owner ?? "", { dangerous: true }));
     });
 
     it.each(Object.keys(api) as EndpointName[])("gets at %s as the table says", async (name) => {
@@ -79,7 +74,7 @@ describe("who may do what", { timeout: 120_000 }, () => {
     ["confirm", {}, "signed-in"],
   ] as const)("the way to the identity provider for %s", (purpose, more, rule) => {
     it.each(people)("is open to %s as is said", async (who) => {
-      const said = outcome(await call(who, "POST", "/api/auth/provider", { purpose, ...more }));
+      const said = outcome(await callAs(who, "POST", "/api/auth/provider", { purpose, ...more }));
       expect(said).toBe(who === "nobody" && rule === "signed-in" ? "stranger" : "let through");
     });
   });
@@ -92,11 +87,13 @@ describe("who may do what", { timeout: 120_000 }, () => {
   });
 
   it("an endpoint for one's own is one's own: sessions", async () => {
-    const { body: me } = await call("nothing", "GET", "/api/v1/session");
-    const own = await call("nothing", "GET", `/api/v1/people/${me.user.id}/sessions`);
+    const { body: me } = await callAs("nothing", "GET", "/api/v1/session");
+    const own = await callAs("nothing", "GET", `/api/v1/people/${me.user.id}/sessions`);
     expect([own.status, own.body.length, own.body[0].own]).toEqual([200, 1, true]);
-    expect(outcome(await call("operator", "GET", `/api/v1/people/${me.user.id}/sessions`))).toBe("refused");
-    expect(outcome(await call("owner", "GET", `/api/v1/people/${me.user.id}/sessions`))).toBe("let through");
+    expect(outcome(await callAs("operator", "GET", `/api/v1/people/${me.user.id}/sessions`))).toBe("refused");
+    expect(outcome(await callAs("owner", "GET", `/api/v1/people/${me.user.id}/sessions`))).toBe(
+      "let through",
+    );
   });
 
   it("data without a cluster needs a role for the whole console", async () => {
@@ -105,14 +102,14 @@ describe("who may do what", { timeout: 120_000 }, () => {
       "/api/v1/events",
       `/api/v1/servers/${scene.known.free[0]}/fence-types`,
     ]) {
-      expect([path, outcome(await call("viewer_here", "GET", path))]).toEqual([path, "refused"]);
-      expect([path, outcome(await call("viewer", "GET", path))]).toEqual([path, "let through"]);
+      expect([path, outcome(await callAs("viewer_here", "GET", path))]).toEqual([path, "refused"]);
+      expect([path, outcome(await callAs("viewer", "GET", path))]).toEqual([path, "let through"]);
     }
   });
 
   it("an address is checked only from servers that one administers", async () => {
     const ask = (who: string, server = "") =>
-      call(who, "POST", "/api/v1/drafts/address-checks", {
+      callAs(who, "POST", "/api/v1/drafts/address-checks", {
         adapters: { [server]: "eth0" },
         address: "192.0.2.1",
       });
@@ -129,11 +126,11 @@ describe("who may do what", { timeout: 120_000 }, () => {
     // The cluster has two nodes and no witness, so watchdog fencing takes a server outside it as the witness.
     const isBeyondCluster = on === "console" || type === "watchdog-fencing.enable";
     it.each(people)("is asked for by %s as the table says", async (who) => {
-      const count = () => scene.tested.parts.database.prisma.operation.count();
+      const count = () => scene.prisma.operation.count();
       const before = await count();
       const may = who !== "nobody" && enough(who, role, isBeyondCluster ? "all" : "here");
       // With an id that somebody else's operation has: nothing comes of what is let through.
-      const said = await call(who, "POST", "/api/v1/operations", {
+      const said = await callAs(who, "POST", "/api/v1/operations", {
         ...badRequests(scene.known)[type]?.good,
         id: taken,
       });
@@ -153,17 +150,15 @@ describe("who may do what", { timeout: 120_000 }, () => {
       expectedRevision: 1,
       edits: [{ type: "set-witness", witness }],
     };
-    const ask = (who: string) => call(who, "POST", "/api/v1/operations", { id: taken, ...change });
+    const ask = (who: string) => callAs(who, "POST", "/api/v1/operations", { id: taken, ...change });
     expect(outcome(await ask("administrator_here"))).toBe("refused");
     expect((await ask("administrator_here")).body.code).toBe("access.refused");
     expect(outcome(await ask("administrator"))).toBe("let through");
   });
 
   it("the firewall and the cures of a server outside the cluster take the role for everything", async () => {
-    const {
-      clusterId,
-      free: [serverId],
-    } = scene.known;
+    const { clusterId } = scene.known;
+    const [serverId] = scene.known.free;
     const cures = [{ serverId, cure: { kind: "stop-unit", unit: "shop" }, digest: "0".repeat(64) }];
     const openings = [
       { serverId, protocol: "tcp", port: 22, lastPort: 22, from: "192.0.2.0/24", to: "192.0.2.1" },
@@ -179,7 +174,7 @@ describe("who may do what", { timeout: 120_000 }, () => {
         { type: "configuration.change", clusterId: taken, expectedRevision: 1, edits },
       ],
     ] as const) {
-      const ask = (who: string) => call(who, "POST", `/api/v1/${path}`, { id: taken, ...body });
+      const ask = (who: string) => callAs(who, "POST", `/api/v1/${path}`, { id: taken, ...body });
       expect(outcome(await ask("administrator_here"))).toBe("refused");
       expect(outcome(await ask("administrator"))).toBe("let through");
     }
@@ -196,7 +191,7 @@ describe("who may do what", { timeout: 120_000 }, () => {
         ...["POST /api/auth/provider", "GET /api/auth/provider/callback"],
       ].sort(),
     );
-    expect(outcome(await call("nobody", "GET", "/api/v1/openapi.json"))).toBe("stranger");
+    expect(outcome(await callAs("nobody", "GET", "/api/v1/openapi.json"))).toBe("stranger");
     for (const path of [
       "/api",
       "/api/",
@@ -206,9 +201,9 @@ describe("who may do what", { timeout: 120_000 }, () => {
       "/api/v1//people",
       "/api/auth/admin",
     ])
-      expect([path, (await call("owner", "GET", path)).status]).toEqual([path, 404]);
+      expect([path, (await callAs("owner", "GET", path)).status]).toEqual([path, 404]);
     for (const method of ["PUT", "PATCH", "DELETE"])
-      expect((await call("owner", method, "/api/v1/state")).status).toBe(404);
+      expect((await callAs("owner", method, "/api/v1/state")).status).toBe(404);
   });
 
   it("no header gets past it (Next.js CVE-2025-29927)", async () => {

@@ -57,6 +57,7 @@ const exported = (host: string) =>
     everyMinutes: 5,
     folder: "store",
   });
+const exporting = exported("192.0.2.9");
 const key = `ssh-ed25519 ${"A".repeat(68)}`;
 const linked = (host: string, more: Partial<Link> = {}) =>
   withDiskSettings(plain, disk.name, remoteSiteJob, {
@@ -143,16 +144,10 @@ const ways: Record<DangerKind, Way[] | string> = {
     ],
   ],
   "export-snapshots": [
-    ["an export begins", plain, exported("192.0.2.9"), "Store", true],
-    ["an export gets another server", exported("192.0.2.9"), exported("192.0.2.8"), "Store", true],
-    ["an export ends", exported("192.0.2.9"), plain, "Store", true],
-    [
-      "another device is exported",
-      exported("192.0.2.9"),
-      onOtherDevice(exported("192.0.2.9")),
-      "Store",
-      false,
-    ],
+    ["an export begins", plain, exporting, "Store", true],
+    ["an export gets another server", exporting, exported("192.0.2.8"), "Store", true],
+    ["an export ends", exporting, plain, "Store", true],
+    ["another device is exported", exporting, onOtherDevice(exporting), "Store", false],
   ],
   "link-sites": [["a link gets other servers", linked("192.0.2.9"), linked("192.0.2.8"), "Store", true]],
   "discard-versions": [
@@ -257,12 +252,12 @@ describe("dialogs and options that reach the same states", () => {
 
 it("an exported or linked disk can be renamed, tuned and deleted like any other", async () => {
   const rename = change({ type: "rename", id: disk.name, name: "Files" });
-  for (const now of [exported("192.0.2.9"), linked("192.0.2.9")])
+  for (const now of [exporting, linked("192.0.2.9")])
     expect(await judge(now, rename, {}, oneCluster)).toEqual([]);
   const slower = asXml(linked("192.0.2.9", { everyMinutes: 60 }), "Store");
   expect(await judge(linked("192.0.2.9"), slower, {}, oneCluster)).toEqual([]);
   const deletion = change({ type: "remove-element", section: "resources", id: "Store" });
-  expect(await judge(exported("192.0.2.9"), deletion)).toEqual([]);
+  expect(await judge(exporting, deletion)).toEqual([]);
 });
 
 it("Go Back warns of nothing if only the states of a linked disk's resources differ", () => {

@@ -1,17 +1,15 @@
 import { randomUUID } from "node:crypto";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { webhookChannel } from "@/features/notifications/testing/webhook-channel";
 import { HttpReceiver } from "@/lab/stand/http-receiver";
-import { ApprovalTest, fence } from "@/server/approvals/testing/approval-test";
+import { consoleWithApprovals, fence } from "@/server/approvals/testing/approval-test";
 import { eventually } from "@/server/testing/console-under-test";
 
 const MINUTES_MS = 60_000;
 
 describe("a second person's approval", { timeout: 60_000 }, () => {
-  let test: ApprovalTest;
-  beforeAll(async () => {
-    test = await ApprovalTest.start();
-  }, 60_000);
-  afterAll(() => test?.console.stop());
+  const test = consoleWithApprovals();
+  const { read } = test;
 
   it("is not needed until it is switched on", async () => {
     const { status, body } = await test.ask("admin", fence());
@@ -28,6 +26,13 @@ describe("a second person's approval", { timeout: 60_000 }, () => {
     beforeAll(() => test.requireApproval());
     beforeEach(() => test.idle());
 
+    async function needsRoleReasonAndPassword() {
+      expect((await test.ask("olga", fence())).body.code).toBe("access.refused-cluster");
+      expect((await test.ask("ann", fence(" "))).body.code).toBe("reason.needed");
+      const cookie = await test.tested.signIn(undefined, "ann");
+      expect((await test.ask(cookie, fence())).body.code).toBe("confirmation.needed");
+    }
+
     it("waits, and everyone who sees the cluster sees it", async () => {
       const id = randomUUID();
       const before = Date.now();
@@ -36,13 +41,9 @@ describe("a second person's approval", { timeout: 60_000 }, () => {
       expect(first.body.expiresAt - before).toBeGreaterThanOrEqual(60 * MINUTES_MS);
       expect(first.body.expiresAt - before).toBeLessThan(61 * MINUTES_MS);
       expect(await test.ask("ann", { ...fence(), id })).toEqual(first);
-      const listed = await test.call(
-        "vic",
-        "GET",
-        `/api/v1/operations?clusterId=${test.clusterId}&state=waiting`,
-      );
-      expect(listed.body).toEqual([first.body]);
-      expect((await test.call("vic", "GET", "/api/v1/state")).body.state.operations[id]).toEqual(first.body);
+      const asViewer = (path: string) => read(path, test.as("vic"));
+      expect(await asViewer(`operations?clusterId=${test.clusterId}&state=waiting`)).toEqual([first.body]);
+      expect((await asViewer("state")).state.operations[id]).toEqual(first.body);
       expect((await test.decide("ann", id, "withdrawal")).status).toBe(200);
     });
 
@@ -58,10 +59,7 @@ describe("a second person's approval", { timeout: 60_000 }, () => {
     });
 
     it("needs the role, a reason and the password as well; other operations start at once", async () => {
-      expect((await test.ask("olga", fence())).body.code).toBe("access.refused-cluster");
-      expect((await test.ask("ann", fence(" "))).body.code).toBe("reason.needed");
-      const cookie = await test.console.signIn(undefined, "ann");
-      expect((await test.ask(cookie, fence())).body.code).toBe("confirmation.needed");
+      await needsRoleReasonAndPassword();
       const drained = await test.ask("olga", { type: "node.drain", node: "beta" });
       expect([drained.status, drained.body.state]).toEqual([200, "accepted"]);
       await test.ended(drained.body.id);
@@ -129,8 +127,7 @@ describe("a second person's approval", { timeout: 60_000 }, () => {
 
     describe("and that an owner has named as an emergency", () => {
       const choose = (who: string, dangers: string[]) =>
-        test.call(who, "PUT", `/api/v1/clusters/${test.clusterId}/emergencies`, { dangers });
-      const read = async (path: string) => (await test.call("admin", "GET", `/api/v1/${path}`)).body;
+        test.call(test.as(who), "PUT", `clusters/${test.clusterId}/emergencies`, { dangers });
       const acknowledge = (who: string, id: string) => test.decide(who, id, "acknowledgement");
       const withdrawn = async (request: object) =>
         test.decide("ann", await test.waits("ann", request), "withdrawal");
@@ -138,36 +135,23 @@ describe("a second person's approval", { timeout: 60_000 }, () => {
       let pager: HttpReceiver;
       beforeAll(async () => {
         pager = await HttpReceiver.start();
-        const rule = {
-          clusters: null,
-          level: "at-risk",
-          kinds: ["failover"],
-          quietHours: null,
-          timeZone: "UTC",
-          language: "en",
-        };
-        const secrets = { url: pager.url, signingSecret: "a signing secret" };
-        const channel = {
-          name: "Pager",
-          enabled: true,
-          rule,
-          target: { kind: "webhook", settings: {}, secrets },
-        };
-        expect((await test.call("admin", "POST", "/api/v1/notification-channels", channel)).status).toBe(200);
+        expect((await test.asOwner("POST", "notification-channels", webhookChannel(pager.url))).status).toBe(
+          200,
+        );
       });
       afterAll(() => pager?.close());
 
       it("is chosen only by an owner with the password, in the audit; switching approval off cannot be one", async () => {
         expect((await read("state")).state.clusters[test.clusterId].emergencies).toEqual([]);
         expect((await choose("ann", ["fence-node"])).body.code).toBe("access.refused");
-        expect((await choose(await test.console.signIn(), ["fence-node"])).body.code).toBe(
+        expect((await choose(await test.tested.signIn(), ["fence-node"])).body.code).toBe(
           "confirmation.needed",
         );
         expect((await choose("admin", ["approval-off"])).body.code).toBe("input.invalid");
         const dangers = ["fence-node", "evict-node"];
         expect((await choose("admin", ["evict-node", ...dangers])).body).toEqual({ dangers });
         expect((await read("state")).state.clusters[test.clusterId].emergencies).toEqual(dangers);
-        expect((await read("audit")).entries).toContainEqual(
+        expect(await test.audited()).toContainEqual(
           expect.objectContaining({
             user: "admin",
             action: "emergency.choose",
@@ -178,10 +162,7 @@ describe("a second person's approval", { timeout: 60_000 }, () => {
       });
 
       it("still needs the role, a reason and the password, and waits if it has another danger too", async () => {
-        expect((await test.ask("olga", fence())).body.code).toBe("access.refused-cluster");
-        expect((await test.ask("ann", fence(" "))).body.code).toBe("reason.needed");
-        const cookie = await test.console.signIn(undefined, "ann");
-        expect((await test.ask(cookie, fence())).body.code).toBe("confirmation.needed");
+        await needsRoleReasonAndPassword();
         await withdrawn({ ...fence(), type: "node.confirm-off", action: undefined });
         await withdrawn({ ...evict, abandonData: true });
       });
@@ -192,10 +173,9 @@ describe("a second person's approval", { timeout: 60_000 }, () => {
         expect([status, body.state]).toEqual([200, "accepted"]);
         await test.ask("ann", { ...fence(), id });
         expect((await test.ended(id)).emergency).toMatchObject({ dangers: ["fence-node"], person: "ann" });
-        const { entries } = await read("audit");
-        expect(
-          entries.filter(({ action }: { action: string }) => action === "emergency.start"),
-        ).toMatchObject([{ user: "ann", operationId: id, clusterId: test.clusterId, reason: "It hangs" }]);
+        expect(await test.audited("action=emergency.start")).toMatchObject([
+          { user: "ann", operationId: id, clusterId: test.clusterId, reason: "It hangs" },
+        ]);
         expect(await read(`events?clusterId=${test.clusterId}`)).toMatchObject([
           { kind: "emergency", text: "beta · ann · It hangs" },
         ]);
@@ -218,7 +198,7 @@ describe("a second person's approval", { timeout: 60_000 }, () => {
         const both = await Promise.all([acknowledge("bob", id), acknowledge("bob", id)]);
         expect(both.map(({ status }) => status).sort()).toEqual([200, 409]);
         expect((await read("state")).state.operations[id].acknowledgedBy).toBe("bob");
-        expect((await read("audit")).entries).toContainEqual(
+        expect(await test.audited()).toContainEqual(
           expect.objectContaining({ user: "bob", action: "emergency.acknowledge", operationId: id }),
         );
       });

@@ -1,14 +1,11 @@
 import { randomUUID } from "node:crypto";
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { ApprovalTest, fence } from "@/server/approvals/testing/approval-test";
+import { beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { consoleWithApprovals, fence } from "@/server/approvals/testing/approval-test";
+import { bearerOf } from "@/server/identity/testing/console-with-people";
 
 describe("an approval", { timeout: 60_000 }, () => {
-  let test: ApprovalTest;
-  beforeAll(async () => {
-    test = await ApprovalTest.start();
-    await test.requireApproval();
-  }, 60_000);
-  afterAll(() => test?.console.stop());
+  const test = consoleWithApprovals();
+  beforeAll(() => test.requireApproval(), 60_000);
   beforeEach(() => test.idle());
 
   it("needs another person with the role and the password", async () => {
@@ -17,7 +14,7 @@ describe("an approval", { timeout: 60_000 }, () => {
       expect((await test.decide("ann", id, what)).body.code).toBe("approval.own");
       expect((await test.decide("olga", id, what)).body.code).toBe("access.refused-cluster");
       expect((await test.decide("vic", id, what)).body.code).toBe("access.refused-cluster");
-      const cookie = await test.console.signIn(undefined, "bob");
+      const cookie = await test.tested.signIn(undefined, "bob");
       expect((await test.decide(cookie, id, what)).body.code).toBe("confirmation.needed");
       expect((await test.decide("bob", randomUUID(), what)).status).toBe(403);
       expect((await test.decide("admin", randomUUID(), what)).body.code).toBe("operation.unknown");
@@ -28,10 +25,9 @@ describe("an approval", { timeout: 60_000 }, () => {
   });
 
   it("cannot be given by a token, nor by the owner of the requesting token", async () => {
-    const limits = { rights: test.rightsOn("administrator"), dangerous: true, validDays: 1 };
-    const own = (await test.call("ann", "POST", "/api/v1/api-tokens", { name: "mine", ...limits })).body;
-    const made = await test.call("admin", "POST", "/api/v1/service-tokens", { name: "cron", ...limits });
-    const [mine, service] = [`Bearer ${own.secret}`, `Bearer ${made.body.secret}`];
+    const limits = { rights: test.rightsOn("administrator"), dangerous: true };
+    const own = await test.makeToken(test.as("ann"), limits);
+    const [mine, service] = [bearerOf(own), bearerOf(await test.makeToken(test.owner, limits, "service"))];
     const byMine = await test.waits(mine);
     const byService = await test.waits(service);
     for (const token of [mine, service])
@@ -41,33 +37,30 @@ describe("an approval", { timeout: 60_000 }, () => {
     expect((await test.decide("bob", byService, "approval")).status).toBe(200);
     await test.ended(byService);
     // A request ends with the token that made it.
-    await test.call("ann", "DELETE", `/api/v1/api-tokens/${own.id}`);
+    await test.call(test.as("ann"), "DELETE", `api-tokens/${own.body.id}`);
     expect((await test.decide("bob", byMine, "approval")).body.code).toBe("approval.asker-may-not");
     expect((await test.decide("ann", byMine, "withdrawal")).status).toBe(200);
   });
 
   it("is refused if the requester was disabled or lost the role in the meantime", async () => {
     const id = await test.waits("ann");
-    const { body } = await test.call("admin", "GET", "/api/v1/people");
-    const ann = body.find(({ name }: { name: string }) => name === "ann").id;
-    await test.disable(["ann"], true);
+    const ann = await test.idOf("ann");
+    await test.setDisabled(["ann"], true);
     expect((await test.decide("bob", id, "approval")).body.code).toBe("approval.asker-may-not");
-    await test.disable(["ann"], false);
-    await test.call("admin", "PUT", `/api/v1/people/${ann}/rights`, test.rightsOn("operator"));
+    await test.setDisabled(["ann"], false);
+    await test.setRights(ann, test.rightsOn("operator"));
     expect((await test.decide("bob", id, "approval")).body).toMatchObject({
       code: "approval.asker-may-not",
       params: { user: "ann" },
     });
     expect((await test.operation(id)).state).toBe("waiting");
-    await test.call("admin", "PUT", `/api/v1/people/${ann}/rights`, test.rightsOn("administrator"));
+    await test.setRights(ann, test.rightsOn("administrator"));
     expect((await test.decide("bob", id, "refusal")).status).toBe(200);
-    test.people.ann = await test.console.signIn(undefined, "ann");
-    await test.console.confirmAll();
   });
 
   it("is refused for a change of an old revision, which keeps waiting", async () => {
     const off = [{ type: "set-fencing", enabled: false, confirmNoFencing: "Shop" }];
-    const { clusters } = test.console.parts;
+    const { clusters } = test.tested.parts;
     const { revision, definition } = clusters.require(test.clusterId);
     const change = { type: "configuration.change", expectedRevision: revision, edits: off, reason: "Test" };
     const withSecret = { ...change, secrets: { Power: { password: "planted" } } };
@@ -92,15 +85,14 @@ describe("an approval", { timeout: 60_000 }, () => {
 
   it("is refused after the request has expired", async () => {
     const id = await test.waits("ann");
-    const expiresAt = new Date(Date.now() - 1);
-    await test.console.parts.database.prisma.operation.update({ where: { id }, data: { expiresAt } });
+    await test.expire(id);
     expect((await test.decide("bob", id, "approval")).body.code).toBe("approval.expired");
     await test.decide("ann", id, "withdrawal");
   });
 
   it("cannot be requested if nobody else could approve", async () => {
-    await test.disable(["ann", "bob"], true);
+    await test.setDisabled(["ann", "bob"], true);
     expect((await test.ask("admin", fence())).body.code).toBe("approval.nobody-else");
-    await test.disable(["ann", "bob"], false);
+    await test.setDisabled(["ann", "bob"], false);
   });
 });

@@ -1,75 +1,41 @@
-import { randomUUID } from "node:crypto";
-import { mkdtemp, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { expect, it } from "vitest";
 import { OPERATIONS_AT_HAND } from "@/protocol/console-state";
-import { fence } from "@/server/approvals/testing/approval-test";
-import { ConsoleUnderTest, eventually, PASSWORD } from "@/server/testing/console-under-test";
-import { joinedCluster } from "@/server/testing/joined-cluster";
+import { consoleWithApprovals, fence } from "@/server/approvals/testing/approval-test";
+import { storedOperation } from "@/server/http/testing/stored-operation";
+import { suiteFolder } from "@/server/start/testing/test-folders";
+import { ConsoleUnderTest } from "@/server/testing/console-under-test";
+
+const data = suiteFolder();
+const test = consoleWithApprovals(() => ConsoleUnderTest.start({ UNDERSTUDY_DATA: data }));
 
 it("what waits for approval or acknowledgement outlives the console; what expired meanwhile is never done", async () => {
-  const data = await mkdtemp(join(tmpdir(), "understudy-approval-"));
-  let tested = await ConsoleUnderTest.start({ UNDERSTUDY_DATA: data });
-  try {
-    let admin = await tested.signIn();
-    const { clusterId } = await joinedCluster(tested, admin);
-    let ann = await tested.addPerson(admin, "ann", { console: "administrator", clusters: {} });
-    await tested.confirmAll();
-    const ask = async (request: object): Promise<string> => {
-      const sent = { id: randomUUID(), clusterId, ...request };
-      const { body } = await tested.call("POST", "/api/v1/operations", ann, sent);
-      return body.id;
-    };
-    const switchedOff = { type: "cluster.approval", on: false, reason: "Tried" };
-    const operation = async (id: string) =>
-      (await tested.call("GET", `/api/v1/operations/${id}`, admin)).body;
-    const on = await ask({ type: "cluster.approval", on: true });
-    await eventually("it is on", async () => (await operation(on)).state === "succeeded");
-    const [kept, late] = [await ask(switchedOff), await ask(switchedOff)];
-    await tested.parts.database.prisma.operation.update({
-      where: { id: late },
-      data: { expiresAt: new Date(Date.now() - 1) },
-    });
-    await tested.call("PUT", `/api/v1/clusters/${clusterId}/emergencies`, admin, { dangers: ["fence-node"] });
-    const emergency = await ask(fence());
-    const newer = { type: "node.drain", subject: "", requestedBy: "ann", request: {}, steps: [] };
-    await tested.parts.database.prisma.operation.createMany({
-      data: Array.from({ length: OPERATIONS_AT_HAND }, () => ({
-        ...newer,
-        id: randomUUID(),
-        requestedAt: new Date(Date.now() + 1),
-        startedAt: new Date(),
-        state: "succeeded" as const,
-      })),
-    });
-    await tested.stop();
+  await test.requireApproval();
+  const switchOff = { type: "cluster.approval", on: false, reason: "Tried" };
+  const [kept, late] = [await test.waits("ann", switchOff), await test.waits("ann", switchOff)];
+  await test.expire(late);
+  await test.asOwner("PUT", `clusters/${test.clusterId}/emergencies`, { dangers: ["fence-node"] });
+  const emergency = (await test.ask("ann", fence())).body.id;
+  const newer = Array.from({ length: OPERATIONS_AT_HAND }, () => storedOperation(new Date(Date.now() + 1)));
+  await test.prisma.operation.createMany({ data: newer });
+  await test.restart();
 
-    tested = await ConsoleUnderTest.start({ UNDERSTUDY_DATA: data });
-    [admin, ann] = [await tested.signIn(), await tested.signIn(PASSWORD, "ann")];
-    await tested.confirmAll();
-    const expired = await eventually("it has expired", async () => {
-      const now = await operation(late);
-      return now.state === "failed" ? now : null;
-    });
-    expect([expired.problem.code, expired.startedAt]).toEqual(["approval.expired", null]);
-    const { body } = await tested.call("GET", "/api/v1/audit", admin);
-    const entry = body.entries.find((each: Record<string, string>) => each.operationId === late);
-    expect([entry.user, entry.outcome, entry.problem]).toEqual(["ann", "refused", "approval.expired"]);
-    const decide = (id: string) => tested.call("POST", `/api/v1/operations/${id}/approval`, admin, {});
-    expect((await decide(late)).body.code).toBe("approval.not-waiting");
-    expect((await operation(kept)).state).toBe("waiting");
-    expect((await decide(kept)).status).toBe(200);
-    await eventually("it is done", async () => (await operation(kept)).state === "succeeded");
+  const expired = await test.ended(late);
+  expect([expired.state, expired.problem.code, expired.startedAt]).toEqual([
+    "failed",
+    "approval.expired",
+    null,
+  ]);
+  const entry = (await test.audited()).find(({ operationId }) => operationId === late);
+  expect(entry).toMatchObject({ user: "ann", outcome: "refused", problem: "approval.expired" });
+  expect((await test.decide("admin", late, "approval")).body.code).toBe("approval.not-waiting");
+  expect((await test.operation(kept)).state).toBe("waiting");
+  expect((await test.decide("admin", kept, "approval")).status).toBe(200);
+  expect((await test.ended(kept)).state).toBe("succeeded");
 
-    const live = () => tested.parts.live.current;
-    expect(live().clusters[clusterId]?.emergencies).toEqual(["fence-node"]);
-    expect(live().operations[emergency]?.emergency?.reason).toBe("It hangs");
-    await tested.call("POST", `/api/v1/operations/${emergency}/acknowledgement`, admin, {});
-    expect(live().operations[emergency]).toBeUndefined();
-    expect((await operation(emergency)).acknowledgedBy).toBe("admin");
-  } finally {
-    await tested.stop();
-    await rm(data, { recursive: true, force: true });
-  }
+  const live = () => test.tested.parts.live.current;
+  expect(live().clusters[test.clusterId]?.emergencies).toEqual(["fence-node"]);
+  expect(live().operations[emergency]?.emergency?.reason).toBe("It hangs");
+  await test.decide("admin", emergency, "acknowledgement");
+  expect(live().operations[emergency]).toBeUndefined();
+  expect((await test.operation(emergency)).acknowledgedBy).toBe("admin");
 }, 60_000);

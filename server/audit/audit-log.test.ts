@@ -1,9 +1,7 @@
-import { mkdtemp, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it } from "vitest";
 import { AuditLog, type AuditRecord } from "@/server/audit/audit-log";
 import { createLog } from "@/server/log";
+import { testFolder } from "@/server/start/testing/test-folders";
 
 const entry = (outcome: AuditRecord["outcome"]): AuditRecord => ({
   user: "pat",
@@ -19,8 +17,7 @@ const entry = (outcome: AuditRecord["outcome"]): AuditRecord => ({
 });
 
 it("while the database is down, refusals leave half of the waiting places to other entries", async () => {
-  const dataDir = await mkdtemp(join(tmpdir(), "understudy-audit-"));
-  onTestFinished(() => rm(dataDir, { recursive: true }));
+  const dataDir = await testFolder();
   const onlyLogged: string[] = [];
   const log = createLog("error", {
     write: (line: string) => void onlyLogged.push(JSON.parse(line).audit.outcome),

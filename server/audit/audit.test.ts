@@ -1,39 +1,33 @@
 import { randomUUID } from "node:crypto";
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { beforeAll, describe, expect, it, vi } from "vitest";
 import { serverFeatures } from "@/features/server";
 import { api, type EndpointName } from "@/protocol/api";
 import type { AuditEntry } from "@/protocol/audit";
 import { mergedParts } from "@/protocol/feature-list";
 import { subjectNames } from "@/server/audit/subject-names";
 import { createHandlers } from "@/server/http/api-handlers";
-import { ConsoleUnderTest, eventually } from "@/server/testing/console-under-test";
+import { consoleWithOwner, everywhere } from "@/server/identity/testing/console-with-people";
+import { eventually } from "@/server/testing/console-under-test";
 import { joinedCluster } from "@/server/testing/joined-cluster";
 
 describe("the audit", () => {
-  let tested: ConsoleUnderTest;
-  let cookie: string;
+  const scene = consoleWithOwner();
+  const { call, asOwner, read, audited, person } = scene;
   let noisy: string;
   beforeAll(async () => {
-    tested = await ConsoleUnderTest.start();
-    noisy = await tested.addPerson(await tested.signIn(), "noisy", {
-      console: "administrator",
-      clusters: {},
-    });
-    cookie = await tested.signIn();
-  }, 60_000);
-  afterAll(() => tested?.stop());
+    noisy = (await person(everywhere("administrator"), "noisy")).cookie;
+  });
 
-  const list = async (query = ""): Promise<AuditEntry[]> =>
-    (await tested.call("GET", `/api/v1/audit${query}`, cookie)).body.entries;
-  const verify = async () => (await tested.call("GET", "/api/v1/audit/verification", cookie)).body;
-  const sql = (text: string) => tested.parts.database.prisma.$executeRawUnsafe(text);
+  const verify = () => read("audit/verification");
+  const sql = (text: string) => scene.prisma.$executeRawUnsafe(text);
 
   it("records who did what, from where, and the result", async () => {
-    const { body: token } = await tested.call("POST", "/api/v1/join-tokens", cookie, { uses: 3 });
-    await tested.call("DELETE", `/api/v1/join-tokens/${token.id}`, cookie);
-    const [revoked, created, signedIn] = await list();
+    await scene.tested.signIn();
+    const { body: token } = await asOwner("POST", "join-tokens", { uses: 3 });
+    await asOwner("DELETE", `join-tokens/${token.id}`);
+    const [revoked, created, signedIn] = await audited();
     expect(revoked).toMatchObject({ user: "admin", action: "token.revoke", outcome: "succeeded" });
     expect(revoked?.values).toContain(token.id);
     expect(revoked?.address).toMatch(/127\.0\.0\.1/);
@@ -43,13 +37,13 @@ describe("the audit", () => {
   });
 
   it("records refusals too: a wrong password, an unknown user, an invalid value", async () => {
-    await expect(tested.signIn("wrong password")).rejects.toThrow(/401/);
+    await expect(scene.tested.signIn("wrong password")).rejects.toThrow(/401/);
     const group = "\u0000Web";
     const asked = { id: randomUUID(), type: "group.move", clusterId: randomUUID(), group, node: "alpha" };
-    await tested.call("POST", "/api/v1/operations", cookie, asked);
-    await tested.call("POST", "/api/v1/operations", "", asked);
-    await tested.call("POST", "/api/v1/operations", cookie, { type: "nonsense" });
-    const refused = await list("?outcome=refused");
+    await asOwner("POST", "operations", asked);
+    await call("", "POST", "operations", asked);
+    await asOwner("POST", "operations", { type: "nonsense" });
+    const refused = await audited("outcome=refused");
     expect(refused.map(({ user, action, problem }) => [user, action, problem])).toEqual([
       ["admin", "operation.request", "input.invalid"],
       [null, "operation.request", "sign-in.needed"],
@@ -59,23 +53,25 @@ describe("the audit", () => {
   });
 
   it("records an unknown user's refusals once a minute, so that it cannot be flooded", async () => {
-    const before = (await list()).length;
-    for (let i = 0; i < 30; i++) await tested.call("GET", "/api/v1/state", "");
-    expect((await list()).length - before).toBe(1);
+    const before = (await audited()).length;
+    for (let i = 0; i < 30; i++) await call("", "GET", "state");
+    expect((await audited()).length - before).toBe(1);
   });
 
   it("nor by ever other names at sign-in", async () => {
-    const before = (await list()).length;
+    const before = (await audited()).length;
     await Promise.all(
-      Array.from({ length: 40 }, (_, i) => tested.signIn("wrong password", `guess${i}`).catch(() => {})),
+      Array.from({ length: 40 }, (_, i) =>
+        scene.tested.signIn("wrong password", `guess${i}`).catch(() => {}),
+      ),
     );
-    expect((await list()).length - before).toBeLessThanOrEqual(31);
+    expect((await audited()).length - before).toBeLessThanOrEqual(31);
   });
 
   it("holds no secret, however it was sent", async () => {
     const secret = "planted-horse-battery";
-    await tested.signIn(secret).catch(() => {});
-    await tested.call("POST", "/api/v1/operations", cookie, {
+    await scene.tested.signIn(secret).catch(() => {});
+    await asOwner("POST", "operations", {
       id: randomUUID(),
       type: "fencing.check",
       clusterId: null,
@@ -83,81 +79,73 @@ describe("the audit", () => {
       devices: [],
       secrets: { switch: { password: secret } },
     });
-    const [newest] = await list();
+    const [newest] = await audited();
     expect(newest?.action).toBe("fencing.check");
-    const rows = await tested.parts.database.prisma.auditEntry.findMany();
+    const rows = await scene.prisma.auditEntry.findMany();
     expect(JSON.stringify(rows)).not.toContain(secret);
-    expect(
-      (await fetch(`${tested.url}/api/v1/audit/export?format=csv`, { headers: { cookie } })).status,
-    ).toBe(200);
+    expect((await asOwner("GET", "audit/export?format=csv")).status).toBe(200);
   });
 
   describe("of a cluster", () => {
     let clusterId: string;
-    let path: string;
     beforeAll(async () => {
-      ({ clusterId } = await joinedCluster(tested, cookie));
-      path = `/api/v1/clusters/${clusterId}`;
+      ({ clusterId } = await joinedCluster(scene.tested, scene.owner));
     });
     const address = (name: EndpointName) => api[name].path.replace("{id}", clusterId);
     const validate = (as: string) =>
-      tested.call("POST", address("validateResource"), as, {
+      scene.tested.call("POST", address("validateResource"), as, {
         type: "ocf:heartbeat:anything",
         parameters: { binfile: "/bin/true", password: "planted-horse-battery" },
       });
 
     it("takes the cluster from the path, whatever the body names", async () => {
-      await tested.call("POST", `${path}/maintenance-windows`, cookie, { minutes: 1 });
-      await tested.call("POST", `${path}/maintenance-windows`, cookie, { clusterId: randomUUID() });
-      const found = await list(`?action=maintenance-window.add&clusterId=${clusterId}`);
+      const path = `clusters/${clusterId}/maintenance-windows`;
+      await asOwner("POST", path, { minutes: 1 });
+      await asOwner("POST", path, { clusterId: randomUUID() });
+      const found = await audited(`action=maintenance-window.add&clusterId=${clusterId}`);
       expect(found.map(({ outcome }) => outcome)).toEqual(["refused", "succeeded"]);
     });
 
     it("records a program that nodes ran over the caller's text, and repeated requests only once", async () => {
-      const { hub } = tested.parts.featureParts;
+      const { hub } = scene.tested.parts.featureParts;
+      const answer = (type: string) =>
+        type === "resource.validate" ? { valid: true, supported: true, output: "" } : { types: [] };
       const spies = [
         vi.spyOn(hub, "isConnected").mockReturnValue(true),
-        vi
-          .spyOn(hub, "runTask")
-          .mockImplementation(
-            async (_server, type) =>
-              (type === "resource.validate"
-                ? { valid: true, supported: true, output: "" }
-                : { types: [] }) as never,
-          ),
+        vi.spyOn(hub, "runTask").mockImplementation(async (_server, type) => answer(type) as never),
       ];
       for (let i = 0; i < 3; i++) {
-        await validate(cookie);
-        await tested.call("GET", address("listResourceTypes"), cookie);
+        await validate(scene.owner);
+        await scene.tested.call("GET", address("listResourceTypes"), scene.owner);
       }
       for (const spy of spies) spy.mockRestore();
-      const [check, ...repeated] = await list("?action=run.resource-check");
+      const [check, ...repeated] = await audited("action=run.resource-check");
       expect(repeated).toEqual([]);
       expect(check).toMatchObject({ user: "admin", clusterId, outcome: "succeeded" });
       expect(JSON.parse(check?.values ?? "").parameters).toEqual({ binfile: "/bin/true", password: "•••" });
-      expect(await list("?action=run.read")).toMatchObject([
+      expect(await audited("action=run.read")).toMatchObject([
         { clusterId, values: expect.stringContaining("listResourceTypes") },
       ]);
     });
 
     it("records 30 refusals of a person in a minute, but still every run and other people's refusals", async () => {
-      const before = (await list("?user=noisy")).length;
-      await Promise.all(Array.from({ length: 50 }, () => tested.call("GET", "/api/v1/people", noisy)));
+      const before = (await audited("user=noisy")).length;
+      await Promise.all(Array.from({ length: 50 }, () => call(noisy, "GET", "people")));
       await validate(noisy);
-      const entries = await list("?user=noisy");
+      const entries = await audited("user=noisy");
       expect(entries.length - before).toBe(32);
       expect(entries.slice(0, 2)).toMatchObject([
         { action: "run.resource-check", outcome: "failed", problem: "cluster.unreachable" },
         { action: "audit.throttle" },
       ]);
-      await tested.call("DELETE", `/api/v1/join-tokens/${randomUUID()}`, cookie);
-      expect((await list())[0]).toMatchObject({ user: "admin", outcome: "refused" });
+      await asOwner("DELETE", `join-tokens/${randomUUID()}`);
+      expect((await audited())[0]).toMatchObject({ user: "admin", outcome: "refused" });
     });
 
     it("leaves out no GET endpoint that gives a node a task", async () => {
       const runTask = vi.fn(() => Promise.reject(new Error("no node answers")));
-      const hub = { ...tested.parts.featureParts.hub, isConnected: () => true, runTask };
-      const handlers = createHandlers({ ...tested.parts.featureParts, hub });
+      const hub = { ...scene.tested.parts.featureParts.hub, isConnected: () => true, runTask };
+      const handlers = createHandlers({ ...scene.tested.parts.featureParts, hub });
       const by = { via: "session", user: { name: "admin", rights: { console: "owner", clusters: {} } } };
       const working: EndpointName[] = [];
       for (const name of Object.keys(api) as EndpointName[]) {
@@ -177,7 +165,7 @@ describe("the audit", () => {
 
   it("neither shows nor searches an old password that an earlier release recorded", async () => {
     const action = "session.change-password";
-    await tested.parts.featureParts.audit.record({
+    await scene.tested.parts.featureParts.audit.record({
       user: "admin",
       address: "",
       action,
@@ -189,8 +177,8 @@ describe("the audit", () => {
       outcome: "refused",
       problem: "password.weak",
     });
-    expect(await list(`?action=${action}`)).toMatchObject([{ values: "{}" }]);
-    expect(await list("?text=hunter")).toEqual([]);
+    expect(await audited(`action=${action}`)).toMatchObject([{ values: "{}" }]);
+    expect(await audited("text=hunter")).toEqual([]);
     expect((await verify()).breach).toBeNull();
   });
 
@@ -206,12 +194,14 @@ describe("the audit", () => {
   });
 
   it("is filtered, and goes on page by page", async () => {
-    expect((await list("?action=token.create")).every(({ action }) => action === "token.create")).toBe(true);
-    expect(await list("?user=nobody")).toEqual([]);
-    const { body: first } = await tested.call("GET", "/api/v1/audit?limit=2", cookie);
-    const { body: second } = await tested.call("GET", `/api/v1/audit?limit=2&before=${first.next}`, cookie);
+    expect((await audited("action=token.create")).every(({ action }) => action === "token.create")).toBe(
+      true,
+    );
+    expect(await audited("user=nobody")).toEqual([]);
+    const first = await read("audit?limit=2");
+    const second = await read(`audit?limit=2&before=${first.next}`);
     expect([...first.entries, ...second.entries].map(({ id }: AuditEntry) => id)).toEqual(
-      (await list()).slice(0, 4).map(({ id }) => id),
+      (await audited()).slice(0, 4).map(({ id }) => id),
     );
   });
 
@@ -227,22 +217,22 @@ describe("the audit", () => {
     expect((await verify()).breach).toEqual({ id: 2, why: "altered" });
     await sql(`UPDATE "AuditEntry" SET "user" = 'admin' WHERE "id" = 2`);
     expect((await verify()).breach).toBeNull();
-    const [newest] = await list("?limit=1");
+    const [newest] = await audited("limit=1");
     await sql(`DELETE FROM "AuditEntry" WHERE "id" = ${newest?.id}`);
     expect((await verify()).breach).toEqual({ id: newest?.id, why: "cut-off" });
-    await rm(join(tested.dataDir, "audit-head"));
+    await rm(join(scene.tested.dataDir, "audit-head"));
     expect((await verify()).breach).toMatchObject({ why: "unanchored" });
   });
 
   it("goes on while the database is away, and has it afterwards", async () => {
-    const { database } = tested.parts;
+    const { database } = scene.tested.parts;
     const pid = database.postgresPid;
     if (pid) process.kill(pid, "SIGKILL");
     await eventually("the database is seen to be down", () => database.state === "down");
-    await tested.call("POST", "/api/v1/join-tokens", cookie);
+    await asOwner("POST", "join-tokens");
     await eventually("it is up again", () => database.state === "up", 30);
     const [newest] = await eventually("the refused request is there", async () => {
-      const found = await list("?outcome=refused&action=token.create");
+      const found = await audited("outcome=refused&action=token.create");
       return found.length > 0 ? found : null;
     });
     expect(newest?.problem).toBe("database.down");

@@ -1,32 +1,26 @@
 import { appendFileSync, readdirSync } from "node:fs";
 import { mkdir, readdir, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { backUp } from "@/server/backup/backup";
+import { describe, expect, it } from "vitest";
 import { keptFiles } from "@/server/backup/kept-files";
-import { restore } from "@/server/backup/restore";
-import { consoleContents, releasedConsole } from "@/server/backup/testing/released-console";
-import { consoleIn, log, migrations } from "@/server/backup/testing/small-console";
+import { backUpTo, restoreFrom, suiteReleasedConsole } from "@/server/backup/testing/back-up-and-restore";
+import { consoleContents } from "@/server/backup/testing/released-console";
+import { testConsole } from "@/server/identity/testing/console-with-people";
 import { connect, joinAs } from "@/server/testing/agent-under-test";
 import { ConsoleUnderTest, PASSWORD } from "@/server/testing/console-under-test";
 
 describe("a backup of a released console", { timeout: 180_000 }, () => {
   const passphrase = "quiet harbour, seven lamps";
-  let released: Awaited<ReturnType<typeof releasedConsole>>;
-  let restored: string;
-  beforeAll(async () => {
-    released = await releasedConsole();
-    restored = join(released.folder, "restored");
-  }, 120_000);
-  afterAll(() => released?.remove());
+  const released = suiteReleasedConsole();
 
   it("contains every row, sequence and key, and only its owner can read it", async () => {
+    const restored = join(released.folder, "restored");
     const before = await consoleContents(released.dataDir);
     expect(JSON.parse(before.AuditEntry ?? "")).not.toHaveLength(0);
     const file = join(released.folder, "encrypted");
-    await backUp(file, { passphrase, version: "0.1.0" }, consoleIn(released.dataDir), log);
+    await backUpTo(file, released.dataDir, { passphrase });
     expect((await stat(file)).mode & 0o777).toBe(0o600);
-    const done = await restore(file, { passphrase, replace: false, migrations }, consoleIn(restored), log);
+    const done = await restoreFrom(file, restored, { passphrase });
     expect(done.previous).toBeNull();
     expect(await consoleContents(restored)).toEqual(before);
     expect((await readdir(released.folder)).sort()).toEqual(["encrypted", "restored"]);
@@ -38,14 +32,14 @@ describe("a backup of a released console", { timeout: 180_000 }, () => {
     const damage = () => {
       for (const name of readdirSync(folder)) appendFileSync(join(folder, name), Buffer.alloc(1_000_000));
     };
-    const options = { passphrase: null, version: "0.1.0", onProgress: damage };
-    await expect(backUp(join(folder, "backup"), options, consoleIn(released.dataDir), log)).rejects.toThrow(
+    await expect(backUpTo(join(folder, "backup"), released.dataDir, { onProgress: damage })).rejects.toThrow(
       /faulty differs from what was written/,
     );
     expect(await readdir(folder)).toEqual([]);
   });
 
   it("taken while the console runs, continues on another machine with people, agents and audit", async () => {
+    const restored = join(released.folder, "restored");
     const settings = { UNDERSTUDY_HISTORY_DAYS: "36500" };
     const first = await ConsoleUnderTest.start({ ...settings, UNDERSTUDY_DATA: restored });
     const file = join(released.folder, "running");
@@ -59,25 +53,21 @@ describe("a backup of a released console", { timeout: 180_000 }, () => {
       const isDatabase = (name: string) =>
         /^((postgres|upgrade-backups)(\/.*)?|console\.pid|restored-at|certificates)$/.test(name);
       expect(keptFiles).toEqual(expect.arrayContaining(files.filter((name) => !isDatabase(name))));
-      await backUp(file, { passphrase: null, version: "0.1.0" }, consoleIn(restored), log);
+      await backUpTo(file, restored);
       expect(first.parts.database.state).toBe("up");
     } finally {
       await first.stop();
     }
     const elsewhere = join(released.folder, "elsewhere");
     await mkdir(elsewhere);
-    await restore(file, { passphrase: null, replace: false, migrations }, consoleIn(elsewhere), log);
+    await restoreFrom(file, elsewhere);
     await rm(restored, { recursive: true });
-    const second = await ConsoleUnderTest.start({ ...settings, UNDERSTUDY_DATA: elsewhere });
-    try {
-      expect((await second.call("GET", "/api/v1/people", cookie)).status).toBe(200);
-      const owner = await second.signIn(PASSWORD);
-      (await connect(second.agentPort, ca, agent)).close();
-      const { body: audit } = await second.call("GET", "/api/v1/audit/verification", owner);
-      expect(audit).toMatchObject({ breach: null });
-      expect(audit.entries).toBeGreaterThan(10);
-    } finally {
-      await second.stop();
-    }
+    const second = await testConsole({ ...settings, UNDERSTUDY_DATA: elsewhere });
+    expect((await second.call("GET", "/api/v1/people", cookie)).status).toBe(200);
+    const owner = await second.signIn(PASSWORD);
+    (await connect(second.agentPort, ca, agent)).close();
+    const { body: audit } = await second.call("GET", "/api/v1/audit/verification", owner);
+    expect(audit).toMatchObject({ breach: null });
+    expect(audit.entries).toBeGreaterThan(10);
   });
 });

@@ -4,27 +4,25 @@ import { mkdir, mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import pg from "pg";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
-import { startSmallConsole, temporaryFolder } from "@/server/backup/testing/small-console";
+import { startSmallConsole } from "@/server/backup/testing/small-console";
 import { bundleCommandLine, bundleConsole } from "@/server/build/bundles";
 import { initdbFolder, initdbProcesses } from "@/server/database/orphaned-initdb";
+import { suiteFolder } from "@/server/start/testing/test-folders";
 import { eventually } from "@/server/testing/console-under-test";
 
 describe("the commands backup and restore", { timeout: 120_000 }, () => {
   let programs: string;
-  let folder: string;
-  let remove: () => Promise<void>;
+  const folder = suiteFolder();
   let running: Awaited<ReturnType<typeof startSmallConsole>>;
   const at = (name: string) => join(folder, name);
   beforeAll(async () => {
     await mkdir("dist", { recursive: true });
     programs = await mkdtemp("dist/test-");
     await Promise.all([bundleConsole(programs), bundleCommandLine(programs)]);
-    ({ folder, remove } = await temporaryFolder());
     running = await startSmallConsole(at("data"));
   }, 120_000);
   afterAll(async () => {
     await running?.stop();
-    await remove?.();
     await rm(programs, { recursive: true, force: true });
   });
 

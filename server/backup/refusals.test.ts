@@ -4,49 +4,27 @@ import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { gzipSync } from "node:zlib";
 import { createTarPacker } from "modern-tar";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { beforeAll, describe, expect, it } from "vitest";
 import { type Entry, readArchive, writeArchive } from "@/server/backup/archive";
-import { backUp } from "@/server/backup/backup";
 import { readPassphrase } from "@/server/backup/passphrase";
-import { restore } from "@/server/backup/restore";
-import {
-  consoleIn,
-  log,
-  migrations,
-  startSmallConsole,
-  temporaryFolder,
-} from "@/server/backup/testing/small-console";
+import { backUpTo, restoreFrom } from "@/server/backup/testing/back-up-and-restore";
+import { consoleIn, startSmallConsole } from "@/server/backup/testing/small-console";
 import { claimDataDirectory } from "@/server/start/data-directory";
+import { suiteFolder } from "@/server/start/testing/test-folders";
 
 describe("backup and restore", { timeout: 60_000 }, () => {
-  let folder: string;
-  let remove: () => Promise<void>;
-  let dataDir: string;
-  let plain: string;
-  let encrypted: string;
+  const folder = suiteFolder();
+  const dataDir = join(folder, "data");
+  const [plain, encrypted] = [join(folder, "plain"), join(folder, "encrypted")];
   const passphrase = "quiet harbour, seven lamps";
-  const version = "0.1.0";
   beforeAll(async () => {
-    ({ folder, remove } = await temporaryFolder());
-    dataDir = join(folder, "data");
     await (await startSmallConsole(dataDir)).stop();
-    [plain, encrypted] = [join(folder, "plain"), join(folder, "encrypted")];
-    await backUp(plain, { passphrase: null, version }, consoleIn(dataDir), log);
-    await backUp(encrypted, { passphrase, version }, consoleIn(dataDir), log);
+    await backUpTo(plain, dataDir);
+    await backUpTo(encrypted, dataDir, { passphrase });
   }, 60_000);
-  afterAll(() => remove?.());
 
-  const restoreTo = (
-    target: string,
-    file: string,
-    options: { passphrase?: string; replace?: boolean } = {},
-  ) =>
-    restore(
-      file,
-      { passphrase: null, replace: false, migrations, ...options },
-      consoleIn(join(folder, target)),
-      log,
-    );
+  const restoreTo = (target: string, file: string, options = {}) =>
+    restoreFrom(file, join(folder, target), options);
   /** Writes a file, tries to restore it, and expects that this left nothing. */
   const refused = async (name: string, data: Uint8Array | string, said: RegExp, given?: string) => {
     const file = join(folder, name);
@@ -65,14 +43,11 @@ describe("backup and restore", { timeout: 60_000 }, () => {
     return readFile(file);
   };
   const changedManifest = (name: string, change: (manifest: Record<string, unknown>) => object) =>
-    changedBackup(name, (entry) =>
-      entry.name === "backup.json"
-        ? {
-            ...entry,
-            data: Buffer.from(JSON.stringify(change(JSON.parse(Buffer.from(entry.data).toString())))),
-          }
-        : entry,
-    );
+    changedBackup(name, (entry) => {
+      if (entry.name !== "backup.json") return entry;
+      const manifest = JSON.parse(Buffer.from(entry.data).toString());
+      return { ...entry, data: Buffer.from(JSON.stringify(change(manifest))) };
+    });
 
   it("refuse a damaged or incomplete file, encrypted or not", async () => {
     for (const [name, file, given, cuts] of [
@@ -174,26 +149,22 @@ describe("backup and restore", { timeout: 60_000 }, () => {
     const apart = { ...consoleIn(join(folder, "apart")), secretsKeyFile: key };
     await (await startSmallConsole(apart.dataDir, apart)).stop();
     const file = join(folder, "without-key");
-    await backUp(file, { passphrase: null, version }, apart, log);
+    await backUpTo(file, apart);
     await refused("apart-copy", await readFile(file), /does not contain the console's secrets-key/);
     const target = { ...apart, dataDir: join(folder, "apart-restored") };
-    const options = { passphrase: null, replace: false, migrations };
     await rename(key, `${key}.away`);
-    await expect(restore(file, options, target, log)).rejects.toThrow(
-      /is not the secrets-key of the console/,
-    );
+    await expect(restoreFrom(file, target)).rejects.toThrow(/is not the secrets-key of the console/);
     await rename(`${key}.away`, key);
-    await restore(file, options, target, log);
+    await restoreFrom(file, target);
     expect(await readdir(target.dataDir)).not.toContain("secrets-key");
   });
 
   it("refuse to back up without a console's data, or over an existing file", async () => {
-    const options = { passphrase: null, version };
-    const nothing = backUp(join(folder, "x"), options, consoleIn(join(folder, "nothing")), log);
+    const nothing = backUpTo(join(folder, "x"), join(folder, "nothing"));
     await expect(nothing).rejects.toThrow(/There is no console's data in/);
-    await expect(backUp(plain, options, consoleIn(dataDir), log)).rejects.toThrow(/exists already/);
+    await expect(backUpTo(plain, dataDir)).rejects.toThrow(/exists already/);
     await expect(writeArchive(plain, Readable.from([]), null)).rejects.toThrow(/EEXIST/);
-    const nowhere = backUp(join(folder, "no/where"), options, consoleIn(dataDir), log);
+    const nowhere = backUpTo(join(folder, "no/where"), dataDir);
     await expect(nowhere).rejects.toThrow(/no does not exist. Create or mount it/);
   });
 

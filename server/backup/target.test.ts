@@ -2,19 +2,10 @@ import { randomUUID } from "node:crypto";
 import { chmod, mkdir, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { backUp } from "@/server/backup/backup";
-import { restore } from "@/server/backup/restore";
 import { removeData } from "@/server/backup/target";
-import {
-  consoleIn,
-  log,
-  migrations,
-  startSmallConsole,
-  temporaryFolder,
-} from "@/server/backup/testing/small-console";
+import { backUpTo, restoreFrom } from "@/server/backup/testing/back-up-and-restore";
+import { log, startSmallConsole, temporaryFolder } from "@/server/backup/testing/small-console";
 import { databaseFolder } from "@/server/database/postgres-place";
-
-const options = { passphrase: null, version: "0.1.0", migrations };
 
 describe("a data directory whose database is elsewhere", { timeout: 60_000 }, () => {
   let folder: string;
@@ -46,9 +37,9 @@ describe("a data directory whose database is elsewhere", { timeout: 60_000 }, ()
       const [dataDir, file] = [join(folder, "data"), join(folder, "file")];
       await serversIn(dataDir, "alpha");
       expect(await databaseFolder(dataDir)).not.toContain(folder);
-      await backUp(file, options, consoleIn(dataDir), log);
+      await backUpTo(file, dataDir);
       await serversIn(dataDir, "bravo");
-      const { previous } = await restore(file, { ...options, replace: true }, consoleIn(dataDir), log);
+      const { previous } = await restoreFrom(file, dataDir, { replace: true });
       expect(await serversIn(dataDir)).toEqual(["alpha"]);
       expect(await serversIn(previous ?? "")).toEqual(["alpha", "bravo"]);
     },
@@ -59,7 +50,7 @@ describe("a data directory whose database is elsewhere", { timeout: 60_000 }, ()
     await mkdir(dataDir);
     const { stop } = await startSmallConsole(dataDir);
     try {
-      expect(await backUp(join(folder, "file"), options, consoleIn(dataDir), log)).toBeGreaterThan(1000);
+      expect(await backUpTo(join(folder, "file"), dataDir)).toBeGreaterThan(1000);
     } finally {
       await stop();
     }

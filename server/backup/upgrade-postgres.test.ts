@@ -1,15 +1,17 @@
 import { existsSync } from "node:fs";
 import { cp, mkdir, readdir, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { beforeAll, describe, expect, it } from "vitest";
 import { releasedText } from "@/released/snapshot";
-import { consoleContents, databaseContents, releasedConsole } from "@/server/backup/testing/released-console";
-import { consoleIn, log, migrations, temporaryFolder } from "@/server/backup/testing/small-console";
+import { suiteReleasedConsole } from "@/server/backup/testing/back-up-and-restore";
+import { consoleContents, databaseContents } from "@/server/backup/testing/released-console";
+import { consoleIn, log, migrations } from "@/server/backup/testing/small-console";
 import { upgradePostgres, withPostgres } from "@/server/backup/upgrade-postgres";
 import { majorOf, nextDatabase } from "@/server/database/database-folders";
 import { type PostgresPlace, preparePostgresPlace } from "@/server/database/postgres-place";
 import { POSTGRES_MAJOR } from "@/server/database/postgres-programs";
 import { claimDataDirectory } from "@/server/start/data-directory";
+import { testFolder } from "@/server/start/testing/test-folders";
 import { ConsoleUnderTest } from "@/server/testing/console-under-test";
 
 const binariesOf = (major: number) => `/usr/lib/postgresql/${major}/bin`;
@@ -22,23 +24,21 @@ async function upgrade(dataDir: string, folder = migrations): Promise<void> {
 }
 
 it("a database of an earlier Postgres whose programs are missing is refused with what to install", async () => {
-  const { folder, remove } = await temporaryFolder();
+  const folder = await testFolder();
   await mkdir(join(folder, "postgres/db"), { recursive: true });
   await writeFile(join(folder, "postgres/db/PG_VERSION"), "10\n");
   await expect(upgrade(folder)).rejects.toThrow(
     "Nothing was changed. Install Debian's package postgresql-10",
   );
   expect(await readdir(join(folder, "postgres/db"))).toEqual(["PG_VERSION"]);
-  await remove();
 });
 
 describe.runIf(earlier)("the released data in an earlier Postgres", { timeout: 120_000 }, () => {
-  let released: Awaited<ReturnType<typeof releasedConsole>>;
+  const released = suiteReleasedConsole();
   let place: PostgresPlace;
   let db: string;
   let before: Record<string, string>;
   beforeAll(async () => {
-    released = await releasedConsole();
     place = { ...(await preparePostgresPlace(released.dataDir, log)), binaries: binariesOf(earlier) };
     db = join(place.home, "db");
     await rm(db, { recursive: true });
@@ -47,7 +47,6 @@ describe.runIf(earlier)("the released data in an earlier Postgres", { timeout: 1
       return databaseContents(client);
     });
   }, 120_000);
-  afterAll(() => released?.remove());
 
   it("stays in its place if the last step of the migration fails", async () => {
     const broken = join(released.folder, "migrations");

@@ -2,20 +2,16 @@ import { spawn } from "node:child_process";
 import { readdir, rm, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import pg from "pg";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import { withPostgres } from "@/released/snapshot";
 import { backUpBeforeUpgrade, UPGRADE_BACKUPS } from "@/server/backup/backup-before-upgrade";
-import { restore } from "@/server/backup/restore";
-import { consoleContents, databaseContents, releasedConsole } from "@/server/backup/testing/released-console";
-import { consoleIn, log, migrations } from "@/server/backup/testing/small-console";
+import { restoreFrom, suiteReleasedConsole } from "@/server/backup/testing/back-up-and-restore";
+import { consoleContents, databaseContents } from "@/server/backup/testing/released-console";
+import { consoleIn, log } from "@/server/backup/testing/small-console";
 import { ConsoleUnderTest, eventually } from "@/server/testing/console-under-test";
 
 describe("an upgrade of a released console", { timeout: 180_000 }, () => {
-  let released: Awaited<ReturnType<typeof releasedConsole>>;
-  beforeAll(async () => {
-    released = await releasedConsole();
-  }, 120_000);
-  afterAll(() => released?.remove());
+  const released = suiteReleasedConsole();
   const backups = async () => (await readdir(join(released.dataDir, UPGRADE_BACKUPS))).sort();
 
   it("does not begin if the backup before it cannot be written", async () => {
@@ -78,17 +74,15 @@ describe("an upgrade of a released console", { timeout: 180_000 }, () => {
       UNDERSTUDY_DATA: released.dataDir,
       UNDERSTUDY_HISTORY_DAYS: "36500",
     });
-    const { rows } = await tested.parts.database.prisma.upgrade
-      .findMany({ select: { version: true } })
-      .then((found) => ({ rows: found }))
-      .finally(() => tested.stop());
+    const { upgrade } = tested.parts.database.prisma;
+    const rows = await upgrade.findMany({ select: { version: true } }).finally(() => tested.stop());
     expect(rows).toEqual([{ version: "test" }]);
     const made = (await backups()).filter((name) => name !== earlier);
     expect(made).toEqual([expect.stringMatching(/^before-test-\d{8}T\d{9}Z$/)]);
     const file = join(released.dataDir, UPGRADE_BACKUPS, made[0] ?? "");
     expect((await stat(file)).mode & 0o777).toBe(0o600);
     const old = join(released.folder, "old");
-    await restore(file, { passphrase: null, replace: false, migrations }, consoleIn(old), log);
+    await restoreFrom(file, old);
     expect(await consoleContents(old)).toEqual(before);
   });
 

@@ -1,11 +1,10 @@
 import { expect, it, onTestFinished } from "vitest";
 import { problemError } from "@/protocol/phrase";
+import { testConsole } from "@/server/identity/testing/console-with-people";
 import { connect, joinAs } from "@/server/testing/agent-under-test";
-import { ConsoleUnderTest } from "@/server/testing/console-under-test";
 
 it("a frozen console answers questions, and takes changes and events only after it is unfrozen", async () => {
-  const tested = await ConsoleUnderTest.start();
-  onTestFinished(() => tested.stop());
+  const tested = await testConsole();
   const { database, authority } = tested.parts;
   const cookie = await tested.signIn();
   const { secret } = await tested.joinSecret(cookie, { uses: 2 });

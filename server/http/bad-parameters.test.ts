@@ -118,7 +118,6 @@ describe("bad values sent to the API", { timeout: 120_000 }, () => {
           "parameters.*": notTexts,
         },
       ),
-      ({ sent }) => sent,
     );
     await refusesAll(
       "/api/v1/drafts/address-checks",
@@ -131,12 +130,10 @@ describe("bad values sent to the API", { timeout: 120_000 }, () => {
           address: [...notAddresses, MISSING],
         },
       ),
-      ({ sent }) => sent,
     );
     await refusesAll(
       `/api/v1/clusters/${clusterId}/previews`,
       tries({ revision: 1 }, { revision: [...notWholeNumbers(1, 2_147_483_647), 77] }),
-      ({ sent }) => sent,
     );
   });
 
@@ -151,7 +148,6 @@ describe("bad values sent to the API", { timeout: 120_000 }, () => {
           clusterId: notNull([...notUuids, nobody]),
         },
       ),
-      ({ sent }) => sent,
     ));
 
   it("refuses every bad value of a drill, whatever fails in it, also when it is scheduled or asked about", async () => {
@@ -193,7 +189,6 @@ describe("bad values sent to the API", { timeout: 120_000 }, () => {
           "plan.failure.node": notNodes,
         },
       ),
-      ({ sent }) => sent,
     );
   });
 });

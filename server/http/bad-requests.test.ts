@@ -19,7 +19,7 @@ const editTypes = editSchema.options.map((schema) => schema.shape.type.value);
 
 describe("bad values sent to the API", { timeout: 120_000 }, () => {
   const scene = consoleWithoutAgents([en, zh]);
-  const { refusesAll } = scene;
+  const { refusesAll, asOwner, read } = scene;
 
   it("there is a table for every operation, with every field of its schema", () => {
     const tables = badRequests(none);
@@ -68,9 +68,7 @@ describe("bad values sent to the API", { timeout: 120_000 }, () => {
   /** Must be the last test, because these requests are accepted. It shows that only the bad values were refused. */
   it("takes the same requests with good values", async () => {
     const compiled = { plan: triedPlan(scene.known).good };
-    expect((await scene.tested.call("POST", "/api/v1/drafts/compiled", scene.cookie, compiled)).status).toBe(
-      200,
-    );
+    expect((await asOwner("POST", "drafts/compiled", compiled)).status).toBe(200);
     // No agent is connected. Each operation would wait for seconds for one to report.
     vi.spyOn(scene.tested.parts.clusters, "state").mockReturnValue(null);
     for (const [type, { good }] of Object.entries(badRequests(scene.known))) {
@@ -78,18 +76,13 @@ describe("bad values sent to the API", { timeout: 120_000 }, () => {
       const sent = { ...good, id: randomUUID() };
       // What an operation held is free a moment after its end was told.
       const { status, body } = await eventually(`${type} is not held up`, async () => {
-        const answer = await scene.tested.call("POST", "/api/v1/operations", scene.cookie, sent);
+        const answer = await asOwner("POST", "operations", sent);
         return answer.status === 409 ? null : answer;
       });
       expect([type, status, body.code ?? ""]).toEqual([type, 200, ""]);
-      await eventually(
-        `the end of ${type}`,
-        async () => {
-          const now = await scene.tested.call("GET", `/api/v1/operations/${sent.id}`, scene.cookie);
-          return ["succeeded", "failed", "unknown"].includes(now.body.state);
-        },
-        60,
-      );
+      const hasEnded = async () =>
+        ["succeeded", "failed", "unknown"].includes((await read(`operations/${sent.id}`)).state);
+      await eventually(`the end of ${type}`, hasEnded, 60);
     }
   }, 120_000);
 });

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { z } from "zod";
 import { api } from "@/protocol/api";
 import { bodyLimits } from "@/server/http/read-json";
-import { consoleWithPeople, everywhere, newName } from "@/server/identity/testing/console-with-people";
+import { consoleWithCluster } from "@/server/identity/testing/console-with-people";
 
 const withBody = Object.entries(api).filter(([, { method }]) => method === "post" || method === "put");
 
@@ -16,7 +16,7 @@ it("no schema of a request promises a longer list than a body may have", () => {
 });
 
 describe("a body", { timeout: 120_000 }, () => {
-  const scene = consoleWithPeople();
+  const scene = consoleWithCluster();
   const list = (length: number, value: unknown = {}) => Array.from({ length }, () => value);
   const tooComplex = {
     "a long list": list(bodyLimits.entries + 1),
@@ -40,10 +40,9 @@ describe("a body", { timeout: 120_000 }, () => {
   );
 
   it("of an operation is not checked for a person who may not request it", async () => {
-    const viewer = await scene.tested.addPerson(scene.owner, newName(), everywhere("viewer"));
+    const { cookie: viewer } = await scene.person();
     const request = { type: "group.create", clusterId: scene.clusterId, group: { resources: list(1000) } };
-    const ask = async (as: string) =>
-      (await scene.tested.call("POST", "/api/v1/operations", as, request)).body;
+    const ask = async (as: string) => (await scene.call(as, "POST", "operations", request)).body;
     expect((await ask(viewer)).code).toBe("access.refused-cluster");
     expect(Object.keys((await ask(scene.owner)).detail.fields).length).toBeLessThanOrEqual(200);
   });

@@ -1,42 +1,26 @@
-import { mkdtemp, readFile, rm, utimes, writeFile } from "node:fs/promises";
+import { readFile, utimes, writeFile } from "node:fs/promises";
 import type { IncomingHttpHeaders } from "node:http";
-import { type Agent, request } from "node:https";
-import { tmpdir } from "node:os";
+import { request } from "node:https";
 import { join } from "node:path";
 import { connect } from "node:tls";
-import { io } from "socket.io-client";
-import { afterEach, describe, expect, it, vi } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { readConfig } from "@/server/config";
 import { keepCertificate } from "@/server/http/browser-tls";
+import { openLive } from "@/server/http/testing/open-live";
 import { derOf, fingerprintOf, makeAuthority, makeServerCertificate } from "@/server/identity/certificates";
+import { testConsole } from "@/server/identity/testing/console-with-people";
 import type { Log } from "@/server/log";
 import { portOf } from "@/server/start/ports";
-import { ConsoleUnderTest, eventually, PASSWORD } from "@/server/testing/console-under-test";
+import { testFolder } from "@/server/start/testing/test-folders";
+import { eventually, PASSWORD } from "@/server/testing/console-under-test";
 
 describe("the way from browsers to the console", () => {
-  let tested: ConsoleUnderTest | undefined;
-  let folder = "";
-  afterEach(async () => {
-    await tested?.stop();
-    tested = undefined;
-    if (folder) await rm(folder, { recursive: true });
-    folder = "";
-  });
-  const start = async (settings: Record<string, string>) => {
-    tested = await ConsoleUnderTest.start(settings);
-    return tested;
-  };
   const json = (origin: string) => ({ "content-type": "application/json", origin });
   const signInBody = JSON.stringify({ username: "admin", password: PASSWORD });
   /** Over TLS, believing this authority alone. */
   const post = (url: string, ca: string, body: string) =>
     new Promise<{ status: number; headers: IncomingHttpHeaders }>((resolve, reject) => {
-      const options = {
-        method: "POST",
-        ca,
-        headers: json(new URL(url).origin),
-        agent: false as unknown as Agent,
-      };
+      const options = { method: "POST", ca, headers: json(new URL(url).origin), agent: false };
       const asked = request(url, options, (answer) => {
         answer.resume();
         answer.once("end", () => resolve({ status: answer.statusCode ?? 0, headers: answer.headers }));
@@ -54,7 +38,7 @@ describe("the way from browsers to the console", () => {
     });
   /** A certificate of somebody else's authority, as files. */
   const files = async () => {
-    folder = await mkdtemp(join(tmpdir(), "understudy-tls-"));
+    const folder = await testFolder();
     const authority = await makeAuthority();
     const [certificateFile, keyFile] = [join(folder, "cert.pem"), join(folder, "key.pem")];
     const write = async () => {
@@ -86,7 +70,7 @@ describe("the way from browsers to the console", () => {
   });
 
   it("with the own certificate: sign-in, cookies for this host over TLS alone, and the live socket", async () => {
-    const { url, parts } = await start({ UNDERSTUDY_TLS: "own" });
+    const { url, parts } = await testConsole({ UNDERSTUDY_TLS: "own" });
     const ca = parts.authority.certificatePem;
     const { status, headers } = await post(`${url}/api/auth/sign-in/username`, ca, signInBody);
     expect(status).toBe(200);
@@ -96,14 +80,7 @@ describe("the way from browsers to the console", () => {
     for (const attribute of ["Path=/", "HttpOnly", "Secure", "SameSite=Lax"])
       expect(cookie).toContain(attribute);
     expect(cookie).not.toContain("Domain");
-    const socket = io(url, {
-      path: "/live",
-      ca,
-      extraHeaders: { cookie: cookie.split(";")[0] ?? "" },
-      transports: ["websocket"],
-      reconnection: false,
-      forceNew: true,
-    });
+    const socket = openLive(url, { cookie: cookie.split(";")[0] ?? "" }, ca);
     await new Promise((resolve, reject) => socket.once("snapshot", resolve).once("connect_error", reject));
     socket.close();
     await expect(fetch(url.replace("https:", "http:"))).rejects.toThrow();
@@ -112,7 +89,7 @@ describe("the way from browsers to the console", () => {
   it("with given files: strict, and renewed with them without a restart", async () => {
     const { ca, certificateFile, keyFile, write, settings } = await files();
     const first = await write();
-    const { url, parts } = await start(settings);
+    const { url, parts } = await testConsole(settings);
     const { status, headers } = await post(`${url}/api/auth/sign-in/username`, ca, signInBody);
     expect([status, headers["strict-transport-security"]]).toEqual([200, "max-age=31536000"]);
     const port = portOf(parts.web);
@@ -122,26 +99,23 @@ describe("the way from browsers to the console", () => {
     const warned = { yes: () => {} };
     const log = { info: () => {}, warn: () => warned.yes() } as unknown as Log;
     const end = keepCertificate(parts.web, tls, log, () => {}, 20);
-    try {
-      const refused = new Promise<void>((resolve) => {
-        warned.yes = resolve;
-      });
-      await writeFile(certificateFile, "half a certif");
-      await refused;
-      expect(await certificateServed(port)).toBe(first);
-      const second = await write();
-      await utimes(keyFile, new Date(), new Date());
-      await eventually("renewed", async () => (await certificateServed(port)) === second);
-    } finally {
-      end();
-    }
+    onTestFinished(end);
+    const refused = new Promise<void>((resolve) => {
+      warned.yes = resolve;
+    });
+    await writeFile(certificateFile, "half a certif");
+    await refused;
+    expect(await certificateServed(port)).toBe(first);
+    const second = await write();
+    await utimes(keyFile, new Date(), new Date());
+    await eventually("renewed", async () => (await certificateServed(port)) === second);
   });
 
   it("starts with an expired certificate, and names its file and date", async () => {
     const { settings, certificateFile, write } = await files();
     const clock = vi.spyOn(Date, "now").mockReturnValue(Date.parse("2020-01-01"));
     await write().finally(() => clock.mockRestore());
-    const { parts } = await start(settings);
+    const { parts } = await testConsole(settings);
     await expect
       .poll(() => parts.live.current.attention, { timeout: 10_000 })
       .toMatchObject([
@@ -156,28 +130,28 @@ describe("the way from browsers to the console", () => {
 
   it("does not start with wrong files, and names them", async () => {
     const { settings, certificateFile, keyFile, write } = await files();
-    await expect(start(settings)).rejects.toThrow(
+    await expect(testConsole(settings)).rejects.toThrow(
       `${certificateFile} (UNDERSTUDY_TLS_CERTIFICATE) does not exist.`,
     );
     for (const text of ["nothing", ""]) {
       await write();
       await writeFile(certificateFile, text);
-      await expect(start(settings)).rejects.toThrow("does not contain a certificate in PEM format");
+      await expect(testConsole(settings)).rejects.toThrow("does not contain a certificate in PEM format");
       await write();
       await writeFile(keyFile, text);
-      await expect(start(settings)).rejects.toThrow("does not contain a private key in PEM format");
+      await expect(testConsole(settings)).rejects.toThrow("does not contain a private key in PEM format");
     }
     await write();
     const certificate = await readFile(certificateFile);
     await write();
     await writeFile(certificateFile, certificate);
-    await expect(start(settings)).rejects.toThrow(
+    await expect(testConsole(settings)).rejects.toThrow(
       `The key in ${keyFile} does not belong to the certificate in ${certificateFile}.`,
     );
   });
 
   it("behind a proxy: strict, cookies over TLS alone, and people are where the proxy heard them", async () => {
-    const { url, parts } = await start({ UNDERSTUDY_TLS: "proxy" });
+    const { url, parts } = await testConsole({ UNDERSTUDY_TLS: "proxy" });
     const headers = { ...json(url), "x-forwarded-for": "203.0.113.66, 192.0.2.7" };
     const answer = await fetch(`${url}/api/auth/sign-in/username`, {
       method: "POST",
@@ -191,7 +165,7 @@ describe("the way from browsers to the console", () => {
   });
 
   it("without a proxy, a client cannot claim another address", async () => {
-    const { url, parts } = await start({});
+    const { url, parts } = await testConsole();
     const headers = { ...json(url), "x-forwarded-for": "192.0.2.7" };
     await fetch(`${url}/api/auth/sign-in/username`, { method: "POST", headers, body: signInBody });
     expect(await parts.database.prisma.session.findMany()).toMatchObject([{ ipAddress: "127.0.0.1" }]);

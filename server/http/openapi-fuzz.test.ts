@@ -1,9 +1,8 @@
 import { createGenerator, type JsonSchema } from "json-schema-faker";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { beforeAll, describe, expect, it } from "vitest";
 import { problemSchema } from "@/protocol/problem";
 import { openApiDocument } from "@/server/http/openapi";
-import { ConsoleUnderTest } from "@/server/testing/console-under-test";
-import { joinedCluster } from "@/server/testing/joined-cluster";
+import { bearerOf, consoleWithCluster } from "@/server/identity/testing/console-with-people";
 
 const ROUNDS = 12;
 const seed = Number(process.env.FUZZ_SEED);
@@ -16,36 +15,29 @@ const operations = Object.entries<Record<string, { operationId: string }>>(docum
 
 /** Every operation of the document, asked what the document says may be asked, by a program that read nothing else. */
 describe(`what the API's own description allows (FUZZ_SEED=${seed})`, { timeout: 120_000 }, () => {
-  let tested: ConsoleUnderTest;
-  let owner: string;
+  const scene = consoleWithCluster();
   let token: string;
-  let clusterId: string;
   const generator = createGenerator({ seed, optionalsProbability: 0.6, maxDepth: 8 });
   beforeAll(async () => {
-    tested = await ConsoleUnderTest.start();
-    owner = await tested.signIn();
-    await tested.confirmAll();
-    ({ clusterId } = await joinedCluster(tested, owner));
-    const made = await tested.call("POST", "/api/v1/api-tokens", owner, {
-      name: "fuzz",
-      rights: { console: "administrator", clusters: {} },
-      dangerous: true,
-      validDays: 1,
-    });
-    token = `Bearer ${made.body.secret}`;
-  }, 60_000);
-  afterAll(() => tested?.stop());
+    token = bearerOf(await scene.makeToken(scene.owner, { dangerous: true }));
+  });
 
   /** What is made up names nothing: half of it names what is there. */
-  const there = (): Record<string, string> => ({ id: clusterId, name: "Web", group: "Web", node: "alpha" });
+  const there = (): Record<string, string> => ({
+    id: scene.clusterId,
+    name: "Web",
+    group: "Web",
+    node: "alpha",
+  });
   const made = async (schema: JsonSchema, round: number) =>
     JSON.parse(JSON.stringify(await generator.generate(schema)), (name, value) =>
-      name === "clusterId" && round % 2 === 0 ? clusterId : value,
+      name === "clusterId" && round % 2 === 0 ? scene.clusterId : value,
     );
 
   it.each(operations)(
     "$method $path is answered, or refused in words",
     async ({ path, method, described }) => {
+      const { tested, owner } = scene;
       const { parameters = [], requestBody, security, responses } = described as never as Described;
       for (let round = 0; round < ROUNDS; round++) {
         const query = new URLSearchParams();

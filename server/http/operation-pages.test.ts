@@ -1,36 +1,21 @@
 import { randomUUID } from "node:crypto";
-import { afterAll, beforeAll, expect, it } from "vitest";
-import { ConsoleUnderTest } from "@/server/testing/console-under-test";
+import { beforeAll, expect, it } from "vitest";
+import { storedOperation } from "@/server/http/testing/stored-operation";
+import { consoleWithOwner } from "@/server/identity/testing/console-with-people";
 
-let tested: ConsoleUnderTest;
-let cookie: string;
+const scene = consoleWithOwner();
 /** Oldest first; some at the same millisecond. */
-let ids: string[];
+const rows = Array.from({ length: 7 }, (_, i) =>
+  storedOperation(new Date(1_700_000_000_000 + Math.floor(i / 3))),
+);
+const ids = rows.map(({ id }) => id);
 beforeAll(async () => {
-  tested = await ConsoleUnderTest.start();
-  cookie = await tested.signIn();
-  const times = Array.from({ length: 7 }, (_, i) => new Date(1_700_000_000_000 + Math.floor(i / 3)));
-  const rows = times.map((at) => ({
-    id: randomUUID(),
-    type: "cluster.clean",
-    clusterId: null,
-    subject: "Web",
-    target: null,
-    requestedBy: "root",
-    requestedAt: at,
-    startedAt: at,
-    endedAt: at,
-    request: {},
-    state: "succeeded" as const,
-    steps: [],
-  }));
-  await tested.parts.database.prisma.operation.createMany({ data: rows });
-  ids = rows.map(({ id }) => id);
-}, 60_000);
-afterAll(() => tested?.stop());
+  await scene.prisma.operation.createMany({ data: rows });
+});
 
+const asked = (rest: string) => scene.asOwner("GET", `operations${rest}`);
 const page = async (query: string): Promise<string[]> => {
-  const { status, body } = await tested.call("GET", `/api/v1/operations${query}`, cookie);
+  const { status, body } = await asked(query);
   expect(status).toBe(200);
   return body.map(({ id }: { id: string }) => id);
 };
@@ -50,31 +35,14 @@ it("page after page lists every operation once, the newest first", async () => {
 });
 
 it("an operation that is not there is no end of the list, and no page is without a bound", async () => {
-  const asked = async (query: string) => tested.call("GET", `/api/v1/operations${query}`, cookie);
   expect((await asked(`?before=${randomUUID()}`)).body.code).toBe("operation.unknown");
   for (const bad of ["?limit=0", "?limit=201", "?limit=x", "?before=1"])
     expect((await asked(bad)).status).toBe(400);
 });
 
 it("one that was stored in another form is this console's fault and not the request's", async () => {
-  const id = randomUUID();
-  const at = new Date(1_600_000_000_000);
-  await tested.parts.database.prisma.operation.create({
-    data: {
-      id,
-      type: "cluster.clean",
-      clusterId: null,
-      subject: "Web",
-      target: null,
-      requestedBy: "root",
-      requestedAt: at,
-      startedAt: at,
-      endedAt: at,
-      request: {},
-      state: "succeeded",
-      steps: "none",
-    },
-  });
-  const { status, body } = await tested.call("GET", `/api/v1/operations/${id}`, cookie);
+  const data = storedOperation(new Date(1_600_000_000_000), { steps: "none" });
+  await scene.prisma.operation.create({ data });
+  const { status, body } = await asked(`/${data.id}`);
   expect([status, body.code]).toEqual([500, "internal.unexpected"]);
 });

@@ -1,19 +1,14 @@
-import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { storageGuard } from "@/server/http/storage-guard";
-import { ConsoleUnderTest } from "@/server/testing/console-under-test";
+import { consoleWithOwner } from "@/server/identity/testing/console-with-people";
 
 describe("a console that cannot store", { timeout: 60_000 }, () => {
-  let tested: ConsoleUnderTest;
-  let owner: string;
-  beforeAll(async () => {
-    tested = await ConsoleUnderTest.start();
-    owner = await tested.signIn();
-  }, 60_000);
-  afterAll(() => tested?.stop());
-  const change = () => tested.call("POST", "/api/v1/join-tokens", owner, {});
+  const scene = consoleWithOwner();
+  const { asOwner, read } = scene;
+  const change = () => asOwner("POST", "join-tokens", {});
 
   it("refuses changes after an audit entry has failed, and loses no entry", async () => {
-    const { prisma } = tested.parts.database;
+    const { prisma } = scene;
     await prisma.$executeRaw`CREATE FUNCTION no_room() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE disk_full; END $$`;
     await prisma.$executeRaw`CREATE TRIGGER no_room BEFORE INSERT ON "AuditEntry" EXECUTE FUNCTION no_room()`;
     expect((await change()).status).toBe(200);
@@ -25,13 +20,13 @@ describe("a console that cannot store", { timeout: 60_000 }, () => {
     expect([await prisma.joinToken.count(), await entries("succeeded"), await entries("refused")]).toEqual([
       2, 2, 5,
     ]);
-    expect((await tested.call("GET", "/api/v1/audit/verification", owner)).body.breach).toBeNull();
+    expect((await read("audit/verification")).breach).toBeNull();
   });
 
   it("gives up an entry whose values the database refuses, so that it blocks no change", async () => {
     const entry = { address: "", action: "console.read", clusterId: null, operationId: null, problem: null };
     const texts = { user: "a\0b", subject: "", values: "{}", reason: "" };
-    await tested.parts.featureParts.audit.record({ ...entry, ...texts, outcome: "refused" });
+    await scene.tested.parts.featureParts.audit.record({ ...entry, ...texts, outcome: "refused" });
     expect((await change()).status).toBe(200);
   });
 });

@@ -1,9 +1,9 @@
-import { mkdtemp, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it } from "vitest";
 import { readIdentity } from "@/server/http/tls-files";
 import { makeAuthority, makeServerCertificate } from "@/server/identity/certificates";
+import { testFolder } from "@/server/start/testing/test-folders";
 
 const authority = await makeAuthority();
 const server = await makeServerCertificate(authority, ["127.0.0.1"]);
@@ -12,9 +12,7 @@ const chain = `${own}\n${issuer}\n`;
 const all = `${chain}${server.keyPem}`;
 
 async function read(contents: string | Buffer) {
-  const folder = await mkdtemp(join(tmpdir(), "understudy-tls-"));
-  onTestFinished(() => rm(folder, { recursive: true }));
-  const file = join(folder, "all.pem");
+  const file = join(await testFolder(), "all.pem");
   await writeFile(file, contents);
   return readIdentity(file, file);
 }

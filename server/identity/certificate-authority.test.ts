@@ -1,29 +1,24 @@
 import { randomBytes } from "node:crypto";
-import { access, chmod, mkdir, mkdtemp, readFile, rename, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { existsSync } from "node:fs";
+import { chmod, mkdir, readFile, rename, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { beforeEach, describe, expect, it } from "vitest";
 import { readConfig } from "@/server/config";
 import { openCertificateAuthority } from "@/server/identity/certificate-authority";
 import { openSecretsKey } from "@/server/identity/secrets-key";
 import { createLog } from "@/server/log";
+import { testFolder } from "@/server/start/testing/test-folders";
 
 let folder: string;
 beforeEach(async () => {
-  folder = await mkdtemp(join(tmpdir(), "understudy-authority-"));
+  folder = await testFolder();
 });
-afterEach(() => rm(folder, { recursive: true }));
 
 const key = randomBytes(32);
 const open = (secretsKey: Buffer = key) =>
   openCertificateAuthority(folder, ["10.0.0.1"], secretsKey, createLog("silent"));
 const fileOf = (name: string) => join(folder, "certificates", `${name}.json`);
 const contentOf = (name: string) => readFile(fileOf(name), "utf8");
-const there = (file: string) =>
-  access(file).then(
-    () => true,
-    () => false,
-  );
 
 describe("the keys of the certificate authority and of the console", () => {
   it("are sealed in their files, and open again as they were", async () => {
@@ -71,7 +66,7 @@ describe("the key that encrypts stored secrets", () => {
     const made = await openSecretsKey(config());
     expect(made).toHaveLength(32);
     expect(await openSecretsKey(config())).toEqual(made);
-    expect(await there(join(folder, "secrets-key"))).toBe(true);
+    expect(existsSync(join(folder, "secrets-key"))).toBe(true);
   });
 
   it("lies where it was said to, apart from what it seals", async () => {
@@ -80,7 +75,7 @@ describe("the key that encrypts stored secrets", () => {
     const moved = { UNDERSTUDY_SECRETS_KEY_FILE: join(apart, "key") };
     const made = await openSecretsKey(config(moved));
     expect(await openSecretsKey(config(moved))).toEqual(made);
-    expect(await there(join(folder, "secrets-key"))).toBe(false);
+    expect(existsSync(join(folder, "secrets-key"))).toBe(false);
   });
 
   it("is its owner's alone, or the console does not start", async () => {
@@ -93,7 +88,7 @@ describe("the key that encrypts stored secrets", () => {
     await open(await openSecretsKey(config()));
     await rename(join(folder, "secrets-key"), join(folder, "elsewhere"));
     await expect(openSecretsKey(config())).rejects.toThrow(/is missing.*Nothing was changed/);
-    expect(await there(join(folder, "secrets-key"))).toBe(false);
+    expect(existsSync(join(folder, "secrets-key"))).toBe(false);
     const found = { UNDERSTUDY_SECRETS_KEY_FILE: join(folder, "elsewhere") };
     expect(await openSecretsKey(config(found))).toHaveLength(32);
   });

@@ -1,4 +1,5 @@
-import { access, readFile, stat, writeFile } from "node:fs/promises";
+import { existsSync } from "node:fs";
+import { readFile, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import type { Database } from "@/server/database/database";
@@ -22,16 +23,11 @@ describe("the first administrator", () => {
 
   const passwordOfFile = async () =>
     /password: (\S+)/.exec(await readFile(firstSignIn.file, "utf8"))?.[1] ?? "";
-  const isKept = () =>
-    access(firstSignIn.file).then(
-      () => true,
-      () => false,
-    );
-  const start = async (firstPasswordFile: string | null = null) => {
+  const isKept = () => existsSync(firstSignIn.file);
+  const start = async (firstPasswordFile: string | null = null, isJournal?: boolean) => {
     const told: string[] = [];
-    await ensureFirstAdministrator(database.prisma, { firstPasswordFile }, firstSignIn, (text) => {
-      told.push(text);
-    });
+    const tell = (text: string) => void told.push(text);
+    await ensureFirstAdministrator(database.prisma, { firstPasswordFile }, firstSignIn, tell, isJournal);
     return told.join("");
   };
   const setPassword = async (password: string) =>
@@ -50,16 +46,9 @@ describe("the first administrator", () => {
   });
 
   it("finds it only in the file if the output goes to systemd's journal, which stores it", async () => {
-    const told: string[] = [];
-    await ensureFirstAdministrator(
-      database.prisma,
-      { firstPasswordFile: null },
-      firstSignIn,
-      (text) => told.push(text),
-      true,
-    );
-    expect(told.join("")).toContain(`The password is in ${firstSignIn.file}`);
-    expect(told.join("")).not.toContain(await passwordOfFile());
+    const told = await start(null, true);
+    expect(told).toContain(`The password is in ${firstSignIn.file}`);
+    expect(told).not.toContain(await passwordOfFile());
   });
 
   it("is reminded until the password is another; then the file is deleted", async () => {
@@ -69,7 +58,7 @@ describe("the first administrator", () => {
     expect(await firstSignIn.isOf("ann")).toBe(false);
     await setPassword("a sturdy pass phrase 7");
     await firstSignIn.endIfSpent();
-    expect(await isKept()).toBe(false);
+    expect(isKept()).toBe(false);
     expect(await firstSignIn.isOf("admin")).toBe(false);
   });
 
@@ -78,7 +67,7 @@ describe("the first administrator", () => {
     for (const text of ["", "remember the milk\n", "user: admin\n"]) {
       await writeFile(firstSignIn.file, text);
       await firstSignIn.endIfSpent();
-      expect(await isKept()).toBe(true);
+      expect(isKept()).toBe(true);
       expect(await firstSignIn.isOf("admin")).toBe(false);
     }
   });

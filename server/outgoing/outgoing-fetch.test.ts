@@ -6,8 +6,7 @@ import { type AddressInfo, createServer as createTcpServer } from "node:net";
 import tls from "node:tls";
 import { inspect } from "node:util";
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
-import { log, temporaryFolder } from "@/server/backup/testing/small-console";
-import { openCertificateAuthority } from "@/server/identity/certificate-authority";
+import { makeAuthority, makeServerCertificate } from "@/server/identity/certificates";
 import { outgoingFetch } from "@/server/outgoing/outgoing-fetch";
 import { LoopbackProxy } from "@/server/outgoing/testing/loopback-proxy";
 
@@ -39,14 +38,8 @@ describe("a request through the proxy", { timeout: 30_000 }, () => {
   });
 
   it("goes through a tunnel if it is HTTPS, and the service's certificate is checked", async () => {
-    const { folder, remove } = await temporaryFolder();
-    onTestFinished(remove);
-    const { server, certificatePem } = await openCertificateAuthority(
-      folder,
-      ["chat.test"],
-      randomBytes(32),
-      log,
-    );
+    const authority = await makeAuthority();
+    const server = await makeServerCertificate(authority, ["chat.test"]);
     const port = await portOf(createTlsServer({ key: server.keyPem, cert: server.certificatePem }, echo));
     const post = (host: string) =>
       outgoingFetch(proxy.settings)(`https://${host}:${port}/secret`, { method: "POST", body: "hello" });
@@ -54,7 +47,7 @@ describe("a request through the proxy", { timeout: 30_000 }, () => {
 
     const { createSecureContext } = tls;
     vi.spyOn(tls, "createSecureContext").mockImplementation((options) =>
-      createSecureContext({ ...options, ca: certificatePem }),
+      createSecureContext({ ...options, ca: authority.certificatePem }),
     );
     expect(await (await post("chat.test")).text()).toBe("hello");
     expect(proxy.asked.at(-1)).toBe(`CONNECT chat.test:${port}`);

@@ -1,13 +1,14 @@
 import { spawn } from "node:child_process";
-import { chmod, chown, mkdir, mkdtemp, rm, stat, writeFile } from "node:fs/promises";
+import { chmod, chown, mkdir, stat, writeFile } from "node:fs/promises";
 import { createServer } from "node:net";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { beforeEach, describe, expect, it } from "vitest";
 import { readConfig } from "@/server/config";
 import { connectionFault } from "@/server/database/connection-fault";
+import { testConsole } from "@/server/identity/testing/console-with-people";
 import { checkDataDirectory } from "@/server/start/data-directory-check";
 import { checkPorts, listen, portOf } from "@/server/start/ports";
+import { testFolder } from "@/server/start/testing/test-folders";
 import { ConsoleUnderTest } from "@/server/testing/console-under-test";
 
 const isRoot = process.getuid?.() === 0;
@@ -105,14 +106,12 @@ describe("a port that cannot be used", () => {
 });
 
 describe("a data directory", () => {
-  let folder: string;
   let dataDir: string;
   beforeEach(async () => {
-    folder = await mkdtemp(join(tmpdir(), "understudy-data-"));
+    const folder = await testFolder();
     await chmod(folder, 0o755);
     dataDir = join(folder, "data");
   });
-  afterEach(() => rm(folder, { recursive: true, force: true }));
   const put = async (name: string, mode: number) => {
     await mkdir(dataDir, { recursive: true, mode: 0o700 });
     const file = join(dataDir, name);
@@ -172,14 +171,10 @@ describe("a data directory", () => {
   });
 
   it("that another console uses is refused", async () => {
-    const first = await ConsoleUnderTest.start();
-    try {
-      await expect(ConsoleUnderTest.start({ UNDERSTUDY_DATA: first.dataDir })).rejects.toThrow(
-        `Process ${process.pid} uses ${first.dataDir}: another console, a backup or a restore.`,
-      );
-    } finally {
-      await first.stop();
-    }
+    const first = await testConsole();
+    await expect(ConsoleUnderTest.start({ UNDERSTUDY_DATA: first.dataDir })).rejects.toThrow(
+      `Process ${process.pid} uses ${first.dataDir}: another console, a backup or a restore.`,
+    );
   }, 60_000);
 });
 

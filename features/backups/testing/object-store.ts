@@ -1,5 +1,6 @@
 import { execFile, spawn } from "node:child_process";
-import { access, mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
+import { existsSync } from "node:fs";
+import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { delimiter, join, resolve } from "node:path";
@@ -14,20 +15,8 @@ const BUCKET = "backups";
 /** SeaweedFS from PATH, or conda-forge's if micromamba can install it; null: neither. */
 export async function findSeaweed(): Promise<string | null> {
   const places = [join(folder, "bin"), ...(process.env.PATH ?? "").split(delimiter)];
-  const find = async () => {
-    for (const place of places) {
-      const file = join(place, "weed");
-      if (
-        await access(file).then(
-          () => true,
-          () => false,
-        )
-      )
-        return file;
-    }
-    return null;
-  };
-  const found = await find();
+  const find = () => places.map((place) => join(place, "weed")).find((file) => existsSync(file)) ?? null;
+  const found = find();
   if (found) return found;
   const from = ["--override-channels", "--channel", "conda-forge"];
   await run("micromamba", ["create", "--yes", "--quiet", "--prefix", folder, ...from, "seaweedfs"], {

@@ -1,23 +1,17 @@
 import { randomUUID } from "node:crypto";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { expect, it } from "vitest";
 import { WindowStore } from "@/features/maintenance-windows/server/window-store";
-import { ConsoleUnderTest, eventually } from "@/server/testing/console-under-test";
-import { joinedCluster } from "@/server/testing/joined-cluster";
+import { bearerOf, consoleWithCluster, everywhere } from "@/server/identity/testing/console-with-people";
+import { eventually } from "@/server/testing/console-under-test";
 
-let tested: ConsoleUnderTest;
-let owner: string;
-let clusterId: string;
-beforeAll(async () => {
-  tested = await ConsoleUnderTest.start();
-  owner = await tested.signIn();
-  ({ clusterId } = await joinedCluster(tested, owner));
-}, 60_000);
-afterAll(() => tested?.stop());
+const scene = consoleWithCluster();
 
 const call = async (method: string, body?: object, rest = "") =>
-  (await tested.call(method, `/api/v1/clusters/${clusterId}/maintenance-windows${rest}`, owner, body)).body;
+  (await scene.asOwner(method, `clusters/${scene.clusterId}/maintenance-windows${rest}`, body)).body;
 const notice = () =>
-  tested.parts.clusters.state(clusterId)?.attention.find(({ kind }) => kind === "maintenance-window");
+  scene.tested.parts.clusters
+    .state(scene.clusterId)
+    ?.attention.find(({ kind }) => kind === "maintenance-window");
 
 it("a window cannot begin in the past or last longer than a week", async () => {
   expect((await call("POST", { from: Date.now() - 120_000, minutes: 10 })).detail.fields).toEqual({
@@ -48,47 +42,32 @@ it("an open window is shown to everybody, and stays on record when it is ended e
 
 it("a window that is ended before its maintenance could begin has nothing left to do", async () => {
   const { id } = await call("POST", { minutes: 30, unmanaged: true });
-  const stored = () => tested.parts.database.prisma.maintenanceWindow.findUniqueOrThrow({ where: { id } });
+  const stored = () => scene.prisma.maintenanceWindow.findUniqueOrThrow({ where: { id } });
   expect((await stored()).pending).toBe("begin");
   await call("DELETE", undefined, `/${id}`);
   expect((await stored()).pending).toBeNull();
 });
 
 it("planned work is removed visibly when its creator loses the role or its token, and other work stays", async () => {
-  const rights = { console: "administrator", clusters: {} } as const;
-  const leaver = await tested.addPerson(owner, "leaver", rights);
-  await tested.confirmAll();
-  const token = async (kind: string, name: string) =>
-    (
-      await tested.call("POST", `/api/v1/${kind}-tokens`, owner, {
-        name,
-        rights,
-        dangerous: false,
-        validDays: 1,
-      })
-    ).body;
-  const tokens = [await token("api", "gone"), await token("api", "mine"), await token("service", "deploy")];
-  const path = `/api/v1/clusters/${clusterId}`;
+  const { cookie: leaver } = await scene.person(everywhere("administrator"), "leaver");
+  await scene.tested.confirmAll();
+  const token = (name: string, kind?: "service") => scene.makeToken(scene.owner, { name }, kind);
+  const gone = await token("gone");
+  const tokens = [gone, await token("mine"), await token("deploy", "service")];
+  const plan = (as: string, method: string, what: string, body: object) =>
+    scene.call(as, method, `clusters/${scene.clusterId}/${what}`, body);
   const inHours = (hours: number) => Date.now() + hours * 3_600_000;
-  for (const [i, as] of [leaver, owner, ...tokens.map(({ secret }) => `Bearer ${secret}`)].entries())
-    await tested.call("POST", `${path}/maintenance-windows`, as, { from: inHours(i + 1), minutes: 10 });
-  await tested.call("POST", `${path}/maintenance-windows`, leaver, { minutes: 10 });
-  await tested.call("POST", `${path}/scheduled-moves`, leaver, {
-    group: "Web",
-    node: "alpha",
-    at: inHours(1),
-  });
-  await tested.call("PUT", `${path}/update-window`, leaver, {
-    updates: "all",
-    from: inHours(1),
-    to: inHours(2),
-  });
+  for (const [i, as] of [leaver, scene.owner, ...tokens.map(bearerOf)].entries())
+    await plan(as, "POST", "maintenance-windows", { from: inHours(i + 1), minutes: 10 });
+  await plan(leaver, "POST", "maintenance-windows", { minutes: 10 });
+  await plan(leaver, "POST", "scheduled-moves", { group: "Web", node: "alpha", at: inHours(1) });
+  await plan(leaver, "PUT", "update-window", { updates: "all", from: inHours(1), to: inHours(2) });
 
-  await tested.parts.database.prisma.user.update({ where: { username: "leaver" }, data: { role: "viewer" } });
-  await tested.call("DELETE", `/api/v1/api-tokens/${tokens[0].id}`, owner);
+  await scene.prisma.user.update({ where: { username: "leaver" }, data: { role: "viewer" } });
+  await scene.asOwner("DELETE", `api-tokens/${gone.body.id}`);
   const causes = () =>
-    tested.parts.clusters
-      .state(clusterId)
+    scene.tested.parts.clusters
+      .state(scene.clusterId)
       ?.attention.find(({ kind }) => kind === "schedules-dropped")
       ?.causes.map(({ fallback }) => fallback)
       .sort();
@@ -107,12 +86,11 @@ it("planned work is removed visibly when its creator loses the role or its token
     "admin",
     "leaver",
   ]);
-  expect((await tested.call("GET", "/api/v1/audit?action=schedule.drop", owner)).body.entries).toHaveLength(
-    4,
-  );
+  expect(await scene.audited("action=schedule.drop")).toHaveLength(4);
 }, 30_000);
 
 it("a cluster has at most 100 planned windows, and old ones are not among those that are read every second", async () => {
+  const { clusterId, tested } = scene;
   const { database } = tested.parts;
   const onDay = (day: number) => {
     const from = Date.now() + day * 24 * 3_600_000;

@@ -3,7 +3,8 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished }
 import { type ChannelKind, channelKinds, channelOf } from "@/features/notifications/channels/all";
 import type { Message } from "@/features/notifications/channels/channel";
 import { sendMessage } from "@/features/notifications/server/send-message";
-import { MailReceiver } from "@/features/notifications/testing/mail-receiver";
+import { MailReceiver, mailTarget } from "@/features/notifications/testing/mail-receiver";
+import { webhookChannel } from "@/features/notifications/testing/webhook-channel";
 import { HttpReceiver } from "@/lab/stand/http-receiver";
 import { LoopbackProxy } from "@/server/outgoing/testing/loopback-proxy";
 
@@ -19,6 +20,7 @@ const message: Message = {
 const whole = `Understudy: ${message.title}\n${message.text}`;
 const withoutTags = whole.replace("<nginx>", "＜nginx＞");
 const ALLOWED = { hosts: ["127.0.0.1"], proxy: null };
+const webhook = (url: string) => webhookChannel(url).target;
 
 describe("each service gets a message as it documents it", () => {
   let service: HttpReceiver;
@@ -201,10 +203,6 @@ describe("each service gets a message as it documents it", () => {
 });
 
 describe("sending is careful", () => {
-  const webhook = (url: string) => ({
-    ...({ kind: "webhook", settings: {}, secrets: { url, signingSecret: "x".repeat(16) } } as const),
-  });
-
   it("follows no redirect, reads only the beginning of an answer, and shows none of it", async () => {
     const [service, elsewhere] = [await HttpReceiver.start(), await HttpReceiver.start()];
     service.answer = { status: 302, headers: { location: elsewhere.url }, body: "" };
@@ -244,16 +242,13 @@ describe("sending is careful", () => {
       "https://",
       "https://u:p@x/",
       "https://a b/",
-    ];
-    for (const url of [
-      ...bad,
       "javascript:alert(1)",
       "https:\\\\x",
       `https://x/${"y".repeat(2000)}`,
       7,
       null,
-    ])
-      expect(takes(url), String(url)).toBe(false);
+    ];
+    for (const url of bad) expect(takes(url), String(url)).toBe(false);
   });
 });
 
@@ -281,13 +276,7 @@ describe("a signature equals that of the vendor's sample code", () => {
 });
 
 describe("an e-mail channel", () => {
-  const settings = {
-    host: "127.0.0.1",
-    port: 25,
-    security: "none",
-    from: "a@example.com",
-    to: ["b@example.com"],
-  };
+  const { settings } = mailTarget(25);
   const certificate = (lines: number) =>
     `-----BEGIN CERTIFICATE-----\n${`${"A".repeat(64)}\n`.repeat(lines)}-----END CERTIFICATE-----\n`;
   const takes = (authority: string) =>
@@ -312,12 +301,8 @@ describe("through the proxy", () => {
     const [proxy, service] = [await LoopbackProxy.start(), await HttpReceiver.start()];
     const mails = await MailReceiver.start({ disabledCommands: ["STARTTLS", "AUTH"] });
     onTestFinished(async () => void (await Promise.all([proxy.close(), service.close(), mails.close()])));
-    const server = { host: "mail.test", port: mails.port, security: "none" };
     const url = `http://hook.test:${service.port}/`;
-    const channels = [
-      { kind: "webhook", settings: {}, secrets: { url, signingSecret: "x".repeat(16) } },
-      { kind: "email", settings: { ...server, from: "a@example.com", to: ["b@example.com"] }, secrets: {} },
-    ] as const;
+    const channels = [webhook(url), mailTarget(mails.port, { host: "mail.test" })] as const;
     const send = async () => {
       const route = { hosts: [], proxy: proxy.settings };
       return [await sendMessage(channels[0], message, route), await sendMessage(channels[1], message, route)];

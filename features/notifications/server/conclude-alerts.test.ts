@@ -49,10 +49,8 @@ function failover(id: number, second: number, outage: number, rejoined: number |
   };
 }
 function restart(id: number, second: number): Incident {
-  const { phases, ...rest } = failover(id, second, 1);
   return {
-    ...rest,
-    phases,
+    ...failover(id, second, 1),
     kind: "resource",
     subject: "nginx",
     outcome: "restarted",
@@ -94,6 +92,8 @@ function watch(
   return told;
 }
 const off = new Set(["bravo"]);
+/** `second part` of each message. */
+const withoutTitles = (told: string[]) => told.map((each) => each.replace(/:.*/, ""));
 
 describe("what notifications report about a cluster", () => {
   it("is one message for a failover and one when the node is back, whatever else follows from it", () => {
@@ -155,7 +155,7 @@ describe("what notifications report about a cluster", () => {
       incidents: second < 7 ? [] : [failover(1, 2, 4)],
       nodesUp: off,
     }));
-    expect(told.map((each) => each.replace(/:.*/, ""))).toEqual(["8 begin", "68 begin"]);
+    expect(withoutTitles(told)).toEqual(["8 begin", "68 begin"]);
   });
 
   it("is several times the same as one message with a count, and one when it is quiet", () => {
@@ -251,7 +251,7 @@ describe("what notifications report about a cluster", () => {
     const told = watch(400, (second) => ({
       items: second < 200 ? at("at-risk", 0) : second < 300 ? at("down", 200) : at("at-risk", 300),
     }));
-    expect(told.map((each) => each.replace(/:.*/, ""))).toEqual(["120 begin", "208 begin", "300 end"]);
+    expect(withoutTitles(told)).toEqual(["120 begin", "208 begin", "300 end"]);
   });
 
   it("is the loss of a node also right after an instance of a clone failed there", () => {
@@ -278,7 +278,7 @@ describe("what notifications report about a cluster", () => {
       items: second < 200 ? [item("node-silent:alpha", "at-risk", 0)] : [],
       silentNodes: second < 300 ? ["alpha"] : [],
     }));
-    expect(told.map((each) => each.replace(/:.*/, ""))).toEqual(["120 begin", "300 end"]);
+    expect(withoutTitles(told)).toEqual(["120 begin", "300 end"]);
   });
 
   it("names the node that failed where its failover has stalled", () => {
@@ -319,15 +319,13 @@ describe("what notifications report about a cluster", () => {
   ])("is not that a risk is solved while %s", (_, unknown) => {
     const risk = item("group-no-standby:Web", "at-risk", 0);
     const told = watch(400, (second) => (second < 200 ? { items: [risk] } : second < 300 ? unknown : {}));
-    expect(told.map((each) => each.replace(/:.*/, ""))).toEqual(["120 begin", "300 end"]);
+    expect(withoutTitles(told)).toEqual(["120 begin", "300 end"]);
   });
 
   it("is no outage while an operation may have stopped the application, unless something failed", () => {
     const items = [item("group-down:Web", "down", 0)];
     const told = (world: (second: number) => Partial<Seen>) =>
-      watch(400, (second) => ({ changing: true, items, ...world(second) })).map((each) =>
-        each.replace(/:.*/, ""),
-      );
+      withoutTitles(watch(400, (second) => ({ changing: true, items, ...world(second) })));
     expect(told((second) => ({ items: second < 100 ? items : [] }))).toEqual([]);
     expect(told((second) => ({ changing: second < 50 }))).toEqual(["50 begin"]);
     expect(told(() => ({}))).toEqual(["300 begin"]);
@@ -336,10 +334,12 @@ describe("what notifications report about a cluster", () => {
 
   it("is no risk while an operation changes the cluster, unless it remains afterwards", () => {
     const told = (until: number) =>
-      watch(600, (second) => ({
-        items: second < until ? [item("node-paused:alpha", "at-risk", 0)] : [],
-        changing: second < 300,
-      })).map((each) => each.replace(/:.*/, ""));
+      withoutTitles(
+        watch(600, (second) => ({
+          items: second < until ? [item("node-paused:alpha", "at-risk", 0)] : [],
+          changing: second < 300,
+        })),
+      );
     expect(told(290)).toEqual([]);
     expect(told(500)).toEqual(["300 begin", "500 end"]);
   });
@@ -355,10 +355,7 @@ describe("what notifications report about a cluster", () => {
   it("is what happened while the console was off, once, with its end, and nothing twice after a restart", () => {
     const known: Alert[] = [];
     const incidents = [failover(1, -600, 4.7, -300)];
-    expect(watch(30, () => ({ incidents }), known).map((each) => each.replace(/:.*/, ""))).toEqual([
-      "0 begin",
-      "0 end",
-    ]);
+    expect(withoutTitles(watch(30, () => ({ incidents }), known))).toEqual(["0 begin", "0 end"]);
     const read = known.map((alert) => alertSchema.parse(JSON.parse(JSON.stringify(alert))));
     // Another node reported late: the incident begins with another event.
     expect(watch(60, () => ({ incidents: [{ ...failover(7, -600, 4.7, -300) }] }), read, 31)).toEqual([]);

@@ -1,108 +1,134 @@
 import { randomUUID } from "node:crypto";
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, onTestFinished } from "vitest";
 import { ChannelStore } from "@/features/notifications/server/channel-store";
 import { Outbox } from "@/features/notifications/server/outbox";
 import { sendMessage } from "@/features/notifications/server/send-message";
-import { MailReceiver } from "@/features/notifications/testing/mail-receiver";
+import { MailReceiver, mailTarget } from "@/features/notifications/testing/mail-receiver";
+import { ruleWith, webhookChannel } from "@/features/notifications/testing/webhook-channel";
 import { HttpReceiver } from "@/lab/stand/http-receiver";
+import { openSecretsKey } from "@/server/identity/secrets-key";
+import { consoleWithOwner, everywhere } from "@/server/identity/testing/console-with-people";
 import { createLog } from "@/server/log";
-import { ConsoleUnderTest, eventually } from "@/server/testing/console-under-test";
+import { eventually } from "@/server/testing/console-under-test";
 
-const CHANNELS = "/api/v1/notification-channels";
-const rule = {
-  clusters: null,
+const CHANNELS = "notification-channels";
+const rule = ruleWith({
   level: "notice",
   kinds: ["failover", "recovered"],
-  quietHours: null,
   timeZone: "Asia/Shanghai",
   language: "zh",
-};
-const signingSecret = "planted-signing-secret";
-const webhook = (url: string) => ({
-  name: "Pager",
-  enabled: true,
-  rule,
-  target: { kind: "webhook", settings: {}, secrets: { url, signingSecret } },
 });
+const signingSecret = "planted-signing-secret";
+const webhook = (url: string) => webhookChannel(url, rule, signingSecret);
+const channelTo = (target: object, name = "Other") => ({ name, enabled: true, rule, target });
 
 describe("notifications of a whole console", { timeout: 120_000 }, () => {
-  let tested: ConsoleUnderTest;
-  let owner: string;
+  const scene = consoleWithOwner();
+  const { call, asOwner, read, person } = scene;
   let service: HttpReceiver;
-  beforeAll(async () => {
+  beforeEach(async () => {
     service = await HttpReceiver.start();
-    tested = await ConsoleUnderTest.start();
-    owner = await tested.signIn();
-  }, 120_000);
-  afterAll(async () => {
-    await tested?.stop();
-    await service?.close();
+  });
+  afterEach(async () => {
+    await scene.prisma.notificationChannel.deleteMany();
+    await service.close();
   });
 
   const create = async (body: object) => {
-    const made = await tested.call("POST", CHANNELS, owner, body);
+    const made = await asOwner("POST", CHANNELS, body);
     expect(made.body).toMatchObject({ name: expect.any(String) });
     return made.body as { id: string };
   };
+  const change = (id: string, body: object) => asOwner("PUT", `${CHANNELS}/${id}`, body);
+  const sendTest = async (id: string) => (await asOwner("POST", `${CHANNELS}/${id}/tests`)).body;
+  const deliveryOf = (channelId: string) =>
+    scene.prisma.notificationDelivery.findFirst({ where: { channelId } });
+  const becomes = (channelId: string, state: string, seconds?: number) =>
+    eventually(
+      `the message is ${state}`,
+      async () => (await deliveryOf(channelId))?.state === state,
+      seconds,
+    );
+
+  /** Queues a message for each title. */
+  async function queue(channelId: string, titles: string[], changes: object = {}, at = new Date()) {
+    const row = { channelId, part: "begin", kind: "failover", level: "at-risk", text: "Time: now" };
+    const waiting = { ...row, at, dueAt: at, nextAttemptAt: at, state: "waiting", ...changes };
+    const data = titles.map((title) => ({ id: randomUUID(), alertId: randomUUID(), title, ...waiting }));
+    await scene.prisma.notificationDelivery.createMany({ data });
+  }
+
+  async function channelStore() {
+    const { dataDir, parts } = scene.tested;
+    const key = await openSecretsKey({ dataDir, secretsKeyFile: `${dataDir}/secrets-key` });
+    return new ChannelStore(parts.database, key);
+  }
+
+  /** A channel with an outbox whose clock is ahead, so that the console's own sends none of its messages. */
+  async function backlog(target: object = webhook(service.url).target) {
+    const { id: channelId } = await create(channelTo(target));
+    let now = Date.now() + 3600_000;
+    async function open() {
+      const opened = new Outbox({
+        database: scene.tested.parts.database,
+        channels: await channelStore(),
+        log: createLog("silent"),
+        now: () => now,
+        clusterName: () => "shop",
+        send: (channel, message) => sendMessage(channel, message, { hosts: ["127.0.0.1"], proxy: null }),
+      });
+      await opened.close(); // only the test makes it look
+      return opened;
+    }
+    let outbox = await open();
+    service.answer = { status: 200, body: '{"errcode":0}' };
+    return {
+      channelId,
+      put: (titles: string[], changes: object = {}) => queue(channelId, titles, changes, new Date(now)),
+      async restart() {
+        outbox = await open();
+      },
+      /** The bodies that the service gets in a look so many seconds later. */
+      async lookAfter(seconds: number) {
+        now += seconds * 1000;
+        await outbox.look();
+        return service.received.splice(0).map(({ body }) => JSON.parse(body));
+      },
+    };
+  }
+  const titlesOf = (bodies: { title: string }[]) => bodies.map(({ title }) => title);
 
   it("sends a test e-mail through a real mail server: encrypted, signed in, in Chinese", async () => {
-    const { authority } = tested.parts;
+    const { authority } = scene.tested.parts;
     const login = { user: "console", password: "planted-mail-password" };
     const tls = { key: authority.server.keyPem, cert: authority.server.certificatePem };
     const server = await MailReceiver.start(tls, login);
-    const settings = {
-      host: "127.0.0.1",
-      port: server.port,
-      security: "starttls",
-      user: login.user,
-      from: "cluster@example.com",
-      to: ["ops@example.com", "night@example.com"],
-      authority: authority.certificatePem,
-    };
-    const target = { kind: "email", settings, secrets: { password: login.password } };
-    const { id } = await create({ name: "Mail", enabled: true, rule, target });
-    const { body } = await tested.call("POST", `${CHANNELS}/${id}/tests`, owner);
-    expect(body).toMatchObject({ sent: true, said: expect.stringMatching(/^250/) });
+    onTestFinished(() => server.close());
+    const to = ["ops@example.com", "night@example.com"];
+    const secured = { security: "starttls", user: login.user, to, authority: authority.certificatePem };
+    const mailWith = (secrets: object, changes = {}) =>
+      channelTo({ ...mailTarget(server.port, { ...secured, ...changes }), secrets });
+    const { password } = login;
+    const { id } = await create(mailWith({ password }));
+    expect(await sendTest(id)).toMatchObject({ sent: true, said: expect.stringMatching(/^250/) });
     const [mail, ...others] = server.received;
     expect(others).toEqual([]);
-    expect(mail).toMatchObject({
-      secure: true,
-      user: "console",
-      from: "cluster@example.com",
-      to: settings.to,
-    });
+    expect(mail).toMatchObject({ secure: true, user: "console", from: "cluster@example.com", to });
     expect(mail?.source).toContain(`Subject: =?UTF-8?`);
 
-    const wrong = { ...target, secrets: { password: "wrong" } };
-    await tested.call("PUT", `${CHANNELS}/${id}`, owner, {
-      name: "Mail",
-      enabled: true,
-      rule,
-      target: wrong,
-    });
-    const refused = await tested.call("POST", `${CHANNELS}/${id}/tests`, owner);
-    expect(refused.body).toMatchObject({ sent: false, said: expect.stringContaining("535") });
+    await change(id, mailWith({ password: "wrong" }));
+    expect(await sendTest(id)).toMatchObject({ sent: false, said: expect.stringContaining("535") });
 
-    const untrusted = { ...target, settings: { ...settings, authority: "" } };
-    const kept = { name: "Mail", enabled: true, rule, target: { ...untrusted, secrets: {} } };
-    expect((await tested.call("PUT", `${CHANNELS}/${id}`, owner, kept)).body.detail?.fields).toEqual({
-      "target.secrets.password": "secret.other-server",
-    });
-    await tested.call("PUT", `${CHANNELS}/${id}`, owner, {
-      name: "Mail",
-      enabled: true,
-      rule,
-      target: untrusted,
-    });
-    expect((await tested.call("POST", `${CHANNELS}/${id}/tests`, owner)).body.sent).toBe(false);
-    await tested.call("DELETE", `${CHANNELS}/${id}`, owner);
-    await server.close();
+    const kept = await change(id, mailWith({}, { authority: "" }));
+    expect(kept.body.detail?.fields).toEqual({ "target.secrets.password": "secret.other-server" });
+    await change(id, mailWith({ password }, { authority: "" }));
+    expect((await sendTest(id)).sent).toBe(false);
   });
 
   it("encrypts secrets, never returns them, and requires them again for another server", async () => {
     const { id } = await create(webhook(`${service.url}/planted-key`));
-    const { body: listed } = await tested.call("GET", CHANNELS, owner);
-    const { prisma } = tested.parts.database;
+    const listed = await read(CHANNELS);
+    const { prisma } = scene;
     const rows = [await prisma.notificationChannel.findMany(), await prisma.auditEntry.findMany()];
     const everything = JSON.stringify([
       listed,
@@ -118,70 +144,41 @@ describe("notifications of a whole console", { timeout: 120_000 }, () => {
 
     // What is not given stays.
     const kept = { ...webhook(""), name: "Renamed", target: { kind: "webhook", settings: {}, secrets: {} } };
-    expect((await tested.call("PUT", `${CHANNELS}/${id}`, owner, kept)).body).toMatchObject({
-      name: "Renamed",
-    });
-    expect((await tested.call("POST", `${CHANNELS}/${id}/tests`, owner)).body.sent).toBe(true);
+    expect((await change(id, kept)).body).toMatchObject({ name: "Renamed" });
+    expect((await sendTest(id)).sent).toBe(true);
     expect(service.received.pop()?.path).toBe("/planted-key");
-    await tested.call("DELETE", `${CHANNELS}/${id}`, owner);
 
-    const settings = { server: service.url };
-    const ntfy = {
-      name: "Phone",
-      enabled: true,
-      rule,
-      target: { kind: "ntfy", settings, secrets: { topic: "ops" } },
-    };
-    const phone = await create(ntfy);
-    const moved = {
-      ...ntfy,
-      target: { kind: "ntfy", settings: { server: "http://127.0.0.1:9" }, secrets: {} },
-    };
-    const { status, body } = await tested.call("PUT", `${CHANNELS}/${phone.id}`, owner, moved);
+    const ntfy = (server: string, secrets: object) =>
+      channelTo({ kind: "ntfy", settings: { server }, secrets });
+    const phone = await create(ntfy(service.url, { topic: "ops" }));
+    const { status, body } = await change(phone.id, ntfy("http://127.0.0.1:9", {}));
     expect([status, body.detail.fields]).toEqual([400, { "target.secrets.topic": "secret.other-server" }]);
-    await tested.call("DELETE", `${CHANNELS}/${phone.id}`, owner);
   });
 
   it.each(["saved", "tested"])("shows a failing channel, and sends at once when it is %s", async (cure) => {
-    const receiver = await HttpReceiver.start();
-    onTestFinished(() => receiver.close());
-    receiver.answer = { status: 429, headers: { "retry-after": "1800" }, body: "" };
-    const { id } = await create(webhook(receiver.url));
-    onTestFinished(async () => void (await tested.call("DELETE", `${CHANNELS}/${id}`, owner)));
-    const { live, database } = tested.parts;
-    const { notificationDelivery, notificationChannel } = database.prisma;
-    const now = new Date();
-    const text = { part: "begin", kind: "failover", level: "down", title: "alpha failed", text: "" };
-    const times = { at: now, dueAt: now, nextAttemptAt: now };
-    const { number } = await notificationDelivery.create({
-      data: { id: randomUUID(), alertId: randomUUID(), channelId: id, state: "waiting", ...text, ...times },
-    });
-    const { error } = await eventually(
-      "the card",
-      async () => (await tested.call("GET", CHANNELS, owner)).body[0].failing,
-    );
+    service.answer = { status: 429, headers: { "retry-after": "1800" }, body: "" };
+    const { id } = await create(webhook(service.url));
+    const { live } = scene.tested.parts;
+    await queue(id, ["alpha failed"], { level: "down" });
+    const { error } = await eventually("the card", async () => (await read(CHANNELS))[0].failing);
     expect(error).toContain("429");
-    await notificationChannel.update({
+    await scene.prisma.notificationChannel.update({
       where: { id },
       data: { failingSince: new Date(Date.now() - 60_000) },
     });
     const hasRow = () => live.current.attention.some(({ kind }) => kind === "channel-failing");
     await eventually("the row", hasRow, 20);
 
-    receiver.answer = { status: 200, body: "ok" };
-    if (cure === "saved") await tested.call("PUT", `${CHANNELS}/${id}`, owner, webhook(receiver.url));
-    else await tested.call("POST", `${CHANNELS}/${id}/tests`, owner);
-    await eventually(
-      "the message",
-      () => notificationDelivery.count({ where: { number, state: "sent" } }),
-      20,
-    );
+    service.answer = { status: 200, body: "ok" };
+    if (cure === "saved") await change(id, webhook(service.url));
+    else await sendTest(id);
+    await becomes(id, "sent", 20);
     await eventually("the row's end", () => !hasRow(), 20);
   });
 
   it("refuses what cannot work, at its field", async () => {
     const refusedAt = async (body: object) =>
-      Object.keys((await tested.call("POST", CHANNELS, owner, body)).body.detail?.fields ?? {});
+      Object.keys((await asOwner("POST", CHANNELS, body)).body.detail?.fields ?? {});
     const good = webhook(service.url);
     const { target } = good;
     expect(await refusedAt({ ...good, name: " " })).toEqual(["name"]);
@@ -195,225 +192,88 @@ describe("notifications of a whole console", { timeout: 120_000 }, () => {
     expect(await refusedAt({ ...good, rule: { ...rule, kinds: [] } })).toEqual(["rule.kinds"]);
     const quietHours = { from: "25:00", to: "07:00", downPasses: true };
     expect(await refusedAt({ ...good, rule: { ...rule, quietHours } })).toEqual(["rule.quietHours.from"]);
-    expect((await tested.call("GET", CHANNELS, owner)).body).toEqual([]);
+    expect(await read(CHANNELS)).toEqual([]);
   });
 
   it("is for administrators of the whole console", async () => {
-    const viewer = await tested.addPerson(owner, "vera", { console: "operator", clusters: {} });
-    for (const [method, path] of [
-      ["GET", CHANNELS],
-      ["POST", CHANNELS],
-      ["GET", "/api/v1/notification-deliveries"],
-    ] as const) {
-      const body = method === "POST" ? webhook(service.url) : undefined;
-      expect((await tested.call(method, path, viewer, body)).status).toBe(403);
-    }
+    const { cookie } = await person(everywhere("operator"));
+    expect((await call(cookie, "GET", CHANNELS)).status).toBe(403);
+    expect((await call(cookie, "POST", CHANNELS, webhook(service.url))).status).toBe(403);
+    expect((await call(cookie, "GET", "notification-deliveries")).status).toBe(403);
   });
 
-  it("tries again with growing delays, also after a restart, sends once, and gives up after a day", async () => {
-    const { database } = tested.parts;
-    const { id: channelId } = await create(webhook(service.url));
-    const channels = new ChannelStore(database, await secretsKey(tested));
-    let now = Date.now() + 3600_000; // of these outboxes alone: the console's own sends nothing that is due later
-    const open = () =>
-      new Outbox({
-        database,
-        channels,
-        log: createLog("silent"),
-        now: () => now,
-        clusterName: () => "shop",
-        send: (channel, message) => sendMessage(channel, message, { hosts: ["127.0.0.1"], proxy: null }),
-      });
-    const put = async (title: string) => {
-      const due = new Date(now);
-      await database.prisma.notificationDelivery.create({
-        data: {
-          id: randomUUID(),
-          channelId,
-          alertId: randomUUID(),
-          part: "begin",
-          kind: "failover",
-          level: "at-risk",
-          title,
-          text: "",
-          at: due,
-          dueAt: due,
-          nextAttemptAt: due,
-          state: "waiting",
-        },
-      });
-    };
-    const only = async () => (await database.prisma.notificationDelivery.findMany())[0];
-    service.received.splice(0);
+  it("tries again with growing delays, also after a restart, and sends once", async () => {
+    const { channelId, put, restart, lookAfter } = await backlog();
     service.answer = { status: 503, body: "" };
-    let outbox = open();
-    await put("alpha failed");
-    await outbox.look();
-    expect(await only()).toMatchObject({ state: "waiting", attempts: 1, error: "HTTP 503" });
-    await outbox.look();
-    expect(service.received).toHaveLength(1);
-    await outbox.close();
+    await put(["alpha failed"]);
+    expect(titlesOf(await lookAfter(0))).toEqual(["alpha failed"]);
+    expect(await deliveryOf(channelId)).toMatchObject({ state: "waiting", attempts: 1, error: "HTTP 503" });
+    expect(await lookAfter(0)).toEqual([]);
 
-    outbox = open();
-    now += 10_000;
-    await outbox.look();
-    now += 10_000;
-    await outbox.look(); // too early: the second delay is longer
-    expect(service.received).toHaveLength(2);
+    await restart();
+    expect(titlesOf(await lookAfter(10))).toEqual(["alpha failed"]);
+    expect(await lookAfter(10), "the second delay is longer").toEqual([]);
     service.answer = { status: 200, body: "" };
-    now += 20_000;
-    await Promise.all([outbox.look(), outbox.look()]);
-    await outbox.look();
-    expect(service.received.map(({ body }) => JSON.parse(body).title)).toEqual(Array(3).fill("alpha failed"));
-    expect(await only()).toMatchObject({ state: "sent", attempts: 3, error: null });
+    const together = await Promise.all([lookAfter(20), lookAfter(0)]);
+    expect(titlesOf([...together.flat(), ...(await lookAfter(0))])).toEqual(["alpha failed"]);
+    expect(await deliveryOf(channelId)).toMatchObject({ state: "sent", attempts: 3, error: null });
+  });
 
-    await database.prisma.notificationDelivery.deleteMany();
+  it("gives a message up after a day", async () => {
+    const { channelId, put, lookAfter } = await backlog();
     service.answer = { status: 500, body: "" };
-    await put("bravo failed");
-    for (let hour = 0; hour < 30; hour++) {
-      await outbox.look();
-      now += 3600_000;
-    }
-    expect(await only()).toMatchObject({ state: "given-up", nextAttemptAt: null, error: "HTTP 500" });
-    await outbox.close();
-    const { body } = await tested.call("GET", "/api/v1/notification-deliveries", owner);
-    expect(body).toMatchObject([{ title: "bravo failed", state: "given-up", error: "HTTP 500" }]);
+    await put(["bravo failed"]);
+    await lookAfter(0);
+    for (let hour = 1; hour < 30; hour++) await lookAfter(3600);
+    const givenUp = { title: "bravo failed", state: "given-up", error: "HTTP 500" };
+    expect(await deliveryOf(channelId)).toMatchObject({ ...givenUp, nextAttemptAt: null });
+    expect(await read("notification-deliveries")).toMatchObject([givenUp]);
   });
 
   it("goes on with the other channels when one cannot be read, says which, and takes its settings again", async () => {
-    const { database } = tested.parts;
-    const { prisma } = database;
-    await prisma.notificationChannel.deleteMany();
+    const { prisma } = scene;
     const damaged = await create({ ...webhook(service.url), name: "Damaged" });
     const whole = await create({ ...webhook(service.url), name: "Whole" });
     await prisma.notificationChannel.update({
       where: { id: damaged.id },
       data: { secrets: new Uint8Array(40) },
     });
-    const settings = { host: "mail.example.com", port: 25, security: "none", from: "a@example.com" };
-    const target = { kind: "email", settings: { ...settings, to: ["b@example.com"] }, secrets: {} };
-    const emptied = await create({ name: "Emptied", enabled: false, rule, target });
+    const emptied = await create({ ...channelTo(mailTarget(25), "Emptied"), enabled: false });
     await prisma.notificationChannel.update({ where: { id: emptied.id }, data: { settings: {} } });
-    const { body: listed } = await tested.call("GET", CHANNELS, owner);
+    const listed = await read(CHANNELS);
     expect(listed.map(({ name, unreadable }: Record<string, unknown>) => [name, unreadable])).toEqual([
       ["Damaged", true],
       ["Emptied", true],
       ["Whole", undefined],
     ]);
-    const channels = new ChannelStore(database, await secretsKey(tested));
+    const channels = await channelStore();
     expect((await channels.enabled()).map(({ id }) => id).sort()).toEqual([damaged.id, whole.id].sort());
 
-    const due = new Date();
-    service.answer = { status: 200, body: "" };
-    service.received.splice(0);
-    const messages = [damaged.id, whole.id].map((channelId) => ({
-      id: randomUUID(),
-      channelId,
-      alertId: randomUUID(),
-      part: "begin",
-      kind: "failover",
-      text: "",
-      level: "at-risk",
-      title: "x",
-      at: due,
-      dueAt: due,
-      nextAttemptAt: due,
-      state: "waiting",
-    }));
-    await prisma.notificationDelivery.createMany({ data: messages });
-    const rowOf = (channelId: string) => prisma.notificationDelivery.findFirst({ where: { channelId } });
-    await eventually("the other channel has sent", async () => (await rowOf(whole.id))?.state === "sent");
+    for (const { id } of [damaged, whole]) await queue(id, ["alpha failed"]);
+    await becomes(whole.id, "sent");
     const failed = await eventually("the attempt is recorded", async () => {
-      const row = await rowOf(damaged.id);
+      const row = await deliveryOf(damaged.id);
       return row?.error ? row : null;
     });
     expect(failed).toMatchObject({ state: "waiting", error: expect.stringContaining("Damaged") });
 
-    const change = (secrets: object) =>
-      tested.call("PUT", `${CHANNELS}/${damaged.id}`, owner, {
-        name: "Damaged",
-        enabled: true,
-        rule,
-        target: { kind: "webhook", settings: {}, secrets },
-      });
-    expect((await change({ signingSecret })).body.detail.fields).toHaveProperty(["target.secrets.url"]);
-    expect((await change({ url: service.url, signingSecret })).body).not.toHaveProperty("unreadable");
-    await eventually("its message is sent", async () => (await rowOf(damaged.id))?.state === "sent");
-    expect((await tested.call("POST", `${CHANNELS}/${damaged.id}/tests`, owner)).body.sent).toBe(true);
+    const enter = (secrets: object) =>
+      change(damaged.id, channelTo({ kind: "webhook", settings: {}, secrets }, "Damaged"));
+    expect((await enter({ signingSecret })).body.detail.fields).toHaveProperty(["target.secrets.url"]);
+    expect((await enter({ url: service.url, signingSecret })).body).not.toHaveProperty("unreadable");
+    await becomes(damaged.id, "sent");
+    expect((await sendTest(damaged.id)).sent).toBe(true);
   });
 
   it("does not send what was waiting when its channel was switched off", async () => {
-    const { database } = tested.parts;
     const { id: channelId } = await create({ ...webhook(service.url), name: "Off", enabled: false });
-    const due = new Date();
-    service.received.splice(0);
-    const { number } = await database.prisma.notificationDelivery.create({
-      data: {
-        id: randomUUID(),
-        channelId,
-        alertId: randomUUID(),
-        part: "begin",
-        kind: "failover",
-        text: "",
-        level: "at-risk",
-        title: "x",
-        at: due,
-        dueAt: due,
-        nextAttemptAt: due,
-        state: "waiting",
-      },
-    });
-    await eventually("it is given up", async () => {
-      const row = await database.prisma.notificationDelivery.findUnique({ where: { number } });
-      return row?.state === "given-up";
-    });
+    await queue(channelId, ["alpha failed"]);
+    await becomes(channelId, "given-up");
     expect(service.received).toEqual([]);
   });
 
-  /** A channel with an outbox whose clock is ahead, so that the console's own sends none of its messages. */
-  async function backlog(target: object) {
-    const { database } = tested.parts;
-    await database.prisma.notificationChannel.deleteMany();
-    const { id: channelId } = await create({ name: "Backlog", enabled: true, rule, target });
-    let now = Date.now() + 3600_000;
-    const outbox = new Outbox({
-      database,
-      channels: new ChannelStore(database, await secretsKey(tested)),
-      log: createLog("silent"),
-      now: () => now,
-      clusterName: () => "shop",
-      send: (channel, message) => sendMessage(channel, message, { hosts: ["127.0.0.1"], proxy: null }),
-    });
-    await outbox.close(); // only the test makes it look
-    service.received.splice(0);
-    service.answer = { status: 200, body: '{"errcode":0}' };
-    return {
-      channelId,
-      async put(titles: string[], change: object = {}) {
-        const at = new Date(now);
-        const row = { channelId, part: "begin", kind: "failover", level: "at-risk", text: "Time: now" };
-        const waiting = { ...row, at, dueAt: at, nextAttemptAt: at, state: "waiting" };
-        await database.prisma.notificationDelivery.createMany({
-          data: titles.map((title) => ({
-            ...waiting,
-            id: randomUUID(),
-            alertId: randomUUID(),
-            title,
-            ...change,
-          })),
-        });
-      },
-      /** The bodies that the service gets in a look so many seconds later. */
-      async lookAfter(seconds: number) {
-        now += seconds * 1000;
-        await outbox.look();
-        return service.received.splice(0).map(({ body }) => JSON.parse(body));
-      },
-    };
-  }
   const numbered = (count: number, title: string) =>
     Array.from({ length: count }, (_, at) => `${title} ${at}.`);
-  const titlesOf = (bodies: { title: string }[]) => bodies.map(({ title }) => title);
   const bot = () => ({ kind: "wecom", settings: {}, secrets: { url: service.url } });
 
   it("paces a bot, and merges its backlog without losing a message, what is down first", async () => {
@@ -434,9 +294,7 @@ describe("notifications of a whole console", { timeout: 120_000 }, () => {
       "Web works again",
       ...risks.map((_, at) => `${at}.`),
     ]);
-    expect(await tested.parts.database.prisma.notificationDelivery.count({ where: { state: "sent" } })).toBe(
-      32,
-    );
+    expect(await scene.prisma.notificationDelivery.count({ where: { state: "sent" } })).toBe(32);
   });
 
   it("sends the rest of a backlog when a bot refuses one of its messages", async () => {
@@ -447,16 +305,13 @@ describe("notifications of a whole console", { timeout: 120_000 }, () => {
       accepted.push(...(body.match(/fine \d/g) ?? []));
       return service.answer;
     };
-    onTestFinished(() => {
-      service.answerTo = null;
-    });
     await put(["forbidden", ...numbered(4, "fine")], { level: "down" });
     for (let look = 0; look < 16; look++) await lookAfter(10);
     expect(accepted).toEqual(["fine 0", "fine 1", "fine 2", "fine 3"]);
   });
 
   it("holds back new messages too during Retry-After, and never merges for a webhook", async () => {
-    const { put, lookAfter } = await backlog(webhook(service.url).target);
+    const { put, lookAfter } = await backlog();
     service.answer = { status: 429, headers: { "retry-after": "120" }, body: "" };
     await put(["first"]);
     expect(await lookAfter(0)).toHaveLength(1);
@@ -468,7 +323,7 @@ describe("notifications of a whole console", { timeout: 120_000 }, () => {
   });
 
   it("sends no recovery before its failure, nor after the next failure of its cluster", async () => {
-    const { put, lookAfter } = await backlog(webhook(service.url).target);
+    const { put, lookAfter } = await backlog();
     const alert = { level: "down", alertId: randomUUID(), clusterId: randomUUID() };
     service.answer = { status: 500, body: "" };
     await put(["down"], alert);
@@ -486,20 +341,13 @@ describe("notifications of a whole console", { timeout: 120_000 }, () => {
       onRcptTo: ({ address }, _, done) => done(address.startsWith("gone") ? new Error("No such user") : null),
     });
     onTestFinished(() => server.close());
-    const people = { from: "a@example.com", to: ["ops@example.com", "gone@example.com"] };
-    const settings = { host: "127.0.0.1", port: server.port, security: "none", ...people };
-    const { channelId, put, lookAfter } = await backlog({ kind: "email", settings, secrets: {} });
+    const to = ["ops@example.com", "gone@example.com"];
+    const { channelId, put, lookAfter } = await backlog(mailTarget(server.port, { to }));
     const refusedRecipients = ["gone@example.com (550 No such user)"];
-    const test = await tested.call("POST", `${CHANNELS}/${channelId}/tests`, owner);
-    expect(test.body).toMatchObject({ sent: true, refusedRecipients });
+    expect(await sendTest(channelId)).toMatchObject({ sent: true, refusedRecipients });
     await put(["alpha failed"]);
     await lookAfter(0);
-    const { body } = await tested.call("GET", "/api/v1/notification-deliveries", owner);
+    const body = await read("notification-deliveries");
     expect(body).toMatchObject([{ state: "sent", refusedRecipients }]);
   });
 });
-
-const secretsKey = async ({ dataDir }: ConsoleUnderTest) => {
-  const { openSecretsKey } = await import("@/server/identity/secrets-key");
-  return openSecretsKey({ dataDir, secretsKeyFile: `${dataDir}/secrets-key` });
-};

@@ -1,11 +1,9 @@
 import { expect, it } from "vitest";
 import { dueAt } from "@/features/notifications/server/quiet-hours";
+import { ruleWith } from "@/features/notifications/testing/webhook-channel";
 
-const rule = (from: string, to: string, timeZone = "Asia/Shanghai", downPasses = true) => ({
-  ...({ clusters: null, level: "notice", kinds: ["failover"], language: "en", timeZone } as const),
-  kinds: ["failover" as const],
-  quietHours: { from, to, downPasses },
-});
+const rule = (from: string, to: string, timeZone = "Asia/Shanghai", downPasses = true) =>
+  ruleWith({ timeZone, quietHours: { from, to, downPasses } });
 const at = (text: string) => Date.parse(text);
 
 it("holds messages back until the end of the night there, but not what is down", () => {

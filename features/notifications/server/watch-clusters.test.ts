@@ -1,6 +1,7 @@
 import { afterEach, expect, it, vi } from "vitest";
 import type { PlannedFailure } from "@/features/notifications/protocol";
 import { ClusterWatch } from "@/features/notifications/server/watch-clusters";
+import { ruleWith } from "@/features/notifications/testing/webhook-channel";
 import { createLog } from "@/server/log";
 
 afterEach(() => void vi.useRealTimers());
@@ -87,11 +88,10 @@ it.each([
 });
 
 it("follows a failure with its recovery if the node is back before the failure is reported", async () => {
-  const rule = { clusters: null, level: "at-risk", quietHours: null, timeZone: "UTC", language: "en" };
   const channels = [
-    { id: "both", rule: { ...rule, kinds: ["failover", "recovered"] } },
-    { id: "failures", rule: { ...rule, kinds: ["failover"] } },
-    { id: "outages", rule: { ...rule, kinds: ["service-down", "recovered"] } },
+    { id: "both", rule: ruleWith({ kinds: ["failover", "recovered"] }) },
+    { id: "failures", rule: ruleWith({ kinds: ["failover"] }) },
+    { id: "outages", rule: ruleWith({ kinds: ["service-down", "recovered"] }) },
   ];
   const failure = { ...nodeFailure(1, Date.now()), rejoinedAt: Date.now() + 5000 };
   const { queued } = await watch(["shop"], 20_000, async () => [failure], { channels });

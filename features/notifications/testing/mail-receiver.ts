@@ -11,6 +11,13 @@ export interface ReceivedMail {
   source: string;
 }
 
+/** The target of a channel that sends to a receiver on this port, without encryption and sign-in. */
+export function mailTarget(port: number, changes: object = {}) {
+  const people = { from: "cluster@example.com", to: ["ops@example.com"] };
+  const settings = { host: "127.0.0.1", port, security: "none", ...people, ...changes };
+  return { kind: "email" as const, settings, secrets: {} };
+}
+
 /** A real SMTP server on loopback that keeps the mails it is sent. */
 export class MailReceiver {
   readonly received: ReceivedMail[] = [];

@@ -1,46 +1,38 @@
 import { randomUUID } from "node:crypto";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { beforeAll, describe, expect, it } from "vitest";
 import { DAY_MS } from "@/common/time-units";
 import { triedDrill } from "@/features/drills/testing/cases";
 import { defaultDays, type RetentionDays } from "@/features/retention/protocol";
 import { deleteOld } from "@/features/retention/server/old-rows";
-import type { Database } from "@/server/database/database";
 import type { Prisma } from "@/server/database/generated/client";
-import { ConsoleUnderTest } from "@/server/testing/console-under-test";
-import { joinedCluster } from "@/server/testing/joined-cluster";
+import { storedOperation } from "@/server/http/testing/stored-operation";
+import { consoleWithCluster } from "@/server/identity/testing/console-with-people";
 
 const NOW = Date.now();
 const ago = (days: number) => new Date(NOW - days * DAY_MS);
 const OLD = ago(1000);
 const none: RetentionDays = { events: null, operations: null, revisions: null, availability: null };
 
-let tested: ConsoleUnderTest;
-let prisma: Database["prisma"];
-let owner: string;
+const scene = consoleWithCluster();
+const { asOwner, read } = scene;
+let prisma: typeof scene.prisma;
 let clusterId: string;
 let servers: string[];
-
 beforeAll(async () => {
-  tested = await ConsoleUnderTest.start();
+  ({ prisma, clusterId, servers } = scene);
   // The scheduler would skip the old moves, and the job would delete rows before the tests count them.
-  await tested.endJob("scheduler");
-  await tested.endJob("retention");
-  ({ prisma } = tested.parts.database);
-  owner = await tested.signIn();
-  ({ clusterId, servers } = await joinedCluster(tested, owner));
-}, 120_000);
-afterAll(() => tested?.stop());
-
-const get = async (path: string) => (await tested.call("GET", `/api/v1/${path}`, owner)).body;
+  await scene.tested.endJob("scheduler");
+  await scene.tested.endJob("retention");
+});
 
 /** Previews and sets the limits, and runs the job. Returns the preview, and the sizes of the batches by table. */
 async function applied(limits: Partial<RetentionDays>) {
   const body = { days: { ...none, ...limits } };
-  const { deleted } = (await tested.call("POST", "/api/v1/retention-previews", owner, body)).body;
-  await tested.confirmAll();
-  expect((await tested.call("PUT", "/api/v1/retention", owner, body)).body.days).toEqual(body.days);
+  const { deleted } = (await asOwner("POST", "retention-previews", body)).body;
+  await scene.tested.confirmAll();
+  expect((await asOwner("PUT", "retention", body)).body.days).toEqual(body.days);
   const batches: Record<string, number[]> = {};
-  for await (const { table, count } of deleteOld(tested.parts.database, 90, Date.now()))
+  for await (const { table, count } of deleteOld(scene.tested.parts.database, 90, Date.now()))
     if (count > 0) batches[table] = [...(batches[table] ?? []), count];
   return { deleted, batches };
 }
@@ -54,15 +46,8 @@ const addEvents = (serverId: string | undefined, kind: string, from: number, cou
     FROM generate_series(${from}::int, ${from + count - 1}::int) n,
       LATERAL (SELECT ${at}::timestamptz + n * interval '1 s' AS at) AS time`;
 
-async function addOperation(change: Partial<Prisma.OperationCreateInput> = {}): Promise<string> {
-  const id = randomUUID();
-  const times = { requestedAt: OLD, startedAt: OLD, endedAt: OLD };
-  const what = { type: "cluster.validate", subject: "Shop", requestedBy: "admin", request: {}, steps: [] };
-  await prisma.operation.create({
-    data: { id, clusterId, state: "succeeded", ...times, ...what, ...change },
-  });
-  return id;
-}
+const addOperation = async (change: Partial<Prisma.OperationCreateManyInput> = {}) =>
+  (await prisma.operation.create({ data: storedOperation(OLD, { clusterId, ...change }) })).id;
 
 const addWindow = (from: Date, pending: string | null = null) =>
   prisma.maintenanceWindow.create({
@@ -71,9 +56,9 @@ const addWindow = (from: Date, pending: string | null = null) =>
 
 describe("retention", { timeout: 60_000 }, () => {
   it("a new console has the default limits, and refuses one below the minimum", async () => {
-    expect(await get("retention")).toEqual({ days: defaultDays, keptFrom: none });
+    expect(await read("retention")).toEqual({ days: defaultDays, keptFrom: none });
     const days = { ...defaultDays, availability: 365 };
-    const { body } = await tested.call("POST", "/api/v1/retention-previews", owner, { days });
+    const { body } = await asOwner("POST", "retention-previews", { days });
     expect(Object.keys(body.detail.fields)).toEqual(["days.availability"]);
   });
 
@@ -114,7 +99,7 @@ describe("retention", { timeout: 60_000 }, () => {
     expect((await applied({ operations: 90 })).deleted.operations).toBe(gone.length);
     expect((await prisma.operation.findMany()).map(({ id }) => id).sort()).toEqual(kept.sort());
     const repeated = { id: gone[0], type: "cluster.maintenance", clusterId, on: true };
-    const { body } = await tested.call("POST", "/api/v1/operations", owner, repeated);
+    const { body } = await asOwner("POST", "operations", repeated);
     expect(body).toMatchObject({ code: "operation.id-taken" });
     await prisma.operation.deleteMany();
   });
@@ -131,7 +116,7 @@ describe("retention", { timeout: 60_000 }, () => {
     expect((await applied({ revisions: 90 })).deleted.revisions).toBe(0);
     await prisma.operation.delete({ where: { id: waiting } });
     const oldest = async () =>
-      (await get(`clusters/${clusterId}/revisions`))
+      (await read(`clusters/${clusterId}/revisions`))
         .map(({ revision }: { revision: number }) => revision)
         .slice(-3);
     expect((await applied({ revisions: 90 })).deleted.revisions).toBe(4);
@@ -155,7 +140,7 @@ describe("retention", { timeout: 60_000 }, () => {
     expect(batches).toEqual({ ServiceSpan: [1], MaintenanceWindow: [1], Operation: [1] });
     await prisma.maintenanceWindow.deleteMany();
     await applied({ availability: 3000 });
-    const report = await get(`clusters/${clusterId}/availability?period=${OLD.getUTCFullYear()}`);
+    const report = await read(`clusters/${clusterId}/availability?period=${OLD.getUTCFullYear()}`);
     expect(report.deleted.measurementsBefore).toBeGreaterThanOrEqual(ago(400).getTime());
   });
 
@@ -225,7 +210,7 @@ describe("lists", { timeout: 60_000 }, () => {
       await prisma.backup.create({ data: { id, requestedAt: ago(1), state: "failed", place, name: id } });
       await addOperation({ type: "cluster.destroy", clusterId: id });
       const window = { from: ago(-1 - i).getTime(), minutes: 1 };
-      await tested.call("POST", `/api/v1/clusters/${clusterId}/maintenance-windows`, owner, window);
+      await asOwner("POST", `clusters/${clusterId}/maintenance-windows`, window);
     }
   });
 
@@ -237,7 +222,7 @@ describe("lists", { timeout: 60_000 }, () => {
     "backups",
   ])("the pages of %s together are the list that a request without pages gets", async (path) => {
     const cursors = async (query: string): Promise<unknown[]> => {
-      const answer = await get(path.replace("ID", clusterId) + query);
+      const answer = await read(path.replace("ID", clusterId) + query);
       return (answer.backups ?? answer).map(
         (item: { id?: string; revision?: number }) => item.id ?? item.revision,
       );
@@ -248,7 +233,7 @@ describe("lists", { timeout: 60_000 }, () => {
     while (pages.at(-1)?.length === 2) pages.push(await cursors(`?limit=2&before=${pages.flat().at(-1)}`));
     expect([pages[0]?.length, pages.flat()]).toEqual([2, whole]);
     if (typeof whole[0] === "string")
-      expect((await get(`${path.replace("ID", clusterId)}?before=${randomUUID()}`)).code).toBe(
+      expect((await read(`${path.replace("ID", clusterId)}?before=${randomUUID()}`)).code).toBe(
         "page.unknown",
       );
   });
@@ -259,6 +244,6 @@ describe("lists", { timeout: 60_000 }, () => {
     await addEvents(servers[1], "fenced", 1, 1, lost);
     await addEvents(servers[1], "resource-stopped", 2, 8000);
     const period = `from=${ago(2001).getTime()}&to=${ago(1999).getTime()}`;
-    expect(await get(`clusters/${clusterId}/incidents?${period}`)).toMatchObject([{ subject: "alpha" }]);
+    expect(await read(`clusters/${clusterId}/incidents?${period}`)).toMatchObject([{ subject: "alpha" }]);
   });
 });

@@ -1,13 +1,14 @@
 import { randomUUID } from "node:crypto";
-import { mkdtemp, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { afterAll, beforeAll } from "vitest";
+import { beforeAll } from "vitest";
 import { triedDefinition } from "@/compiler/editing/testing/bad-edits";
 import { type Rights, type Role, roles } from "@/protocol/role-order";
-import { joinAs } from "@/server/testing/agent-under-test";
+import { storedOperation } from "@/server/http/testing/stored-operation";
+import {
+  consoleWithSilentProvider,
+  type Provider,
+} from "@/server/identity/provider/testing/console-with-provider";
 import type { Known } from "@/server/testing/bad-requests";
-import { ConsoleUnderTest } from "@/server/testing/console-under-test";
+import { joinedCluster } from "@/server/testing/joined-cluster";
 
 /** All kinds of people: not signed in, without a role, each role for the whole console, on this cluster, on another. */
 export const everyone: Record<string, ((cluster: string, other: string) => Rights) | null> = {
@@ -41,100 +42,36 @@ export const ranks: Record<string, { all: number; here: number }> = {
 export const enough = (who: string, role: Role, where: "all" | "here") =>
   (ranks[who]?.[where] ?? -1) >= roles.indexOf(role);
 
-interface Provider {
-  settingsIn(directory: string): Promise<Record<string, string>>;
-  close(): Promise<void>;
-}
-
 /**
  * Starts a console with two clusters and one session per kind of person, for the tests of this file. They pass in how to
  * start the lab's identity provider, because only test files may import the lab.
  */
 export function consoleWithEveryone(startProvider: () => Promise<Provider>) {
-  let tested: ConsoleUnderTest;
-  /** Configured but not serving: rights are checked before the provider is contacted. */
-  let provider: Provider;
-  let directory: string;
-  let known: Known;
-  let other: string;
+  // Rights are checked before the provider is contacted.
+  const scene = Object.assign(consoleWithSilentProvider(startProvider), { known: {} as Known, other: "" });
   const cookies: Record<string, string> = {};
   const taken = randomUUID();
 
   beforeAll(async () => {
-    provider = await startProvider();
-    directory = await mkdtemp(join(tmpdir(), "understudy-access-"));
-    tested = await ConsoleUnderTest.start(await provider.settingsIn(directory));
-    const root = await tested.signIn();
-    const { clusters, authority } = tested.parts;
-    const joinServer = async (name: string) => {
-      const { secret } = await tested.joinSecret(root);
-      return (await joinAs(tested.agentPort, authority.certificatePem, secret, name)).serverId;
-    };
-    const servers = [
-      await joinServer("alpha"),
-      await joinServer("beta"),
-      await joinServer("gamma"),
-      await joinServer("delta"),
-    ];
-    const save = async (name: string, members: string[]) => {
-      const definition = triedDefinition();
-      const nodes = definition.nodes.map((node, i) => ({ ...node, serverId: members[i] ?? "" }));
-      const clusterId = randomUUID();
-      await clusters.save(clusterId, {
-        definition: { ...definition, name, nodes },
-        author: "root",
-        reason: "test",
-        expectedRevision: null,
-        creationOperationId: null,
-      });
-      return clusterId;
-    };
-    known = { clusterId: await save("Shop", servers.slice(0, 2)), members: servers.slice(0, 2), free: [] };
-    other = await save("Other", servers.slice(2));
-    known.free = [await joinServer("epsilon"), await joinServer("zeta")];
+    const { tested, owner, joinServer } = scene;
+    const { clusterId, servers: members } = await joinedCluster(tested, owner);
+    const definition = { ...triedDefinition(), name: "Other" };
+    scene.other = (await joinedCluster(tested, owner, { definition, hostPrefix: "other-" })).clusterId;
+    const free = [await joinServer("epsilon"), await joinServer("zeta")].map(({ serverId }) => serverId);
+    scene.known = { clusterId, members, free };
     for (const [who, rightsOf] of Object.entries(everyone))
-      cookies[who] = rightsOf ? await tested.addPerson(root, who, rightsOf(known.clusterId, other)) : "";
+      cookies[who] = rightsOf ? await tested.addPerson(owner, who, rightsOf(clusterId, scene.other)) : "";
     await tested.confirmAll();
-    await tested.parts.database.prisma.operation.create({
-      data: {
-        id: taken,
-        type: "cluster.validate",
-        subject: "Shop",
-        requestedBy: "root",
-        state: "succeeded",
-        requestedAt: new Date(),
-        request: {},
-        steps: [],
-      },
-    });
+    await scene.prisma.operation.create({ data: storedOperation(new Date(), { id: taken }) });
   }, 120_000);
-  afterAll(async () => {
-    await tested?.stop();
-    await provider?.close();
-    await rm(directory, { recursive: true });
-  });
 
-  const call = (who: string, method: string, path: string, body?: unknown) =>
-    tested.call(method, path, cookies[who] ?? "", body);
+  const callAs = (who: string, method: string, path: string, body?: unknown) =>
+    scene.tested.call(method, path, cookies[who] ?? "", body);
   /** "let through": allowed, whatever the request led to. "stranger": not signed in. */
   const outcome = ({ status, body }: { status: number; body: { code?: string } }) => {
     if (status === 401) return "stranger";
     return status === 403 && body.code?.startsWith("access.") ? "refused" : "let through";
   };
 
-  return {
-    get tested() {
-      return tested;
-    },
-    get known() {
-      return known;
-    },
-    get other() {
-      return other;
-    },
-    cookies,
-    taken,
-    call,
-    outcome,
-  };
+  return Object.assign(scene, { cookies, taken, callAs, outcome });
 }

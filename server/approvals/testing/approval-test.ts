@@ -1,124 +1,93 @@
-import { randomUUID } from "node:crypto";
 import { expect } from "vitest";
-import { ConsoleUnderTest, eventually } from "@/server/testing/console-under-test";
-import { joinedCluster } from "@/server/testing/joined-cluster";
+import { consoleWithCluster } from "@/server/identity/testing/console-with-people";
+import { type ConsoleUnderTest, eventually } from "@/server/testing/console-under-test";
 
 type ClusterRole = "viewer" | "operator" | "administrator";
+type Decision = "approval" | "refusal" | "withdrawal" | "cancellation" | "acknowledgement";
 
 /**
  * A console with people of different roles and a cluster. Its agents are not connected, so every operation fails as soon as
  * it starts: the tests only check that it was started.
  */
-export class ApprovalTest {
-  /** Cookies of people by their names. */
-  readonly people: Record<string, string>;
-
-  private constructor(
-    readonly console: ConsoleUnderTest,
-    readonly clusterId: string,
-    readonly admin: string,
-  ) {
-    this.people = { admin };
-  }
-
-  static async start(): Promise<ApprovalTest> {
-    const tested = await ConsoleUnderTest.start();
-    const admin = await tested.signIn();
-    await tested.confirmAll();
-    const { clusterId } = await joinedCluster(tested, admin);
-    return new ApprovalTest(tested, clusterId, admin);
-  }
-
-  /** Adds people, and requires a second person's approval from now on. */
-  async requireApproval(): Promise<void> {
-    for (const [name, role] of [
-      ["ann", "administrator"],
-      ["bob", "administrator"],
-      ["olga", "operator"],
-      ["vic", "viewer"],
-    ] as const)
-      this.people[name] = await this.console.addPerson(this.admin, name, this.rightsOn(role));
-    await this.console.confirmAll();
-    const { body } = await this.ask("ann", { type: "cluster.approval", on: true });
-    expect((await this.ended(body.id)).state).toBe("succeeded");
-    await this.switched(true);
-  }
-
-  rightsOn = (role: ClusterRole) => ({ console: null, clusters: { [this.clusterId]: role } });
-
+export function consoleWithApprovals(start?: () => Promise<ConsoleUnderTest>) {
+  const scene = consoleWithCluster(start);
+  const { read } = scene;
+  const cookies: Record<string, string> = {};
   /** `who`: a person's name, or a cookie or token. */
-  call = (who: string, method: string, path: string, body?: unknown) =>
-    this.console.call(method, path, this.people[who] ?? who, body);
+  const as = (who: string) => (who === "admin" ? scene.owner : (cookies[who] ?? who));
+  const rightsOn = (role: ClusterRole) => ({ console: null, clusters: { [scene.clusterId]: role } });
+  const ask = (who: string, request: object) => scene.operate(as(who), request);
+  const operation = (id: string) => read(`operations/${id}`);
 
-  ask = (who: string, request: object) =>
-    this.call(who, "POST", "/api/v1/operations", {
-      id: randomUUID(),
-      clusterId: this.clusterId,
-      ...request,
-    });
-
-  /** Requests an operation that has to wait for approval. */
-  async waits(who: string, request: object = fence()): Promise<string> {
-    const { status, body } = await this.ask(who, request);
-    expect([status, body.state], JSON.stringify(body)).toEqual([202, "waiting"]);
-    return body.id;
-  }
-
-  decide = (
-    who: string,
-    id: string,
-    what: "approval" | "refusal" | "withdrawal" | "cancellation" | "acknowledgement",
-    body: object = {},
-  ) => this.call(who, "POST", `/api/v1/operations/${id}/${what}`, body);
-
-  operation = async (id: string) => (await this.call(this.admin, "GET", `/api/v1/operations/${id}`)).body;
-
-  ended = (id: string) =>
+  const ended = (id: string) =>
     eventually("the end of the operation", async () => {
-      const now = await this.operation(id);
+      const now = await operation(id);
       return ["succeeded", "failed", "unknown"].includes(now.state) ? now : null;
     });
 
-  /** One change at a time runs on a cluster. */
-  idle = () =>
-    eventually("no running operation", async () => {
-      const { body } = await this.call(this.admin, "GET", `/api/v1/operations?clusterId=${this.clusterId}`);
-      return body.every(({ state }: { state: string }) => state !== "accepted" && state !== "running");
-    });
+  const switched = (on: boolean) =>
+    eventually(
+      `approval ${on ? "on" : "off"}`,
+      async () => (await read("state")).state.clusters[scene.clusterId].approval === on,
+    );
 
-  switched = (on: boolean) =>
-    eventually(`approval ${on ? "on" : "off"}`, async () => {
-      const { body } = await this.call(this.admin, "GET", "/api/v1/state");
-      return body.state.clusters[this.clusterId].approval === on;
-    });
+  return Object.assign(scene, {
+    as,
+    rightsOn,
+    ask,
+    operation,
+    ended,
+    switched,
 
-  /** Entries of the audit: the request, the decision, and the result. */
-  entriesOf = (id: string) =>
-    eventually("three entries in the audit", async () => {
-      const { body } = await this.call(this.admin, "GET", "/api/v1/audit");
-      const entries = body.entries
-        .filter(({ operationId }: { operationId: string }) => operationId === id)
-        .map(({ user, action, outcome, problem, reason, values }: Record<string, string>) => ({
-          user,
-          action,
-          outcome,
-          problem,
-          reason,
-          values: JSON.parse(values ?? "{}"),
-        }));
-      return entries.length === 3 ? entries : null;
-    });
+    /** Adds people, and requires a second person's approval from now on. */
+    async requireApproval(): Promise<void> {
+      const roles = { ann: "administrator", bob: "administrator", olga: "operator", vic: "viewer" } as const;
+      for (const [name, role] of Object.entries(roles))
+        cookies[name] = (await scene.person(rightsOn(role), name)).cookie;
+      await scene.tested.confirmAll();
+      const { body } = await ask("ann", { type: "cluster.approval", on: true });
+      expect((await ended(body.id)).state).toBe("succeeded");
+      await switched(true);
+    },
 
-  /** Disables or enables people. Enabled ones have to sign in again. */
-  async disable(names: readonly string[], disabled: boolean): Promise<void> {
-    const { body } = await this.call(this.admin, "GET", "/api/v1/people");
-    for (const name of names) {
-      const { id } = body.find((each: { name: string }) => each.name === name);
-      await this.call(this.admin, "PUT", `/api/v1/people/${id}/disabled`, { disabled });
-      if (!disabled) this.people[name] = await this.console.signIn(undefined, name);
-    }
-    await this.console.confirmAll();
-  }
+    /** Requests an operation that has to wait for approval. */
+    async waits(who: string, request: object = fence()): Promise<string> {
+      const { status, body } = await ask(who, request);
+      expect([status, body.state], JSON.stringify(body)).toEqual([202, "waiting"]);
+      return body.id;
+    },
+
+    decide: (who: string, id: string, what: Decision, body: object = {}) =>
+      scene.call(as(who), "POST", `operations/${id}/${what}`, body),
+
+    expire: (id: string) =>
+      scene.prisma.operation.update({ where: { id }, data: { expiresAt: new Date(Date.now() - 1) } }),
+
+    /** One change at a time runs on a cluster. */
+    idle: () =>
+      eventually("no running operation", async () => {
+        const all = await read(`operations?clusterId=${scene.clusterId}`);
+        return all.every(({ state }: { state: string }) => state !== "accepted" && state !== "running");
+      }),
+
+    /** Entries of the audit: the request, the decision, and the result. */
+    entriesOf: (id: string) =>
+      eventually("three entries in the audit", async () => {
+        const entries = (await scene.audited()).filter(({ operationId }) => operationId === id);
+        return entries.length === 3
+          ? entries.map((entry) => ({ ...entry, values: JSON.parse(entry.values) }))
+          : null;
+      }),
+
+    /** Enabled people have to sign in again. */
+    async setDisabled(names: readonly string[], disabled: boolean): Promise<void> {
+      for (const name of names) {
+        await scene.disable(await scene.idOf(name), disabled);
+        if (!disabled) cookies[name] = await scene.tested.signIn(undefined, name);
+      }
+      await scene.tested.confirmAll();
+    },
+  });
 }
 
 export const fence = (reason = "It hangs") => ({

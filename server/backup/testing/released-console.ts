@@ -7,11 +7,7 @@ import { keptFiles } from "@/server/backup/kept-files";
 import { temporaryFolder } from "@/server/backup/testing/small-console";
 
 /** The data of a released console, and a folder for backups and restored consoles. */
-export async function releasedConsole(): Promise<{
-  dataDir: string;
-  folder: string;
-  remove(): Promise<void>;
-}> {
+export async function releasedConsole() {
   const data = await releasedData("5fe097d");
   const { folder, remove } = await temporaryFolder();
   return {

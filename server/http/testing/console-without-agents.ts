@@ -1,11 +1,10 @@
-import { randomUUID } from "node:crypto";
-import { afterAll, beforeAll, expect } from "vitest";
+import { beforeAll, expect } from "vitest";
 import { withMember } from "@/compiler/editing/edit-groups";
 import { triedDefinition } from "@/compiler/editing/testing/bad-edits";
 import { type Tried, tellsField } from "@/protocol/testing/bad-values";
-import { joinAs } from "@/server/testing/agent-under-test";
+import { consoleWithOwner } from "@/server/identity/testing/console-with-people";
 import type { Known } from "@/server/testing/bad-requests";
-import { ConsoleUnderTest } from "@/server/testing/console-under-test";
+import { joinedCluster } from "@/server/testing/joined-cluster";
 
 export const shown = (value: unknown) => JSON.stringify(value)?.slice(0, 160) ?? String(value);
 
@@ -15,22 +14,10 @@ export const shown = (value: unknown) => JSON.stringify(value)?.slice(0, 160) ??
  * @param languages the phrases of each language, which must have a text for each refusal
  */
 export function consoleWithoutAgents(languages: readonly object[]) {
-  let tested: ConsoleUnderTest;
-  let cookie: string;
-  let known: Known;
+  const scene = Object.assign(consoleWithOwner(), { cookie: "", known: {} as Known });
   let untouched: string;
 
   beforeAll(async () => {
-    tested = await ConsoleUnderTest.start();
-    cookie = await tested.signIn();
-    await tested.confirmAll();
-    const { clusters, authority } = tested.parts;
-    const join = async (name: string) => {
-      const { secret } = await tested.joinSecret(cookie);
-      return (await joinAs(tested.agentPort, authority.certificatePem, secret, name)).serverId;
-    };
-    const members = [await join("alpha"), await join("beta")];
-    const free = [await join("gamma"), await join("delta")];
     const definition = withMember(triedDefinition(), "Web", {
       name: "Place",
       description: "",
@@ -41,33 +28,33 @@ export function consoleWithoutAgents(languages: readonly object[]) {
       monitorSeconds: 10,
       pendingTimeoutSeconds: null,
     });
-    const nodes = definition.nodes.map((node, i) => ({ ...node, serverId: members[i] ?? "" }));
-    const clusterId = randomUUID();
-    await clusters.save(clusterId, {
-      definition: { ...definition, nodes },
-      author: "root",
-      reason: "test",
-      expectedRevision: null,
-      creationOperationId: null,
-    });
-    known = { clusterId, members, free };
+    const { clusterId, servers: members } = await joinedCluster(scene.tested, scene.owner, { definition });
+    const free = [await scene.joinServer("gamma"), await scene.joinServer("delta")].map(
+      ({ serverId }) => serverId,
+    );
+    scene.cookie = scene.owner;
+    scene.known = { clusterId, members, free };
     untouched = await everything();
   }, 60_000);
-  afterAll(() => tested?.stop());
 
   /** All definitions, requests and join tokens in the database. */
   async function everything(): Promise<string> {
-    const { prisma } = tested.parts.database;
+    const { prisma, tested } = scene;
     const rows: unknown[] = [await prisma.definitionRevision.findMany(), await prisma.operation.findMany()];
     rows.push(await prisma.joinToken.findMany());
     return JSON.stringify([...rows, await prisma.cluster.findMany(), tested.parts.clusters.all()]);
   }
 
   /** Sends each bad value. Each must be refused at its field, with a text in both languages, and change nothing. */
-  async function refusesAll(path: string, all: Tried[], sentIn: (tried: Tried) => unknown, place = "") {
+  async function refusesAll(
+    path: string,
+    all: Tried[],
+    sentIn = ({ sent }: Tried): unknown => sent,
+    place = "",
+  ) {
     const wrong: string[] = [];
     const send = async (tried: Tried) => {
-      const { status, body } = await tested.call("POST", path, cookie, sentIn(tried));
+      const { status, body } = await scene.tested.call("POST", path, scene.owner, sentIn(tried));
       const said = `${tried.field} = ${shown(tried.value)}: ${status} ${body.code} ${shown(body.detail)}`;
       const fields = body.detail?.fields as Record<string, string> | undefined;
       const codes = [body.code, ...Object.values(fields ?? {}).map((code) => `field.${code}`)];
@@ -81,16 +68,5 @@ export function consoleWithoutAgents(languages: readonly object[]) {
     expect(await everything()).toBe(untouched);
   }
 
-  return {
-    get tested() {
-      return tested;
-    },
-    get cookie() {
-      return cookie;
-    },
-    get known() {
-      return known;
-    },
-    refusesAll,
-  };
+  return Object.assign(scene, { refusesAll });
 }

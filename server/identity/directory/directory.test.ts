@@ -4,16 +4,17 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import { slapdRuns } from "@/lab/slapd";
 import { BASE, LabLdapServer, SEARCH_ACCOUNT } from "@/lab/stand/ldap-server";
 import { totpOf } from "@/lab/stand/totp";
-import { backUp } from "@/server/backup/backup";
-import { restore } from "@/server/backup/restore";
-import { consoleIn, log, migrations, temporaryFolder } from "@/server/backup/testing/small-console";
+import { backUpTo, restoreFrom } from "@/server/backup/testing/back-up-and-restore";
 import { Connection } from "@/server/identity/directory/connection";
 import { consoleWithDirectory, SECRET } from "@/server/identity/directory/testing/console-with-directory";
-import { ConsoleUnderTest, eventually, PASSWORD } from "@/server/testing/console-under-test";
+import { testConsole } from "@/server/identity/testing/console-with-people";
+import { testFolder } from "@/server/start/testing/test-folders";
+import { eventually, PASSWORD } from "@/server/testing/console-under-test";
 
 describe.skipIf(!slapdRuns())("a console with a directory", { timeout: 120_000 }, () => {
-  const { scene, logged, asOwner, save, post, signIn, who, member, tokenOf, lastAudited, passMinute } =
+  const { scene, logged, put, save, post, signIn, who, member, tokenOf, lastAudited, passMinute } =
     consoleWithDirectory(LabLdapServer.start);
+  const { call, asOwner, read, disable, setRights } = scene;
   const test = async (changes: object) =>
     (await asOwner("POST", "directory/tests", { ...scene.ldap.settings(), ...changes })).body;
   const check = async () => (await asOwner("POST", "directory/checks")).body.lastCheck;
@@ -36,7 +37,7 @@ describe.skipIf(!slapdRuns())("a console with a directory", { timeout: 120_000 }
       expect(person.groups).toHaveLength(3);
       expect(person.groups).toContainEqual({ dn: inner, mapped: false });
       expect(person.groups).toContainEqual({ dn: outer, mapped: true });
-      expect((await asOwner("GET", "directory")).body.settings).toBeNull();
+      expect((await read("directory")).settings).toBeNull();
     });
 
     it("Test and Save name the cause of a failure", async () => {
@@ -64,7 +65,7 @@ describe.skipIf(!slapdRuns())("a console with a directory", { timeout: 120_000 }
       ];
       for (const [changes, cause] of causes) {
         const { servers, problem } = await test(changes);
-        const saved = await asOwner("PUT", "directory", { ...scene.ldap.settings(), ...changes });
+        const saved = await put(changes);
         const codes = [(servers[0].problem ?? problem)?.code, saved.body.code];
         expect(codes, JSON.stringify(changes)).toEqual([`directory.${cause}`, `directory.${cause}`]);
       }
@@ -107,14 +108,14 @@ describe.skipIf(!slapdRuns())("a console with a directory", { timeout: 120_000 }
     });
 
     it("refuses an owner of one cluster, an unknown cluster and a URL as server", async () => {
-      const put = async (changes: object) =>
-        (await asOwner("PUT", "directory", { ...scene.ldap.settings(), ...changes })).body;
       const row = { group: "outer", clusterId: scene.clusterId, role: "owner" };
-      expect((await put({ groups: [row] })).detail.fields).toEqual({ "groups.0.role": "value.not-a-choice" });
+      expect((await put({ groups: [row] })).body.detail.fields).toEqual({
+        "groups.0.role": "value.not-a-choice",
+      });
       const unknown = { ...row, clusterId: randomUUID(), role: "viewer" };
-      expect((await put({ groups: [unknown] })).code).toBe("cluster.unknown");
+      expect((await put({ groups: [unknown] })).body.code).toBe("cluster.unknown");
       for (const server of ["ldap://127.0.0.1", "127.0.0.1:65536"])
-        expect((await put({ servers: [server] })).detail.fields).toEqual({
+        expect((await put({ servers: [server] })).body.detail.fields).toEqual({
           "servers.0": "directory.server-invalid",
         });
     });
@@ -139,7 +140,7 @@ describe.skipIf(!slapdRuns())("a console with a directory", { timeout: 120_000 }
 
     it("answers a wrong or empty password, another domain and filter syntax like a wrong local password", async () => {
       const { name } = await member();
-      const { status, body } = await signIn("admin", "not the password");
+      const refusal = await signIn("admin", "not the password");
       const tries = [
         [name, "wrong"],
         [name, ""],
@@ -151,7 +152,11 @@ describe.skipIf(!slapdRuns())("a console with a directory", { timeout: 120_000 }
         ["", SECRET],
       ] as const;
       for (const [typed, password] of tries)
-        expect(await signIn(typed, password), typed).toEqual({ status, body, cookie: "" });
+        expect(await signIn(typed, password), typed).toEqual({
+          ...refusal,
+          headers: expect.any(Headers),
+          cookie: "",
+        });
     });
 
     it("refuses a person without a mapped group, and creates no user", async () => {
@@ -163,7 +168,7 @@ describe.skipIf(!slapdRuns())("a console with a directory", { timeout: 120_000 }
         body: { code: "directory.refused-no-group" },
       });
       expect(await lastAudited("session.sign-in")).toMatchObject({ problem: "directory.refused-no-group" });
-      expect(JSON.stringify((await asOwner("GET", "people")).body)).not.toContain("nora");
+      expect(JSON.stringify(await read("people"))).not.toContain("nora");
     });
 
     it("never takes over a local person of the same name", async () => {
@@ -195,7 +200,7 @@ describe.skipIf(!slapdRuns())("a console with a directory", { timeout: 120_000 }
     it("confirms and sets up a second factor with the directory's password only, then asks for a code", async () => {
       const { name, cookie } = await member();
       const confirm = async (password: string) =>
-        (await scene.tested.call("POST", "/api/v1/session/confirmations", cookie, { password })).status;
+        (await call(cookie, "POST", "session/confirmations", { password })).status;
       expect([await confirm("wrong"), await confirm(SECRET)]).toEqual([422, 200]);
       expect((await post("two-factor/enable", { password: "wrong" }, cookie)).status).toBe(400);
       const { body } = await post("two-factor/enable", { password: SECRET }, cookie);
@@ -289,7 +294,7 @@ describe.skipIf(!slapdRuns())("a console with a directory", { timeout: 120_000 }
           async () => (await lastAudited("directory.revoke"))?.subject === `${name}@example.org`,
         );
         expect([await who(cookie), await who(token)]).toEqual([null, null]);
-        expect((await asOwner("GET", "people")).body).toContainEqual(
+        expect(await read("people")).toContainEqual(
           expect.objectContaining({
             id,
             rights: { console: null, clusters: {} },
@@ -354,19 +359,19 @@ describe.skipIf(!slapdRuns())("a console with a directory", { timeout: 120_000 }
       const { name, id, cookie } = await member();
       const change = { current: SECRET, password: "another sturdy phrase 9" };
       for (const { body } of [
-        await asOwner("PUT", `people/${id}/rights`, { console: "owner", clusters: {} }),
+        await setRights(id, { console: "owner", clusters: {} }),
         await asOwner("POST", `people/${id}/password-links`),
-        await scene.tested.call("PUT", "/api/v1/session/password", cookie, change),
+        await call(cookie, "PUT", "session/password", change),
       ])
         expect(body.code).toBe("directory.managed-there");
-      await asOwner("PUT", `people/${id}/disabled`, { disabled: true });
+      await disable(id);
       expect([await who(cookie), (await signIn(name)).status]).toEqual([null, 401]);
     });
 
     it("the last local owner stays, although the directory has owners", async () => {
       await member("owner");
       const { id } = (await who(scene.owner)).user;
-      const { body } = await asOwner("PUT", `people/${id}/disabled`, { disabled: true });
+      const { body } = await disable(id);
       expect(body.code).toBe("person.last-local-owner");
     });
 
@@ -379,7 +384,7 @@ describe.skipIf(!slapdRuns())("a console with a directory", { timeout: 120_000 }
 
   it("passwords are in no answer, log or audit entry, and the stored one works after a restore", async () => {
     const { name } = await member();
-    const row = await scene.tested.parts.database.prisma.directory.findFirstOrThrow();
+    const row = await scene.prisma.directory.findFirstOrThrow();
     const answers = [
       await asOwner("GET", "directory"),
       await asOwner("GET", "audit?limit=200"),
@@ -389,13 +394,11 @@ describe.skipIf(!slapdRuns())("a console with a directory", { timeout: 120_000 }
     expect(everything).toContain("directory.change");
     for (const secret of [SECRET, SEARCH_ACCOUNT.password]) expect(everything).not.toContain(secret);
 
-    const { folder, remove } = await temporaryFolder();
-    onTestFinished(remove);
+    const folder = await testFolder();
     const [file, data] = [join(folder, "backup"), join(folder, "data")];
-    await backUp(file, { passphrase: null, version: "0.1.0" }, consoleIn(scene.tested.dataDir), log);
-    await restore(file, { passphrase: null, replace: false, migrations }, consoleIn(data), log);
-    const restored = await ConsoleUnderTest.start({ UNDERSTUDY_DATA: data });
-    onTestFinished(() => restored.stop());
+    await backUpTo(file, scene.tested.dataDir);
+    await restoreFrom(file, data);
+    const restored = await testConsole({ UNDERSTUDY_DATA: data });
     expect(await restored.signIn(SECRET, name)).toContain("session_token");
   });
 });

@@ -3,41 +3,39 @@ import { LabIdentityProvider } from "@/lab/stand/identity-provider";
 import { ProviderVisitor } from "@/lab/stand/provider-visitor";
 import {
   consoleWithProvider,
-  newName,
   refusedWith,
   signIn,
-  viewer,
 } from "@/server/identity/provider/testing/console-with-provider";
+import { newName } from "@/server/identity/testing/console-with-people";
 import { PASSWORD } from "@/server/testing/console-under-test";
 
 describe("signing in through an identity provider", { timeout: 60_000 }, () => {
   const scene = consoleWithProvider(LabIdentityProvider.start, () => new ProviderVisitor());
-  const { visitor, invite, withoutPassword, withBoth, idOf, audited } = scene;
+  const { call, audited, person, passwordLink, accept, makeToken } = scene;
+  const { visitor, invitationOf, withPassword, withoutPassword, withBoth } = scene;
 
   describe("a link", () => {
     it("is not made without the password again", async () => {
-      const cookie = await scene.tested.addPerson(scene.owner, newName(), viewer);
+      const { cookie } = await person();
       const { status, body } = await visitor(cookie).begin({ purpose: "link" });
       expect([status, body.code]).toEqual([403, "confirmation.needed"]);
     });
 
     it("cannot be created to an account that is already linked, nor to a second account, nor twice at the same time", async () => {
       const { login } = await withBoth();
-      const other = visitor(await scene.tested.addPerson(scene.owner, newName(), viewer));
-      await scene.tested.confirm(other.cookie());
+      const other = await withPassword();
       const refused = { to: "/provider?problem=provider.linked-already" };
       expect(await other.go({ purpose: "link" }, login)).toMatchObject(refused);
       const [mine, second] = [newName(), newName()];
       expect(await other.go({ purpose: "link" }, mine)).toMatchObject({ to: "/provider?done=link" });
       expect(await other.go({ purpose: "link" }, second)).toMatchObject(refused);
-      const invitation = await invite(newName());
+      const invitation = await invitationOf();
       expect(await visitor().go(invitation, mine)).toMatchObject(refused);
       // Which was not used up by that.
       const contested = newName();
       const rivals = await Promise.all(
-        [newName(), newName()].map(async (name) => {
-          const browser = visitor(await scene.tested.addPerson(scene.owner, name, viewer));
-          await scene.tested.confirm(browser.cookie());
+        [1, 2].map(async () => {
+          const browser = await withPassword();
           const { body } = await browser.begin({ purpose: "link" });
           return { browser, address: await browser.browser.through(body.location, contested) };
         }),
@@ -50,14 +48,12 @@ describe("signing in through an identity provider", { timeout: 60_000 }, () => {
     });
 
     it("is not made once the session has ended, or for who signed in there meanwhile", async () => {
-      const cookie = await scene.tested.addPerson(scene.owner, newName(), viewer);
-      const leaver = visitor(cookie);
-      await scene.tested.confirm(cookie);
+      const leaver = await withPassword();
       const login = newName();
       const { body } = await leaver.begin({ purpose: "link" });
       const address = await leaver.browser.through(body.location, login);
       const [left] = leaver.cookie().match(/\S+\.provider=[^;]+/) ?? [];
-      const other = await scene.tested.addPerson(scene.owner, newName(), viewer);
+      const { cookie: other } = await person();
       leaver.browser.take(scene.tested.url, `${left}; ${other}`);
       expect(await leaver.back(address)).toMatchObject({ to: "/provider?problem=sign-in.needed" });
       expect(await visitor().go(signIn, login)).toMatchObject(refusedWith("provider.not-linked"));
@@ -76,60 +72,48 @@ describe("signing in through an identity provider", { timeout: 60_000 }, () => {
     });
 
     it("is removed after the password is confirmed: it no longer signs in, and other sessions end", async () => {
-      const { name, login, cookie } = await withBoth();
+      const { name, id, login, cookie } = await withBoth();
       const elsewhere = visitor();
       await elsewhere.go(signIn, login);
-      const path = `/api/v1/people/${await idOf(name)}/provider-link`;
-      const unconfirmed = await scene.tested.call("DELETE", path, elsewhere.cookie());
+      const unlink = (as: string) => call(as, "DELETE", `people/${id}/provider-link`);
+      const unconfirmed = await unlink(elsewhere.cookie());
       expect([unconfirmed.status, unconfirmed.body.code]).toEqual([403, "confirmation.needed"]);
-      expect((await scene.tested.call("DELETE", path, cookie())).status).toBe(200);
-      expect((await scene.tested.call("GET", "/api/v1/session", cookie())).body.linked).toBe(false);
+      expect((await unlink(cookie())).status).toBe(200);
+      expect((await call(cookie(), "GET", "session")).body.linked).toBe(false);
       expect(await elsewhere.who()).toBe(null);
       expect(await visitor().go(signIn, login)).toMatchObject(refusedWith("provider.not-linked"));
-      expect((await scene.tested.call("DELETE", path, cookie())).body.code).toBe("provider.link-unknown");
-      expect(
-        (await audited("person.unlink-provider")).map(({ user, outcome }: Record<string, string>) => [
-          user,
-          outcome,
-        ]),
-      ).toEqual([
-        ...[
-          [name, "refused"],
-          [name, "succeeded"],
-          [name, "refused"],
-        ],
-      ]);
+      expect((await unlink(cookie())).body.code).toBe("provider.link-unknown");
+      const entries = await audited("action=person.unlink-provider&limit=3");
+      expect(entries).toMatchObject(
+        ["refused", "succeeded", "refused"].map((outcome) => ({ user: name, outcome })),
+      );
     });
 
     it("cannot be removed by a user without a password, but by an owner, which ends every session", async () => {
-      const { name, cookie, go, who } = await withoutPassword();
-      const path = `/api/v1/people/${await idOf(name)}/provider-link`;
+      const { name, id, cookie, go, who } = await withoutPassword();
+      const unlink = (as: string) => call(as, "DELETE", `people/${id}/provider-link`);
       expect(await go({ purpose: "confirm" }, name)).toMatchObject({ to: "/provider?done=confirm" });
-      const own = await scene.tested.call("DELETE", path, cookie());
+      const own = await unlink(cookie());
       expect([own.status, own.body.code]).toEqual([422, "provider.only-way"]);
       expect(await who()).toBe(name);
-      const other = await scene.tested.addPerson(scene.owner, newName(), viewer);
-      await scene.tested.confirm(other);
-      expect((await scene.tested.call("DELETE", path, other)).status).toBe(403);
-      expect((await scene.tested.call("DELETE", path, scene.owner)).status).toBe(200);
+      const other = (await withPassword()).cookie();
+      expect((await unlink(other)).status).toBe(403);
+      expect((await unlink(scene.owner)).status).toBe(200);
       expect(await who()).toBe(null);
     });
   });
 
   describe("a user without a password", () => {
-    const token = () => ({ name: newName(), rights: viewer, dangerous: false, validDays: 1 });
-    const dangerous = (cookie: string) => scene.tested.call("POST", "/api/v1/api-tokens", cookie, token());
-
     it("re-authenticates at the provider if an action requires it, in the same session only", async () => {
       const { name, cookie, go } = await withoutPassword();
       const elsewhere = visitor();
       await elsewhere.go(signIn, name);
-      const refused = await dangerous(cookie());
+      const refused = await makeToken(cookie());
       expect([refused.status, refused.body.code]).toEqual([403, "confirmation.needed-at-provider"]);
       expect(await go({ purpose: "confirm" }, name)).toMatchObject({ to: "/provider?done=confirm" });
-      expect((await dangerous(cookie())).status).toBe(200);
-      expect((await dangerous(elsewhere.cookie())).status).toBe(403);
-      expect((await audited("session.confirm-by-provider"))[0]).toMatchObject({
+      expect((await makeToken(cookie())).status).toBe(200);
+      expect((await makeToken(elsewhere.cookie())).status).toBe(403);
+      expect((await audited("action=session.confirm-by-provider"))[0]).toMatchObject({
         user: name,
         outcome: "succeeded",
       });
@@ -138,9 +122,9 @@ describe("signing in through an identity provider", { timeout: 60_000 }, () => {
     it("cannot re-authenticate as another user, nor with an earlier sign-in, whatever the provider's clock", async () => {
       const { name, cookie, go } = await withoutPassword();
       const stranger = newName();
-      expect(await go({ purpose: "confirm" }, stranger)).toMatchObject({
-        to: "/provider?problem=provider.other-account",
-      });
+      expect((await go({ purpose: "confirm" }, stranger)).to).toBe(
+        "/provider?problem=provider.other-account",
+      );
       for (const tamper of [
         (claims: Record<string, unknown>) => ({ ...claims, auth_time: Number(claims.auth_time) - 120 }),
         ({ auth_time: _, ...claims }: Record<string, unknown>) => claims,
@@ -148,11 +132,9 @@ describe("signing in through an identity provider", { timeout: 60_000 }, () => {
         (claims: Record<string, unknown>) => ({ ...claims, iat: Number(claims.iat) + 120 }),
       ]) {
         scene.provider.tamper = tamper;
-        expect(await go({ purpose: "confirm" }, name)).toMatchObject({
-          to: "/provider?problem=provider.not-fresh",
-        });
+        expect((await go({ purpose: "confirm" }, name)).to).toBe("/provider?problem=provider.not-fresh");
       }
-      expect((await dangerous(cookie())).status).toBe(403);
+      expect((await makeToken(cookie())).status).toBe(403);
       // A clock that is ahead as a whole does no harm.
       scene.provider.tamper = (claims) => ({
         ...claims,
@@ -167,28 +149,19 @@ describe("signing in through an identity provider", { timeout: 60_000 }, () => {
       for (const password of ["", PASSWORD]) {
         expect((await post("/api/auth/two-factor/enable", { password })).status).toBe(400);
         const change = { current: password || "x", password: "a quite new one 42" };
-        expect((await scene.tested.call("PUT", "/api/v1/session/password", cookie(), change)).status).toBe(
-          422,
-        );
+        expect((await call(cookie(), "PUT", "session/password", change)).status).toBe(422);
       }
-      const guess = await scene.tested.call("POST", "/api/v1/session/confirmations", cookie(), {
-        password: "x",
-      });
+      const guess = await call(cookie(), "POST", "session/confirmations", { password: "x" });
       expect(guess.body.code).toBe("password.wrong");
     });
 
     it("gets one by a link from an owner, and gives that from then on", async () => {
-      const { name, go, cookie } = await withoutPassword();
-      const path = `/api/v1/people/${await idOf(name)}/password-links`;
-      const { body } = await scene.tested.call("POST", path, scene.owner);
-      const secret = String(body.path).split("#")[1];
+      const { name, id, go, cookie } = await withoutPassword();
+      const secret = await passwordLink(id);
       // Such a link is no invitation: it links nothing.
       const misused = await visitor().begin({ purpose: "invitation", secret });
       expect([misused.status, misused.body.code]).toEqual([422, "invitation.not-valid"]);
-      const accepted = { secret, password: PASSWORD };
-      expect((await scene.tested.call("POST", "/api/v1/invitation-acceptances", "", accepted)).status).toBe(
-        200,
-      );
+      expect((await accept(secret)).status).toBe(200);
       expect(cookie()).not.toBe("");
       const session = visitor(await scene.tested.signIn(PASSWORD, name));
       const { status, body: said } = await session.begin({ purpose: "confirm" });

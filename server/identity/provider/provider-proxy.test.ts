@@ -1,24 +1,19 @@
-import { once } from "node:events";
-import { createServer } from "node:http";
-import type { AddressInfo } from "node:net";
 import { expect, it, onTestFinished } from "vitest";
+import { HttpReceiver } from "@/lab/stand/http-receiver";
 import { IdentityProvider } from "@/server/identity/provider/identity-provider";
 import { LoopbackProxy } from "@/server/outgoing/testing/loopback-proxy";
 
 it("asks the identity provider through the proxy, and names the proxy when it refuses", async () => {
   const proxy = await LoopbackProxy.start();
-  const server = createServer((_, response) =>
-    response.writeHead(200, { "content-type": "application/json" }).end(
-      JSON.stringify({
-        issuer,
-        authorization_endpoint: `${issuer}/auth`,
-        token_endpoint: `${issuer}/token`,
-      }),
-    ),
-  );
-  await once(server.listen(0, "127.0.0.1"), "listening");
-  onTestFinished(() => proxy.close().then(() => void server.close()));
-  const issuer = `http://id.test:${(server.address() as AddressInfo).port}`;
+  const server = await HttpReceiver.start();
+  onTestFinished(() => proxy.close().then(() => server.close()));
+  const issuer = `http://id.test:${server.port}`;
+  const described = { issuer, authorization_endpoint: `${issuer}/auth`, token_endpoint: `${issuer}/token` };
+  server.answer = {
+    status: 200,
+    headers: { "content-type": "application/json" },
+    body: JSON.stringify(described),
+  };
   const settings = { issuer, clientId: "console", secretFile: "", name: "Test" };
   const provider = new IdentityProvider(settings, "secret", proxy.settings);
 

@@ -1,20 +1,16 @@
-import { mkdtemp, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { LabIdentityProvider } from "@/lab/stand/identity-provider";
 import { ProviderVisitor } from "@/lab/stand/provider-visitor";
 import {
   consoleWithProvider,
-  newName,
+  consoleWithSilentProvider,
   signIn,
-  viewer,
 } from "@/server/identity/provider/testing/console-with-provider";
-import { ConsoleUnderTest } from "@/server/testing/console-under-test";
+import { bearerOf, testConsole } from "@/server/identity/testing/console-with-people";
 
 describe("signing in through an identity provider", { timeout: 60_000 }, () => {
   const scene = consoleWithProvider(LabIdentityProvider.start, () => new ProviderVisitor());
-  const { visitor, withBoth } = scene;
+  const { visitor, withBoth, read, makeToken } = scene;
 
   describe("the way there", () => {
     it("is asked for with PKCE, state and nonce, new ones each time, and brings nothing of the console along", async () => {
@@ -83,9 +79,8 @@ describe("signing in through an identity provider", { timeout: 60_000 }, () => {
         const { status, body } = await visitor().begin({ purpose });
         expect([purpose, status, body.code]).toEqual([purpose, 401, "sign-in.needed"]);
       }
-      const asked = { name: newName(), rights: viewer, dangerous: true, validDays: 1 };
-      const { body: token } = await scene.tested.call("POST", "/api/v1/api-tokens", scene.owner, asked);
-      const said = await visitor().begin({ purpose: "link" }, { authorization: `Bearer ${token.secret}` });
+      const authorization = bearerOf(await makeToken(scene.owner, { dangerous: true }));
+      const said = await visitor().begin({ purpose: "link" }, { authorization });
       expect(said.status).toBe(401);
     });
 
@@ -102,7 +97,7 @@ describe("signing in through an identity provider", { timeout: 60_000 }, () => {
     const { login } = await withBoth();
     const one = visitor();
     await one.go(signIn, login);
-    const { prisma } = scene.tested.parts.database;
+    const { prisma } = scene;
     const kept = JSON.stringify([
       await prisma.auditEntry.findMany(),
       await prisma.account.findMany(),
@@ -110,49 +105,34 @@ describe("signing in through an identity provider", { timeout: 60_000 }, () => {
       await prisma.providerLink.findMany(),
       await prisma.verification.findMany(),
     ]);
-    const told = JSON.stringify([
-      ...(await Promise.all(
-        ["session", "people", "audit", "state", "openapi.json"].map((path) =>
-          scene.tested.call("GET", `/api/v1/${path}`, scene.owner),
-        ),
-      )),
-    ]);
+    const paths = ["session", "people", "audit", "state", "openapi.json"];
+    const told = JSON.stringify(await Promise.all(paths.map((path) => read(path))));
     for (const text of [kept, told]) expect(text).not.toContain(scene.provider.clientSecret);
   });
 });
 
 describe("without an identity provider", { timeout: 60_000 }, () => {
   it("no redirect happens", async () => {
-    const tested = await ConsoleUnderTest.start();
-    try {
-      const said = await tested.call("POST", "/api/auth/provider", "", { purpose: "sign-in" });
-      expect([said.status, said.body.code]).toEqual([404, "provider.off"]);
-      const back = await fetch(`${tested.url}/api/auth/provider/callback?state=x`, { redirect: "manual" });
-      expect(back.headers.get("location")).toBe("/sign-in?problem=provider.off");
-      const cookie = await tested.signIn();
-      expect((await tested.call("GET", "/api/v1/session", cookie)).body.provider).toBe(null);
-    } finally {
-      await tested.stop();
-    }
+    const tested = await testConsole();
+    const said = await tested.call("POST", "/api/auth/provider", "", { purpose: "sign-in" });
+    expect([said.status, said.body.code]).toEqual([404, "provider.off"]);
+    const back = await fetch(`${tested.url}/api/auth/provider/callback?state=x`, { redirect: "manual" });
+    expect(back.headers.get("location")).toBe("/sign-in?problem=provider.off");
+    const cookie = await tested.signIn();
+    expect((await tested.call("GET", "/api/v1/session", cookie)).body.provider).toBe(null);
   });
 });
 
 describe("a provider that is away", { timeout: 60_000 }, () => {
+  const scene = consoleWithSilentProvider(LabIdentityProvider.start);
+
   it("does not prevent the console from starting, is explained, and works once it is back", async () => {
-    const provider = await LabIdentityProvider.start();
-    const directory = await mkdtemp(join(tmpdir(), "understudy-provider-"));
-    const tested = await ConsoleUnderTest.start(await provider.settingsIn(directory));
-    try {
-      const begin = () => tested.call("POST", "/api/auth/provider", "", { purpose: "sign-in" });
-      const away = await begin();
-      expect([away.status, away.body.code]).toEqual([502, "provider.unreachable"]);
-      expect(JSON.stringify(away.body)).not.toMatch(/127\.0\.0\.1|503/);
-      provider.serve(tested.url);
-      expect((await begin()).status).toBe(200);
-    } finally {
-      await tested.stop();
-      await provider.close();
-      await rm(directory, { recursive: true });
-    }
+    const { tested, provider } = scene;
+    const begin = () => tested.call("POST", "/api/auth/provider", "", { purpose: "sign-in" });
+    const away = await begin();
+    expect([away.status, away.body.code]).toEqual([502, "provider.unreachable"]);
+    expect(JSON.stringify(away.body)).not.toMatch(/127\.0\.0\.1|503/);
+    provider.serve(tested.url);
+    expect((await begin()).status).toBe(200);
   });
 });

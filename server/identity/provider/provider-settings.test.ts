@@ -1,11 +1,11 @@
-import { chmod, mkdtemp, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { chmod, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { expect, it } from "vitest";
 import { readConfig } from "@/server/config";
 import { clientAuthentication } from "@/server/identity/provider/client-authentication";
 import { readClientSecret } from "@/server/identity/provider/client-secret";
 import { PENDING_MS, PendingSignIns } from "@/server/identity/provider/pending-sign-ins";
+import { testFolder } from "@/server/start/testing/test-folders";
 
 const whole = {
   UNDERSTUDY_OIDC_ISSUER: "https://id.example.org/realms/ops",
@@ -59,14 +59,8 @@ it.each([
   expect([headers.get("authorization"), body.get("client_secret")]).toEqual([header, field]);
 });
 
-let directory: string;
-beforeAll(async () => {
-  directory = await mkdtemp(join(tmpdir(), "understudy-secret-"));
-});
-afterAll(() => rm(directory, { recursive: true }));
-
 it("the secret's file is its owner's alone, there, and not empty", async () => {
-  const file = join(directory, "secret");
+  const file = join(await testFolder(), "secret");
   await expect(readClientSecret(file)).rejects.toThrow(/cannot be read/);
   await writeFile(file, " the secret \n", { mode: 0o600 });
   expect(await readClientSecret(file)).toBe("the secret");

@@ -4,24 +4,24 @@ import { ProviderVisitor } from "@/lab/stand/provider-visitor";
 import { totpOf } from "@/lab/stand/totp";
 import {
   consoleWithProvider,
-  newName,
   refusedWith,
   signIn,
 } from "@/server/identity/provider/testing/console-with-provider";
+import { newName } from "@/server/identity/testing/console-with-people";
 import { PASSWORD } from "@/server/testing/console-under-test";
 
 describe("signing in through an identity provider", { timeout: 60_000 }, () => {
   const scene = consoleWithProvider(LabIdentityProvider.start, () => new ProviderVisitor());
-  const { visitor, invite, withBoth, idOf, audited, sessionsNow } = scene;
+  const { visitor, invitationOf, withBoth, call, read, audited, disable } = scene;
 
   describe("lets in", () => {
     it("the invited who uses it instead of a password, once, with the role the console gave", async () => {
       const [name, login] = [newName(), "somebody@elsewhere.example"];
-      const invitation = await invite(name, { console: "operator", clusters: {} });
+      const invitation = await invitationOf(name, { console: "operator", clusters: {} });
       const first = visitor();
       const arrived = await first.go(invitation, login);
       expect(arrived).toMatchObject({ status: 303, to: "/" });
-      const { body } = await scene.tested.call("GET", "/api/v1/session", first.cookie());
+      const { body } = await call(first.cookie(), "GET", "session");
       expect(body).toMatchObject({
         user: { name },
         rights: { console: "operator", clusters: {} },
@@ -30,13 +30,13 @@ describe("signing in through an identity provider", { timeout: 60_000 }, () => {
         provider: "Lab 身份",
         secondFactor: false,
       });
-      expect((await audited("person.join"))[0]).toMatchObject({ user: name, outcome: "succeeded" });
+      expect((await audited("action=person.join"))[0]).toMatchObject({ user: name, outcome: "succeeded" });
       const late = await visitor().begin(invitation);
       expect([late.status, late.body.code]).toEqual([422, "invitation.not-valid"]);
       const again = visitor();
       expect((await again.go({ ...signIn, from: "/clusters?a=b" }, login)).to).toBe("/clusters?a=b");
       expect(await again.who()).toBe(name);
-      expect((await audited("session.provider-sign-in"))[0]).toMatchObject({
+      expect((await audited("action=session.provider-sign-in"))[0]).toMatchObject({
         user: name,
         outcome: "succeeded",
         problem: null,
@@ -51,7 +51,7 @@ describe("signing in through an identity provider", { timeout: 60_000 }, () => {
         scene.provider.comparesLiterally = false;
       });
       const name = newName();
-      expect((await visitor().go(await invite(name), name)).to).toBe("/");
+      expect((await visitor().go(await invitationOf(name), name)).to).toBe("/");
     });
 
     it("who linked an account from an open session, with the password again", async () => {
@@ -59,28 +59,26 @@ describe("signing in through an identity provider", { timeout: 60_000 }, () => {
       const elsewhere = visitor();
       expect((await elsewhere.go(signIn, login)).to).toBe("/");
       expect(await elsewhere.who()).toBe(name);
-      expect((await audited("person.link-provider"))[0]).toMatchObject({ user: name, outcome: "succeeded" });
+      expect((await audited("action=person.link-provider"))[0]).toMatchObject({
+        user: name,
+        outcome: "succeeded",
+      });
       // And the password goes on to.
       await scene.tested.signIn(PASSWORD, name);
     });
 
     it("by a session like any other: its cookie, its row, its end", async () => {
-      const { name, login } = await withBoth();
+      const { id, login } = await withBoth();
       const elsewhere = visitor();
       const { headers } = await elsewhere.go(signIn, login);
       const [session = ""] = headers.getSetCookie().filter((each) => each.includes("session_token"));
       for (const part of [/^__Host-understudy\./, /; Secure/, /; HttpOnly/, /; SameSite=Lax/, /; Path=\//])
         expect(session).toMatch(part);
       expect(session).not.toMatch(/domain/i);
-      const id = await idOf(name);
-      const { body: rows } = await scene.tested.call(
-        "GET",
-        `/api/v1/people/${id}/sessions`,
-        elsewhere.cookie(),
-      );
+      const rows = await read(`people/${id}/sessions`, elsewhere.cookie());
       expect(rows[0]).toMatchObject({ own: true, address: expect.stringMatching(/^203\.0\.113\./) });
       expect((rows[0].expiresAt - rows[0].createdAt) / 3600_000).toBeCloseTo(12, 2);
-      await scene.tested.call("PUT", `/api/v1/people/${id}/disabled`, scene.owner, { disabled: true });
+      await disable(id);
       expect(await elsewhere.who()).toBe(null);
     });
 
@@ -90,11 +88,11 @@ describe("signing in through an identity provider", { timeout: 60_000 }, () => {
       await post("/api/auth/two-factor/verify-totp", { code: totpOf(body.totpURI) });
       expect(cookie()).toContain("session_token");
       const elsewhere = visitor();
-      const before = await sessionsNow();
+      const before = await scene.prisma.session.count();
       expect((await elsewhere.go({ ...signIn, from: "/networks" }, login)).to).toBe(
         "/sign-in?step=code&from=%2Fnetworks",
       );
-      expect([await elsewhere.who(), await sessionsNow()]).toEqual([null, before]);
+      expect([await elsewhere.who(), await scene.prisma.session.count()]).toEqual([null, before]);
       expect(elsewhere.cookie()).not.toContain("session_token");
       const code = totpOf(body.totpURI, Date.now() + 30_000);
       expect((await elsewhere.post("/api/auth/two-factor/verify-totp", { code })).status).toBe(200);
@@ -104,15 +102,12 @@ describe("signing in through an identity provider", { timeout: 60_000 }, () => {
 
   describe("lets nobody in", () => {
     it("whose account is not linked, whatever its name", async () => {
-      const people = await scene.tested.parts.database.prisma.user.count();
+      const people = await scene.prisma.user.count();
       const stranger = visitor();
       for (const login of ["admin", "admin@console.invalid", "root"])
         expect(await stranger.go(signIn, login)).toMatchObject(refusedWith("provider.not-linked"));
-      expect([await stranger.who(), await scene.tested.parts.database.prisma.user.count()]).toEqual([
-        null,
-        people,
-      ]);
-      expect((await audited("session.provider-sign-in"))[0]).toMatchObject({
+      expect([await stranger.who(), await scene.prisma.user.count()]).toEqual([null, people]);
+      expect((await audited("action=session.provider-sign-in"))[0]).toMatchObject({
         user: null,
         outcome: "refused",
         problem: "provider.not-linked",
@@ -120,13 +115,12 @@ describe("signing in through an identity provider", { timeout: 60_000 }, () => {
     });
 
     it("who is disabled: the answer is the same as for an unknown user, and the audit has the name", async () => {
-      const { name, login } = await withBoth();
-      const disabled = { disabled: true };
-      await scene.tested.call("PUT", `/api/v1/people/${await idOf(name)}/disabled`, scene.owner, disabled);
+      const { name, id, login } = await withBoth();
+      await disable(id);
       const late = visitor();
       expect(await late.go(signIn, login)).toMatchObject(refusedWith("provider.not-linked"));
       expect(await late.who()).toBe(null);
-      expect((await audited("session.provider-sign-in"))[0]).toMatchObject({
+      expect((await audited("action=session.provider-sign-in"))[0]).toMatchObject({
         user: name,
         outcome: "refused",
         problem: "provider.not-linked",

@@ -5,25 +5,26 @@ import { afterEach, beforeEach, describe, expect, it, onTestFinished } from "vit
 import { backupPlaceSchema } from "@/features/backups/protocol-places";
 import { openPlace } from "@/features/backups/server/places/open-place";
 import { StrictStore } from "@/features/backups/testing/strict-store";
-import { temporaryFolder } from "@/server/backup/testing/small-console";
+import { HttpReceiver } from "@/lab/stand/http-receiver";
 import { LoopbackProxy } from "@/server/outgoing/testing/loopback-proxy";
+import { testFolder } from "@/server/start/testing/test-folders";
 
 const small = randomBytes(1000);
 /** Sent in two parts. */
 const large = randomBytes(9 * 1024 * 1024);
 
 let store: StrictStore;
-let data: Awaited<ReturnType<typeof temporaryFolder>>;
+let dataDir: string;
 beforeEach(async () => {
-  [store, data] = [await StrictStore.start(), await temporaryFolder()];
+  [store, dataDir] = [await StrictStore.start(), await testFolder()];
 });
-afterEach(() => Promise.all([store.close(), data.remove()]));
+afterEach(() => store.close());
 
 const open = (place = {}, settings = {}) =>
   openPlace(
     backupPlaceSchema.parse({ ...store.place, ...place }),
     { secretKey: "secret" },
-    { dataDir: data.folder, backupHosts: [], proxy: null, ...settings },
+    { dataDir, backupHosts: [], proxy: null, ...settings },
   );
 const backUp = (content: Buffer, place = open()) =>
   place.store(
@@ -55,8 +56,8 @@ describe("a backup in a store", { timeout: 60_000 }, () => {
   it("is compared after a restart, if the console ended before it was read back", async () => {
     const recover = async (stored: Buffer) => {
       store.objects.set("b", stored);
-      await mkdir(join(data.folder, "backups-to-send"));
-      await writeFile(join(data.folder, "backups-to-send", "b"), small);
+      await mkdir(join(dataDir, "backups-to-send"));
+      await writeFile(join(dataDir, "backups-to-send", "b"), small);
       return open().recover("b");
     };
     expect(await recover(small)).toBe(small.length);
@@ -71,6 +72,19 @@ describe("a backup in a store", { timeout: 60_000 }, () => {
       expect(store.objects.get("b")?.equals(content)).toBe(true);
     }
   });
+});
+
+it("sends nothing to a host that the settings do not allow, and follows no redirect", async () => {
+  const service = await HttpReceiver.start();
+  onTestFinished(() => service.close());
+  service.answer = { status: 307, headers: { location: "/elsewhere" }, body: "" };
+  const check = (host: string) => open({ endpoint: service.url }, { backupHosts: [host] }).check();
+  await expect(check("s3.example")).rejects.toThrow("UNDERSTUDY_BACKUP_HOSTS does not allow 127.0.0.1.");
+  expect(service.received).toEqual([]);
+  await expect(check("127.0.0.1")).rejects.toThrow(/redirects to another address: 307/);
+  expect(service.received.map(({ path }) => path)).toEqual([
+    expect.stringMatching(/^\/backups\/understudy-test-/),
+  ]);
 });
 
 describe("a store's refusal", () => {

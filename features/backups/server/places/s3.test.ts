@@ -3,24 +3,20 @@ import { readdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { openPlace } from "@/features/backups/server/places/open-place";
-import { BackupScene } from "@/features/backups/testing/backup-scene";
+import { consoleWithBackups } from "@/features/backups/testing/backup-scene";
 import { findSeaweed, ObjectStore } from "@/features/backups/testing/object-store";
-import { restore } from "@/server/backup/restore";
-import { consoleIn, log, migrations } from "@/server/backup/testing/small-console";
+import { restoreFrom } from "@/server/backup/testing/back-up-and-restore";
 
 const program = await findSeaweed();
 const passphrase = "planted-store-passphrase";
 
 describe.skipIf(program === null)("backups in an S3-compatible store", { timeout: 120_000 }, () => {
-  let scene: BackupScene;
+  const scene = consoleWithBackups();
   let store: ObjectStore;
   beforeAll(async () => {
-    [scene, store] = await Promise.all([BackupScene.start(), ObjectStore.start(program ?? "")]);
+    store = await ObjectStore.start(program ?? "");
   }, 120_000);
-  afterAll(async () => {
-    await scene?.close();
-    await store?.stop();
-  });
+  afterAll(() => store?.stop());
   const place = (change = {}) => ({
     kind: "s3" as const,
     endpoint: store.endpoint,
@@ -61,9 +57,9 @@ describe.skipIf(program === null)("backups in an S3-compatible store", { timeout
     });
     await writeFile(file, await answer.bytes());
     const restored = join(scene.folder, "restored");
-    await restore(file, { passphrase, replace: false, migrations }, consoleIn(restored), log);
+    await restoreFrom(file, restored, { passphrase });
     expect(await readdir(restored)).toContain("session-key");
-    expect(await readdir(join(scene.dataDir, "backups-to-send"))).toEqual([]);
+    expect(await readdir(join(scene.tested.dataDir, "backups-to-send"))).toEqual([]);
   });
 
   it("are accepted in parts with signed checksums", async () => {
@@ -84,6 +80,6 @@ describe.skipIf(program === null)("backups in an S3-compatible store", { timeout
     await store.stop();
     const backup = await scene.backUp();
     expect(backup).toMatchObject({ state: "failed", problem: { code: "backup.store-silent" } });
-    expect(await readdir(join(scene.dataDir, "backups-to-send"))).toEqual([]);
+    expect(await readdir(join(scene.tested.dataDir, "backups-to-send"))).toEqual([]);
   });
 });

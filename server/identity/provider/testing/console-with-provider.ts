@@ -1,18 +1,16 @@
-import { mkdtemp, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, expect } from "vitest";
 import type { Rights } from "@/protocol/role-order";
+import { consoleWithOwner, newName } from "@/server/identity/testing/console-with-people";
+import type { Log } from "@/server/log";
+import { suiteFolder } from "@/server/start/testing/test-folders";
 import { ConsoleUnderTest } from "@/server/testing/console-under-test";
 
-export const viewer: Rights = { console: "viewer", clusters: {} };
-let names = 0;
-export const newName = () => `person${++names}`;
+let visitors = 0;
 export const signIn = { purpose: "sign-in" };
 export const refusedWith = (code: string) => ({ status: 303, to: `/sign-in?problem=${code}` });
 
 /** The lab's identity provider and its visitor. Tests pass them in, because only test files may import the lab. */
-interface Provider {
+export interface Provider {
   tamper: (claims: Record<string, unknown>) => Record<string, unknown>;
   forge: boolean;
   tokenAnswer: { status: number; body: string } | null;
@@ -27,47 +25,41 @@ interface Visitor {
   through(location: string, login: string, decline?: boolean): Promise<string>;
 }
 
-/**
- * Starts a console and an identity provider for the tests of this file, and stops them at the end. `owner` is an owner's
- * session.
- */
+/** Starts a console whose identity provider answers 503 until it is told to serve. */
+export function consoleWithSilentProvider<P extends Provider>(
+  startProvider: () => Promise<P>,
+  settings = {},
+  log?: Log,
+) {
+  const folder = suiteFolder();
+  const scene = consoleWithOwner(async (): Promise<ConsoleUnderTest> => {
+    scene.provider = await startProvider();
+    return ConsoleUnderTest.start({ ...(await scene.provider.settingsIn(folder)), ...settings }, log);
+  }) as ReturnType<typeof consoleWithOwner> & { provider: P };
+  afterAll(() => scene.provider?.close());
+  return scene;
+}
+
+/** Starts a console and a serving identity provider for the tests of this file. */
 export function consoleWithProvider<P extends Provider, V extends Visitor>(
   startProvider: () => Promise<P>,
   newVisitor: () => V,
 ) {
-  let tested: ConsoleUnderTest;
-  let provider: P;
-  let owner: string;
-  let directory: string;
-
-  beforeAll(async () => {
-    provider = await startProvider();
-    directory = await mkdtemp(join(tmpdir(), "understudy-provider-"));
-    tested = await ConsoleUnderTest.start({
-      // Behind a proxy, cookies have their strict form and each visitor can have an own address.
-      UNDERSTUDY_TLS: "proxy",
-      ...(await provider.settingsIn(directory)),
-      UNDERSTUDY_OIDC_NAME: "Lab 身份",
-    });
-    provider.serve(tested.url.replace("http:", "https:"));
-    owner = await tested.signIn();
-    await tested.confirmAll();
-  }, 60_000);
-  afterAll(async () => {
-    await tested?.stop();
-    await provider?.close();
-    await rm(directory, { recursive: true });
-  });
+  // Behind a proxy, cookies have their strict form and each visitor can have an own address.
+  const settings = { UNDERSTUDY_TLS: "proxy", UNDERSTUDY_OIDC_NAME: "Lab 身份" };
+  const scene = consoleWithSilentProvider(startProvider, settings);
+  beforeAll(() => scene.provider.serve(scene.tested.url.replace("http:", "https:")));
   afterEach(() => {
-    provider.tamper = (claims) => claims;
-    provider.forge = false;
-    provider.tokenAnswer = null;
+    scene.provider.tamper = (claims) => claims;
+    scene.provider.forge = false;
+    scene.provider.tokenAnswer = null;
   });
 
   /** A person at a browser. `as`: the session cookie to begin with. */
   function visitor(as?: string) {
+    const { tested } = scene;
     const browser = newVisitor();
-    const from = { "x-forwarded-for": `203.0.113.${++names % 250}` };
+    const from = { "x-forwarded-for": `203.0.113.${++visitors % 250}` };
     if (as) browser.take(tested.url, as);
     const post = async (path: string, body: unknown, headers: Record<string, string> = {}) => {
       const answer = await browser.ask(`${tested.url}${path}`, {
@@ -81,12 +73,8 @@ export function consoleWithProvider<P extends Provider, V extends Visitor>(
     /** Follows the provider's redirect back to the console. */
     const back = async (address: string) => {
       const answer = await browser.ask(address.replace("https:", "http:"), { headers: from });
-      return {
-        status: answer.status,
-        to: answer.headers.get("location"),
-        headers: answer.headers,
-        text: await answer.text(),
-      };
+      const { status, headers } = answer;
+      return { status, headers, to: headers.get("location"), text: await answer.text() };
     };
     /** The whole way through the provider. Returns the console's answer. */
     const go = async (body: object, login: string, decline = false) => {
@@ -103,47 +91,29 @@ export function consoleWithProvider<P extends Provider, V extends Visitor>(
     return { browser, begin, back, go, who, cookie, post };
   }
 
-  const invite = async (name: string, rights = viewer) => {
-    const { body } = await tested.call("POST", "/api/v1/invitations", owner, { name, rights });
-    return { purpose: "invitation", secret: String(body.path).split("#")[1] };
+  const invitationOf = async (name = newName(), rights?: Rights) => ({
+    purpose: "invitation",
+    secret: (await scene.invite(name, rights)).secret,
+  });
+  /** A signed-in person at a browser, who has confirmed the password. */
+  const withPassword = async () => {
+    const { name, id, cookie } = await scene.person();
+    await scene.tested.confirm(cookie);
+    return { name, id, ...visitor(cookie) };
   };
   /** A person who accepted an invitation through the provider and has no password. */
-  const withoutPassword = async (rights = viewer) => {
+  const withoutPassword = async () => {
     const name = newName();
     const browser = visitor();
-    expect((await browser.go(await invite(name, rights), name)).to).toBe("/");
-    return { name, ...browser };
+    expect((await browser.go(await invitationOf(name), name)).to).toBe("/");
+    return { name, id: await scene.idOf(name), ...browser };
   };
   /** A person with a password who linked the provider's account `login`. */
-  const withBoth = async (login = newName()) => {
-    const name = newName();
-    const browser = visitor(await tested.addPerson(owner, name, viewer));
-    await tested.confirm(browser.cookie());
-    expect(await browser.go({ purpose: "link" }, login)).toMatchObject({ to: "/provider?done=link" });
-    return { name, login, ...browser };
+  const withBoth = async () => {
+    const [person, login] = [await withPassword(), newName()];
+    expect((await person.go({ purpose: "link" }, login)).to).toBe("/provider?done=link");
+    return { ...person, login };
   };
-  const idOf = async (name: string): Promise<string> =>
-    (await tested.parts.database.prisma.user.findUniqueOrThrow({ where: { username: name } })).id;
-  const audited = async (action: string) =>
-    (await tested.call("GET", `/api/v1/audit?action=${action}&limit=3`, owner)).body.entries;
-  const sessionsNow = () => tested.parts.database.prisma.session.count();
 
-  return {
-    get tested() {
-      return tested;
-    },
-    get provider() {
-      return provider;
-    },
-    get owner() {
-      return owner;
-    },
-    visitor,
-    invite,
-    withoutPassword,
-    withBoth,
-    idOf,
-    audited,
-    sessionsNow,
-  };
+  return Object.assign(scene, { visitor, invitationOf, withPassword, withoutPassword, withBoth });
 }
