@@ -8,19 +8,19 @@ import { PROTOCOL_VERSION } from "@/protocol/agent-protocol";
 import { sampleHost } from "@/server/clusters/sample-reports";
 import { failed, keepPulsing, takeTasks } from "@/server/testing/agent-under-test";
 import { eventually } from "@/server/testing/console-under-test";
-import { sharedConsole } from "@/server/testing/shared-console";
+import { consoleWithAgents } from "@/server/testing/console-with-agents";
 
 const [OLD, NEW] = ["a".repeat(64), "b".repeat(64)];
 const folder = await mkdtemp(join(tmpdir(), "understudy-handed-out-"));
 
 describe("the agent that a console hands out", () => {
-  const shared = sharedConsole({ UNDERSTUDY_AGENT_FOLDER: folder, UNDERSTUDY_UPDATE_AGENTS: "off" });
-  const { state, operate, joinNew, joinCluster, connectAgent } = shared;
+  const scene = consoleWithAgents({ UNDERSTUDY_AGENT_FOLDER: folder, UNDERSTUDY_UPDATE_AGENTS: "off" });
+  const { state, operate, joinServer, joinCluster, connectAgent } = scene;
   afterAll(() => rm(folder, { recursive: true }));
 
   const fetched = (path = "/agent.deb") =>
     new Promise<{ status: number; body: string }>((resolve, reject) => {
-      const options = { port: shared.tested.agentPort, path, rejectUnauthorized: false, agent: false };
+      const options = { port: scene.tested.agentPort, path, rejectUnauthorized: false, agent: false };
       request({ host: "127.0.0.1", ...options }, async (answer) => {
         let body = "";
         for await (const part of answer) body += part;
@@ -55,7 +55,7 @@ describe("the agent that a console hands out", () => {
   });
 
   it("is the RPM for an agent that came from one, and a missing RPM is named", async () => {
-    const identity = await joinNew("with-rpm");
+    const identity = await joinServer("with-rpm");
     // Not understood, so the console has no report that names its system.
     const greeting = { protocol: PROTOCOL_VERSION + 1, agentDigest: OLD, packageFormat: "rpm" };
     const inputs: object[] = [];

@@ -5,14 +5,14 @@ import { Understanding } from "@/server/agents/understanding";
 import { sampleHost, sampleView } from "@/server/clusters/sample-reports";
 import { type Identity, keepPulsing, makeRequest } from "@/server/testing/agent-under-test";
 import { eventually } from "@/server/testing/console-under-test";
-import { sharedConsole } from "@/server/testing/shared-console";
+import { consoleWithAgents } from "@/server/testing/console-with-agents";
 
 const agentDigest = "a".repeat(64);
 const [old, tooNew] = [PROTOCOL_VERSION - 1, PROTOCOL_VERSION + 1];
 const whole = (sequence: number) => ({ sequence, host: sampleHost(1), view: sampleView(1) });
 
 describe("an agent and a console of different protocols", { timeout: 30_000 }, () => {
-  const { call, state, joinNew, joinCluster, connectAgent } = sharedConsole({
+  const { asOwner, state, joinServer, joinCluster, connectAgent } = consoleWithAgents({
     UNDERSTUDY_UPDATE_AGENTS: "off",
   });
   const serverOf = async ({ serverId }: Identity) => (await state()).servers[serverId];
@@ -22,7 +22,7 @@ describe("an agent and a console of different protocols", { timeout: 30_000 }, (
     eventually(connection, async () => (await serverOf(identity))?.connection === connection);
 
   it("is believed if it has the console's version", async () => {
-    const identity = await joinNew("current");
+    const identity = await joinServer("current");
     const socket = await comes(identity, { protocol: PROTOCOL_VERSION, agentVersion: "7", agentDigest });
     await socket.timeout(2000).emitWithAck("report", whole(1));
     expect(await serverOf(identity)).toMatchObject({ connection: "connected", reason: null });
@@ -64,7 +64,7 @@ describe("an agent and a console of different protocols", { timeout: 30_000 }, (
   it("get the accepted versions, whatever version they use", async () => {
     for (const protocol of [old, tooNew, PROTOCOL_VERSION]) {
       const told = vi.fn();
-      const socket = await comes(await joinNew(`told-${protocol}`), { protocol }, (made) =>
+      const socket = await comes(await joinServer(`told-${protocol}`), { protocol }, (made) =>
         made.on("welcome", told),
       );
       await socket.timeout(2000).emitWithAck("pulse", { at: Date.now(), reportSequence: 0 });
@@ -73,9 +73,9 @@ describe("an agent and a console of different protocols", { timeout: 30_000 }, (
   });
 
   it("is given no tasks but those of an update; its certificate is renewed", async () => {
-    const identity = await joinNew("outdated");
+    const identity = await joinServer("outdated");
     const socket = await comes(identity, { protocol: old, agentDigest });
-    const types = await call("GET", `servers/${identity.serverId}/fence-types`);
+    const types = await asOwner("GET", `servers/${identity.serverId}/fence-types`);
     expect([types.status, types.body.code]).toEqual([503, "agent.not-understood"]);
     const { requestPem } = await makeRequest();
     expect(
@@ -84,18 +84,18 @@ describe("an agent and a console of different protocols", { timeout: 30_000 }, (
   });
 
   it("keeps its name while it is there: another server cannot join in its place", async () => {
-    await comes(await joinNew("stays"), { protocol: tooNew });
-    await expect(joinNew("stays")).rejects.toThrow("join.name-taken");
+    await comes(await joinServer("stays"), { protocol: tooNew });
+    await expect(joinServer("stays")).rejects.toThrow("join.name-taken");
   });
 
   it("is not let in where it says what it speaks in a form that no version has", async () => {
-    const identity = await joinNew("garbled");
+    const identity = await joinServer("garbled");
     for (const protocol of ["1", -1, {}])
       await expect(connectAgent(identity, { protocol })).rejects.toThrow(/protocol/);
   });
 
   it("count as unknown after an unreadable report, until the next full report", async () => {
-    const identity = await joinNew("in-another-form");
+    const identity = await joinServer("in-another-form");
     const socket = await comes(identity, { protocol: PROTOCOL_VERSION });
     await socket.timeout(2000).emitWithAck("report", whole(1));
     socket.emit("report", { ...whole(2), mood: "good" });

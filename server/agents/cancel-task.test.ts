@@ -1,12 +1,12 @@
 import { expect, it } from "vitest";
 import { failed, keepPulsing, succeeded, takeTasks } from "@/server/testing/agent-under-test";
-import { sharedConsole } from "@/server/testing/shared-console";
+import { consoleWithAgents } from "@/server/testing/console-with-agents";
 
-const shared = sharedConsole();
-const { joinNew, connectAgent } = shared;
+const scene = consoleWithAgents();
+const { joinServer, connectAgent } = scene;
 
 it("asks the agent to cancel a running task, and no task that has ended", async () => {
-  const identity = await joinNew("alpha");
+  const identity = await joinServer("alpha");
   const socket = keepPulsing(await connectAgent(identity));
   const asked: string[] = [];
   // "probe.stop" runs until it is cancelled.
@@ -17,7 +17,7 @@ it("asks the agent to cancel a running task, and no task that has ended", async 
     socket.emit("task-end", { taskId: input.id, ...failed("task.cancelled") });
     return succeeded({ cancelled: true });
   });
-  const { hub } = shared.parts;
+  const { hub } = scene.tested.parts;
   const stop = (signal: AbortSignal) =>
     hub.runTask(identity.serverId, "probe.stop", { secret: "a".repeat(32) }, { signal });
   const operation = new AbortController();

@@ -3,14 +3,14 @@ import { ServerRegistry } from "@/server/agents/server-registry";
 import { derOf, expiryOf, fingerprintOf } from "@/server/identity/certificates";
 import { makeRequest } from "@/server/testing/agent-under-test";
 import { eventually } from "@/server/testing/console-under-test";
-import { sharedConsole } from "@/server/testing/shared-console";
+import { consoleWithAgents } from "@/server/testing/console-with-agents";
 
 describe("the console, asked by an agent for its next certificate", { timeout: 30_000 }, () => {
-  const shared = sharedConsole();
-  const { joinNew, connectAgent } = shared;
+  const scene = consoleWithAgents();
+  const { joinServer, connectAgent } = scene;
 
   it("renews it: the one before holds until the new one was shown, and never after", async () => {
-    const identity = await joinNew("renewed");
+    const identity = await joinServer("renewed");
     const before = await connectAgent(identity);
     const { keyPem, requestPem } = await makeRequest();
     const { certificate } = await before.emitWithAck("renew", { certificateRequest: requestPem });
@@ -23,7 +23,7 @@ describe("the console, asked by an agent for its next certificate", { timeout: 3
     await expect(connectAgent(identity)).rejects.toThrow();
     (await connectAgent(renewed)).close();
     const row = await eventually("written down", () =>
-      shared.parts.database.prisma.server.findFirst({
+      scene.prisma.server.findFirst({
         where: { id: identity.serverId, nextFingerprint: null },
       }),
     );
@@ -32,7 +32,7 @@ describe("the console, asked by an agent for its next certificate", { timeout: 3
   });
 
   it("does not renew an old certificate after its server joined again", async () => {
-    const { authority, database } = shared.parts;
+    const { authority, database } = scene.tested.parts;
     const servers = await ServerRegistry.open(database, {
       ...authority,
       // While the next certificate is made, the server joins again.
@@ -62,7 +62,7 @@ describe("the console, asked by an agent for its next certificate", { timeout: 3
   });
 
   it("renews nothing for a request that will not do, nor for another server than the one that asks", async () => {
-    const [identity, other] = [await joinNew("asks"), await joinNew("is-not-asked")];
+    const [identity, other] = [await joinServer("asks"), await joinServer("is-not-asked")];
     const socket = await connectAgent(identity);
     for (const certificateRequest of ["nothing", "", "x".repeat(9000)])
       await expect(socket.timeout(300).emitWithAck("renew", { certificateRequest })).rejects.toThrow();

@@ -4,11 +4,11 @@ import { triedDefinition } from "@/compiler/editing/testing/bad-edits";
 import type { AuditEntry } from "@/protocol/audit";
 import type { JoinToken } from "@/protocol/join-tokens";
 import { sampleHost } from "@/server/clusters/sample-reports";
-import { sharedConsole } from "@/server/testing/shared-console";
+import { consoleWithAgents } from "@/server/testing/console-with-agents";
 
 describe("a join token", { timeout: 30_000 }, () => {
-  const shared = sharedConsole();
-  const { call, state, operate, joinSecret, joinWith, joinNew, joinCluster, connectAgent } = shared;
+  const scene = consoleWithAgents();
+  const { asOwner, state, operate, joinSecret, joinWith, joinServer, joinCluster, connectAgent } = scene;
   let shop: string;
   let bank: Awaited<ReturnType<typeof joinCluster>>;
   beforeAll(async () => {
@@ -23,9 +23,8 @@ describe("a join token", { timeout: 30_000 }, () => {
       (error: Error) => error.message,
     );
   const listed = async (id: string): Promise<JoinToken | undefined> =>
-    (await call("GET", "join-tokens")).body.find((each: JoinToken) => each.id === id);
-  const joinings = async (): Promise<AuditEntry[]> =>
-    (await call("GET", "audit?action=server.join")).body.entries;
+    (await scene.read("join-tokens")).find((each: JoinToken) => each.id === id);
+  const joinings = async (): Promise<AuditEntry[]> => (await scene.read("audit?action=server.join")).entries;
 
   it("joins exactly as many servers as it allows, also at the same time, and lists them", async () => {
     const { id, secret } = await joinSecret({ uses: 5 });
@@ -44,7 +43,7 @@ describe("a join token", { timeout: 30_000 }, () => {
     const { createdAt = 0, expiresAt = 0 } = (await listed(id)) ?? {};
     expect(expiresAt - createdAt).toBe(8 * 3600_000);
     const passed = { expiresAt: new Date(Date.now() - 1) };
-    await shared.parts.database.prisma.joinToken.update({ where: { id }, data: passed });
+    await scene.prisma.joinToken.update({ where: { id }, data: passed });
     expect(await outcome(secret, "late")).toBe("join.token-expired");
     expect(await listed(id)).toMatchObject({ usesLeft: 9 });
   });
@@ -52,9 +51,9 @@ describe("a join token", { timeout: 30_000 }, () => {
   it("is listed for as long as it can be used, however old it is", async () => {
     const { id } = await joinSecret({ validMinutes: 7 * 24 * 60 });
     const createdAt = new Date(Date.now() - 3 * 24 * 3600_000);
-    await shared.parts.database.prisma.joinToken.update({ where: { id }, data: { createdAt } });
+    await scene.prisma.joinToken.update({ where: { id }, data: { createdAt } });
     expect(await listed(id)).toBeDefined();
-    await shared.parts.database.prisma.joinToken.update({ where: { id }, data: { usesLeft: 0 } });
+    await scene.prisma.joinToken.update({ where: { id }, data: { usesLeft: 0 } });
     expect(await listed(id)).toBeUndefined();
   });
 
@@ -62,7 +61,7 @@ describe("a join token", { timeout: 30_000 }, () => {
     const { id, secret } = await joinSecret({ uses: 3 });
     expect(await outcome(secret, "in-time")).toBe("joined");
     expect(await listed(id)).toMatchObject({ usesLeft: 2, usedBy: ["in-time"] });
-    expect((await call("DELETE", `join-tokens/${id}`)).status).toBe(200);
+    expect((await asOwner("DELETE", `join-tokens/${id}`)).status).toBe(200);
     expect(await outcome(secret, "too-late")).toBe("join.token-unknown");
   });
 
@@ -120,7 +119,7 @@ describe("a join token", { timeout: 30_000 }, () => {
     it("releases a server that joins again with a line for any cluster", async () => {
       const { serverId } = await joinWith((await joinSecret({ clusterId: shop })).secret, "moves");
       expect((await operate(node(serverId, bank.clusterId))).body.code).toBe("server.joined-for-other");
-      await joinNew("moves");
+      await joinServer("moves");
       expect((await operate(node(serverId, bank.clusterId))).body.code).not.toBe("server.joined-for-other");
     });
 
@@ -129,16 +128,16 @@ describe("a join token", { timeout: 30_000 }, () => {
       const { clusterId } = await joinCluster({ definition, hostPrefix: "passing-" });
       const { secret } = await joinSecret({ clusterId, uses: 2 });
       const { serverId } = await joinWith(secret, "left-over");
-      await shared.parts.clusters.remove(clusterId);
+      await scene.tested.parts.clusters.remove(clusterId);
       expect(await outcome(secret, "too-late-for-it")).toBe("join.token-unknown");
       const { servers } = await state();
       expect(servers[serverId]).toMatchObject({ joinedFor: null });
-      const row = await shared.parts.database.prisma.server.findUnique({ where: { id: serverId } });
+      const row = await scene.prisma.server.findUnique({ where: { id: serverId } });
       expect(row?.joinedForId).toBeNull();
     });
 
     it("is not made for one that is not there", async () => {
-      const { status, body } = await call("POST", "join-tokens", { clusterId: randomUUID() });
+      const { status, body } = await asOwner("POST", "join-tokens", { clusterId: randomUUID() });
       expect([status, body.code, body.detail.fields]).toEqual([
         404,
         "cluster.unknown",
@@ -161,7 +160,7 @@ describe("a join token", { timeout: 30_000 }, () => {
     });
     await outcome(secret, "again");
     expect((await joinings())[0]).toMatchObject({ outcome: "refused", problem: "join.token-used" });
-    const rows = JSON.stringify(await shared.parts.database.prisma.auditEntry.findMany());
+    const rows = JSON.stringify(await scene.prisma.auditEntry.findMany());
     expect(rows).not.toContain(secret);
   });
 });

@@ -5,7 +5,7 @@ import { failure } from "@/server/attention/testing/changed-reports";
 import { sampleDefinition, sampleHost, sampleView } from "@/server/clusters/sample-reports";
 import { keepPulsing, succeeded, takeTasks } from "@/server/testing/agent-under-test";
 import { eventually } from "@/server/testing/console-under-test";
-import { sharedConsole } from "@/server/testing/shared-console";
+import { consoleWithAgents } from "@/server/testing/console-with-agents";
 
 const many = <T>(count: number, make: (index: number) => T): T[] =>
   Array.from({ length: count }, (_, index) => make(index));
@@ -13,8 +13,8 @@ const mounts = (count: number) => many(count, (index) => ({ mountPoint: `/${inde
 const event = { boot: "b", at: 1, kind: "other", node: null, resource: null, durationMs: null };
 
 describe("an agent that sends much, or odd values", { timeout: 60_000 }, () => {
-  const shared = sharedConsole();
-  const { call, joinCluster, connectAgent } = shared;
+  const scene = consoleWithAgents();
+  const { joinCluster, connectAgent } = scene;
   let count = 0;
 
   /** A new cluster whose node alpha is connected and up. */
@@ -25,7 +25,7 @@ describe("an agent that sends much, or odd values", { timeout: 60_000 }, () => {
     const socket = keepPulsing(await connectAgent(identities[0]));
     const ask = (message: string, payload: unknown) => socket.timeout(30_000).emitWithAck(message, payload);
     const view: ClusterView = { ...sampleView(1), clusterName: name };
-    const state = () => shared.parts.clusters.state(clusterId);
+    const state = () => scene.tested.parts.clusters.state(clusterId);
     const shows = (wanted: string) =>
       eventually(
         wanted,
@@ -55,7 +55,7 @@ describe("an agent that sends much, or odd values", { timeout: 60_000 }, () => {
     });
     expect(state()?.attention.map(({ phrase }) => phrase.code)).toContain("attention.agent-over-limit");
     answers("task.cancel", () => succeeded({ cancelled: true }));
-    expect(await shared.parts.hub.runTask(serverId, "task.cancel", { id: serverId })).toEqual({
+    expect(await scene.tested.parts.hub.runTask(serverId, "task.cancel", { id: serverId })).toEqual({
       cancelled: true,
     });
     await ask("report", report(5000));
@@ -70,9 +70,9 @@ describe("an agent that sends much, or odd values", { timeout: 60_000 }, () => {
     await ask("events", { events: [{ ...event, sequence: 1, text }] });
     const recorded = await eventually("the failure is recorded", async () => {
       const path = `clusters/${clusterId}/state-at?at=${Date.now()}`;
-      return (await call("GET", path)).body.state?.failures[0];
+      return (await scene.read(path)).state?.failures[0];
     });
-    const stored = await shared.parts.database.prisma.event.findFirst({ where: { serverId } });
+    const stored = await scene.prisma.event.findFirst({ where: { serverId } });
     for (const kept of [recorded.reason, stored?.text]) expect(kept).toMatch(/^a\uFFFD.{2000,2046}$/);
   });
 
@@ -85,7 +85,7 @@ describe("an agent that sends much, or odd values", { timeout: 60_000 }, () => {
     ];
     answers("fence-types.list", () => ends.shift() ?? {});
     const run = () =>
-      shared.parts.hub.runTask(serverId, "fence-types.list", {}).catch(({ problem }) => problem);
+      scene.tested.parts.hub.runTask(serverId, "fence-types.list", {}).catch(({ problem }) => problem);
     expect((await run()).detail.command.stderr.length).toBeLessThan(20_000);
     expect(await run()).toMatchObject({
       code: "task.result-over-limit",
@@ -96,7 +96,7 @@ describe("an agent that sends much, or odd values", { timeout: 60_000 }, () => {
 
   it("stays believed while it answers with more large CIBs than its rate allows", async () => {
     const { serverId, answers } = await node();
-    const { hub } = shared.parts;
+    const { hub } = scene.tested.parts;
     const result = { xml: "x".repeat(8_000_000), epoch: "0.1.0", scores: [] };
     answers("allocation.read", () => succeeded(result));
     for (let read = 0; read < 3; read++) {
@@ -127,7 +127,7 @@ describe("an agent that sends much, or odd values", { timeout: 60_000 }, () => {
     // A second batch that is not due stays with the agent.
     ask("events", batch(5000, 1)).catch(() => {});
     expect((await Promise.all(answers)).at(-1)).toEqual({ sequence: 1290 });
-    const stored = () => shared.parts.database.prisma.event.count({ where: { serverId } });
+    const stored = () => scene.prisma.event.count({ where: { serverId } });
     expect(await stored()).toBe(1291);
     await ask("events", batch(5000, 1));
     expect(await stored()).toBe(1292);
@@ -145,7 +145,7 @@ describe("an agent that sends much, or odd values", { timeout: 60_000 }, () => {
   ])("makes only its own cluster unknown if a conclusion %s", async (_, sinceOf, cause) => {
     const [broken, other] = [await node(), await node()];
     let isBroken = true;
-    shared.parts.clusters.addTroubles(({ cluster: { id, name } }) => {
+    scene.tested.parts.clusters.addTroubles(({ cluster: { id, name } }) => {
       if (!isBroken || id !== broken.clusterId) return [];
       const phrase = { code: "", params: {}, fallback: "" };
       const about = { kind: "cluster", name } as const;
@@ -156,7 +156,7 @@ describe("an agent that sends much, or odd values", { timeout: 60_000 }, () => {
     await broken.shows("reason.state-not-concluded");
     await other.ask("report", { sequence: 2, host: null, view: { ...other.view, engine: "stopped" } });
     await other.shows("reason.service-stopped");
-    const { clusters } = await shared.state();
+    const { clusters } = await scene.state();
     const reason = { params: { cause: expect.stringContaining(cause) } };
     expect(clusters[broken.clusterId]).toMatchObject({
       state: "unknown",

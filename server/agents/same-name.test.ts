@@ -5,13 +5,13 @@ import { sampleHost } from "@/server/clusters/sample-reports";
 import { sampleAdapter } from "@/server/clusters/testing/sample-adapter";
 import { connect, type Identity, keepPulsing, succeeded, takeTasks } from "@/server/testing/agent-under-test";
 import { eventually } from "@/server/testing/console-under-test";
-import { sharedConsole } from "@/server/testing/shared-console";
+import { consoleWithAgents } from "@/server/testing/console-with-agents";
 
 const machine = (digit: string) => digit.repeat(32);
 
 describe("servers with the same host name", { timeout: 60_000 }, () => {
-  const shared = sharedConsole();
-  const { call, operate, joinNew, joinCluster, connectAgent } = shared;
+  const scene = consoleWithAgents();
+  const { asOwner, operate, joinServer, joinCluster, connectAgent } = scene;
   let clusterId: string;
   /** The server that is the node alpha, whose agent is away. */
   let node: Identity;
@@ -19,7 +19,7 @@ describe("servers with the same host name", { timeout: 60_000 }, () => {
     const made = await joinCluster();
     clusterId = made.clusterId;
     node = made.identities[0] as Identity;
-    const socket = await connect(shared.tested.agentPort, shared.parts.authority.certificatePem, node);
+    const socket = await connect(scene.tested.agentPort, scene.tested.parts.authority.certificatePem, node);
     await socket.emitWithAck("report", report(machine("a")));
     socket.close();
   }, 120_000);
@@ -29,15 +29,16 @@ describe("servers with the same host name", { timeout: 60_000 }, () => {
     view: null,
     host: { ...sampleHost(1), machineId, ...changes },
   });
-  const servers = () => shared.parts.live.current.servers;
+  const servers = () => scene.tested.parts.live.current.servers;
   const serverOfNode = () =>
-    shared.parts.clusters.require(clusterId).definition.nodes.find(({ name }) => name === "alpha")?.serverId;
+    scene.tested.parts.clusters.require(clusterId).definition.nodes.find(({ name }) => name === "alpha")
+      ?.serverId;
 
   it("are different ones: another machine does not take the place of a node whose agent is away", async () => {
-    const other = await joinNew("alpha", machine("b"));
+    const other = await joinServer("alpha", machine("b"));
     expect(other.serverId).not.toBe(node.serverId);
     // Neither does one of an older agent, which cannot say which machine it is.
-    expect((await joinNew("ALPHA")).serverId).not.toBe(node.serverId);
+    expect((await joinServer("ALPHA")).serverId).not.toBe(node.serverId);
     const back = await connectAgent(node);
     back.close();
     expect(serverOfNode()).toBe(node.serverId);
@@ -46,19 +47,19 @@ describe("servers with the same host name", { timeout: 60_000 }, () => {
   });
 
   it("include a machine that joins again as the same server, unless its agent is connected", async () => {
-    const again = await joinNew("alpha", machine("a"));
+    const again = await joinServer("alpha", machine("a"));
     expect(again.serverId).toBe(node.serverId);
     await expect(connectAgent(node)).rejects.toThrow();
     const socket = await connectAgent(again);
-    await expect(joinNew("alpha", machine("a"))).rejects.toThrow("join.name-taken");
+    await expect(joinServer("alpha", machine("a"))).rejects.toThrow("join.name-taken");
     socket.close();
     // Clones of one image share the id, and differ in their names.
-    expect((await joinNew("clone", machine("a"))).serverId).not.toBe(node.serverId);
+    expect((await joinServer("clone", machine("a"))).serverId).not.toBe(node.serverId);
   });
 
   it("gives a node another server only when a person says so, with the node's name", async () => {
-    const next = await joinNew("alpha", machine("c"));
-    const { networks, name } = shared.parts.clusters.require(clusterId).definition;
+    const next = await joinServer("alpha", machine("c"));
+    const { networks, name } = scene.tested.parts.clusters.require(clusterId).definition;
     const interfaces = networks
       .flatMap((network) => network.interfaces.filter((each) => each.node === "alpha"))
       .map(({ address }, i) => sampleAdapter(`new${i}`, address));
@@ -73,7 +74,7 @@ describe("servers with the same host name", { timeout: 60_000 }, () => {
       return eventually(
         "ended",
         async () => {
-          const { body } = await call("GET", `operations/${id}`);
+          const { body } = await asOwner("GET", `operations/${id}`);
           return body.state === "failed" ? body.problem.code : body.state === "succeeded" && "succeeded";
         },
         30,
@@ -88,10 +89,10 @@ describe("servers with the same host name", { timeout: 60_000 }, () => {
     told = report(machine("c"), { interfaces, existingCluster: { corosyncConf: true, cib: true, name } });
     expect(await replace()).toBe("succeeded");
     expect(serverOfNode()).toBe(next.serverId);
-    const { definition } = shared.parts.clusters.require(clusterId);
+    const { definition } = scene.tested.parts.clusters.require(clusterId);
     expect(definition.networks[0]?.interfaces.find((each) => each.node === "alpha")?.adapter).toBe("new0");
     expect(servers()[node.serverId]).toBeUndefined();
-    const { body } = await call("GET", "audit?action=node.replace-server");
+    const { body } = await asOwner("GET", "audit?action=node.replace-server");
     expect(body.entries.length).toBeGreaterThan(0);
   });
 });

@@ -1,11 +1,11 @@
 import { beforeAll, describe, expect, it } from "vitest";
 import type { Attention } from "@/protocol/attention";
-import { sharedConsole } from "@/server/testing/shared-console";
+import { consoleWithAgents } from "@/server/testing/console-with-agents";
 
 /** No agent of this cluster is connected, which is one item on its list. */
 describe("acknowledging what needs attention", { timeout: 60_000 }, () => {
-  const shared = sharedConsole();
-  const { call, state, joinCluster } = shared;
+  const scene = consoleWithAgents();
+  const { call, state, joinCluster } = scene;
   let clusterId: string;
   let operator: string;
   let viewer: string;
@@ -13,13 +13,13 @@ describe("acknowledging what needs attention", { timeout: 60_000 }, () => {
   beforeAll(async () => {
     ({ clusterId } = await joinCluster());
     const rights = (role: "viewer" | "operator") => ({ console: null, clusters: { [clusterId]: role } });
-    operator = await shared.tested.addPerson(shared.cookie, "olga", rights("operator"));
-    viewer = await shared.tested.addPerson(shared.cookie, "vera", rights("viewer"));
+    operator = await scene.tested.addPerson(scene.owner, "olga", rights("operator"));
+    viewer = await scene.tested.addPerson(scene.owner, "vera", rights("viewer"));
   }, 60_000);
 
   const list = async (): Promise<Attention[]> => (await state()).clusters[clusterId].attention;
   const acknowledge = (as: string, body: object) =>
-    call("POST", `clusters/${clusterId}/acknowledgements`, body, as);
+    call(as, "POST", `clusters/${clusterId}/acknowledgements`, body);
 
   it("is for operators, covers the item and its consequences, and is taken back", async () => {
     const [first] = await list();
@@ -30,15 +30,12 @@ describe("acknowledging what needs attention", { timeout: 60_000 }, () => {
     expect([status, body.acknowledged]).toMatchObject([200, { by: "olga", reason: "Known until Monday" }]);
     const covered = (await list()).filter(({ acknowledged }) => acknowledged?.by === "olga");
     expect(covered.map(({ id }) => id)).toEqual([item, "agent-silent:alpha", "agent-silent:beta"]);
-    const withdrawn = await call(
-      "POST",
-      `clusters/${clusterId}/acknowledgements/withdrawal`,
-      { item },
-      operator,
-    );
+    const withdrawn = await call(operator, "POST", `clusters/${clusterId}/acknowledgements/withdrawal`, {
+      item,
+    });
     expect(withdrawn.status).toBe(200);
     expect((await list())[0]).toMatchObject({ id: item, acknowledged: null });
-    const { entries } = (await call("GET", "audit")).body;
+    const { entries } = await scene.read("audit");
     const actions = entries.map((entry: { action: string; user: string }) => [entry.action, entry.user]);
     expect(actions).toContainEqual(["attention.acknowledge", "olga"]);
     expect(actions).toContainEqual(["attention.withdraw-acknowledgement", "olga"]);

@@ -1,30 +1,30 @@
 import { beforeAll, describe, expect, it } from "vitest";
 import { eventually } from "@/server/testing/console-under-test";
-import { sharedConsole } from "@/server/testing/shared-console";
+import { consoleWithAgents } from "@/server/testing/console-with-agents";
 
 describe("a cluster that has ended", { timeout: 60_000 }, () => {
-  const shared = sharedConsole();
-  const { call, operate, joinCluster } = shared;
+  const scene = consoleWithAgents();
+  const { call, operate, joinCluster } = scene;
   let guest: string;
   let stranger: string;
   let id: string;
   let name: string;
   beforeAll(async () => {
     id = (await joinCluster()).clusterId;
-    name = shared.parts.clusters.require(id).definition.name;
-    guest = await shared.tested.addPerson(shared.cookie, "guest", {
+    name = scene.tested.parts.clusters.require(id).definition.name;
+    guest = await scene.tested.addPerson(scene.owner, "guest", {
       console: null,
       clusters: { [id]: "viewer" },
     });
-    stranger = await shared.tested.addPerson(shared.cookie, "stranger", { console: null, clusters: {} });
+    stranger = await scene.tested.addPerson(scene.owner, "stranger", { console: null, clusters: {} });
     await operate({ type: "cluster.release", clusterId: id });
-    await eventually("released", () => shared.parts.clusters.all().length === 0, 30);
+    await eventually("released", () => scene.tested.parts.clusters.all().length === 0, 30);
   }, 120_000);
 
-  const get = (path: string, as?: string) => call("GET", path, undefined, as);
+  const get = (path: string, as = scene.owner) => call(as, "GET", path);
 
   it("is listed with its end and its last revision, for those who could see it", async () => {
-    for (const who of [shared.cookie, guest]) {
+    for (const who of [scene.owner, guest]) {
       const listed = await eventually("listed", async () => {
         const { body } = await get("past-clusters", who);
         return body.length > 0 && body;
@@ -41,10 +41,10 @@ describe("a cluster that has ended", { timeout: 60_000 }, () => {
   });
 
   it("leaves its name and its servers free, and no fence password", async () => {
-    const { prisma } = shared.parts.database;
+    const { prisma } = scene.tested.parts.database;
     expect([await prisma.node.count(), await prisma.fenceDevice.count()]).toEqual([0, 0]);
     const { clusterId } = await joinCluster();
-    expect(shared.parts.clusters.require(clusterId).definition.name).toBe(name);
+    expect(scene.tested.parts.clusters.require(clusterId).definition.name).toBe(name);
     expect((await get("past-clusters")).body).toHaveLength(1);
   });
 });

@@ -1,14 +1,14 @@
 import { expect, it } from "vitest";
 import { sampleDefinition, sampleView } from "@/server/clusters/sample-reports";
 import { eventually } from "@/server/testing/console-under-test";
-import { sharedConsole } from "@/server/testing/shared-console";
+import { consoleWithAgents } from "@/server/testing/console-with-agents";
 
-const shared = sharedConsole();
-const { joinCluster, connectAgent } = shared;
+const scene = consoleWithAgents();
+const { joinCluster, connectAgent } = scene;
 
 it("what a node saw before its agent connected again is neither shown nor commanded by", async () => {
   const { clusterId, identities } = await joinCluster({ definition: sampleDefinition });
-  const { clusters } = shared.parts;
+  const { clusters } = scene.tested.parts;
   const seenBy = () => clusters.state(clusterId)?.seenBy;
   const report = { sequence: 1, host: null, view: sampleView(1) };
   const before = await connectAgent(identities[0]);

@@ -18,10 +18,10 @@ import { createLog } from "@/server/log";
 import { closed, portOf } from "@/server/start/ports";
 import { connect, makeRequest } from "@/server/testing/agent-under-test";
 import { eventually } from "@/server/testing/console-under-test";
-import { sharedConsole } from "@/server/testing/shared-console";
+import { consoleWithAgents } from "@/server/testing/console-with-agents";
 
-const shared = sharedConsole();
-const { joinSecret, joinWith, joinNew, joinCluster } = shared;
+const scene = consoleWithAgents();
+const { joinSecret, joinWith, joinCluster } = scene;
 
 beforeAll(async () => {
   for (const site of ["north", "south"]) {
@@ -29,12 +29,12 @@ beforeAll(async () => {
     const { secret } = await joinSecret({ uses });
     for (let index = 0; index < uses; index++) await joinWith(secret, `${site}${index}`);
   }
-  shared.parts.live.flush();
+  scene.tested.parts.live.flush();
 }, 180_000);
 
 /** Adds servers to the database alone. */
 async function fillUpTo(count: number): Promise<void> {
-  const { server } = shared.parts.database.prisma;
+  const { server } = scene.prisma;
   const ids = Array.from({ length: count - (await server.count()) }, () => randomUUID());
   await server.createMany({
     data: ids.map((id) => ({
@@ -49,7 +49,7 @@ async function fillUpTo(count: number): Promise<void> {
 
 /** Name and content of the first message. */
 function firstMessage(as: string, auth: object) {
-  const socket = io(shared.tested.url, {
+  const socket = io(scene.tested.url, {
     path: "/live",
     extraHeaders: { cookie: as },
     auth,
@@ -64,13 +64,13 @@ function firstMessage(as: string, auth: object) {
 
 it("only clients that ask for it get a packed snapshot, and nobody gets more than their rights allow", async () => {
   const { clusterId, servers } = await joinCluster();
-  const viewer = await shared.tested.addPerson(shared.cookie, "viewer", {
+  const viewer = await scene.tested.addPerson(scene.owner, "viewer", {
     console: null,
     clusters: { [clusterId]: "viewer" },
   });
   const [plain, compact, limited] = await Promise.all([
-    firstMessage(shared.cookie, {}),
-    firstMessage(shared.cookie, { compact: true }),
+    firstMessage(scene.owner, {}),
+    firstMessage(scene.owner, { compact: true }),
     firstMessage(viewer, { compact: true }),
   ]);
   const serversIn = (snapshot: unknown) =>
@@ -86,8 +86,8 @@ it("a compact pulse never makes an agent look heard later than it was", () => {
 });
 
 it("a console that starts with over a thousand servers asks for fewer pulses, and waits longer for them", async () => {
-  const { database, authority } = shared.parts;
-  const identity = await joinNew("paced");
+  const { database, authority } = scene.tested.parts;
+  const identity = await scene.joinServer("paced");
   await fillUpTo(1001);
   const { server } = createAgentServer(authority);
   const agents = createAgentSocket(
@@ -120,7 +120,7 @@ it("a console that starts with over a thousand servers asks for fewer pulses, an
 }, 60_000);
 
 it("a busy console slows its background work at once, warns after 30 seconds, and recovers", () => {
-  const live = new LiveState({ ...shared.parts.live.current, attention: [] });
+  const live = new LiveState({ ...scene.tested.parts.live.current, attention: [] });
   const load = new LoadWatch(live);
   load.close();
   const after = (utilization: number, seconds: number) => {
@@ -134,7 +134,7 @@ it("a busy console slows its background work at once, warns after 30 seconds, an
 });
 
 it("at the limit a new server is refused without using up the join line, and a known one may join again", async () => {
-  const { database, authority } = shared.parts;
+  const { database, authority } = scene.tested.parts;
   await fillUpTo(MAX_SERVERS);
   const parts: JoinParts = {
     authority,

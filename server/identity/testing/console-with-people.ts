@@ -87,10 +87,10 @@ export function consoleWithOwner(start = () => ConsoleUnderTest.start()) {
       return { status, headers, cookie: cookies, text, body: text ? JSON.parse(text) : {} };
     },
 
-    async joinServer(name: string) {
+    async joinServer(name: string, machineId?: string) {
       const { tested, owner } = scene;
       const { secret } = await tested.joinSecret(owner);
-      return joinAs(tested.agentPort, tested.parts.authority.certificatePem, secret, name);
+      return joinAs(tested.agentPort, tested.parts.authority.certificatePem, secret, name, machineId);
     },
   });
 }

@@ -5,7 +5,7 @@ import { everyRow } from "@/lab/stand/every-row";
 import { sampleDefinition } from "@/server/clusters/sample-reports";
 import { fenceEdit } from "@/server/clusters/testing/fence-edit";
 import { requireNoSecretInClear } from "@/server/operations/checks/no-secret-in-clear";
-import { sharedConsole } from "@/server/testing/shared-console";
+import { consoleWithAgents } from "@/server/testing/console-with-agents";
 
 const SECRET = "hidden-horse-battery";
 const setElement = (xml: string, id: string | null = null) =>
@@ -22,8 +22,8 @@ it("a fence agent's secret written as XML is refused, also inside a clone", () =
 });
 
 describe("a secret in clear is refused at its field, and is in no answer and no row afterwards", () => {
-  const shared = sharedConsole();
-  const { call, joinCluster } = shared;
+  const scene = consoleWithAgents();
+  const { asOwner, joinCluster } = scene;
   let clusterId: string;
   beforeAll(async () => {
     ({ clusterId } = await joinCluster({ definition: sampleDefinition }));
@@ -58,14 +58,14 @@ describe("a secret in clear is refused at its field, and is in no answer and no 
   it.each(asked)("%s", async (_how, field, edits) => {
     const request = { id: randomUUID(), type: "configuration.change", clusterId, expectedRevision: 1, edits };
     const answers = [
-      await call("POST", "operations", request),
-      await call("POST", "operations", { ...request, clusterId: randomUUID() }),
-      await call("POST", "operations", request, ""),
+      await asOwner("POST", "operations", request),
+      await asOwner("POST", "operations", { ...request, clusterId: randomUUID() }),
+      await scene.call("", "POST", "operations", request),
     ];
     expect(Object.keys(answers[0]?.body.detail?.fields ?? answers[0]?.body)).toEqual([field]);
     expect(answers.every(({ status }) => status >= 400)).toBe(true);
     expect(JSON.stringify(answers)).not.toContain(SECRET);
-    const rows = await everyRow((statement) => shared.parts.database.prisma.$queryRawUnsafe(statement));
+    const rows = await everyRow((statement) => scene.prisma.$queryRawUnsafe(statement));
     expect(rows).toContain("configuration.change");
     expect(rows).not.toContain(SECRET);
   });

@@ -3,14 +3,14 @@ import { withoutNode } from "@/compiler/editing/edit-nodes";
 import { definitionOfPlan } from "@/compiler/plan/definition-of-plan";
 import { threeNodes } from "@/compiler/safety/testing/three-nodes";
 import { clusterPlanSchema } from "@/protocol/cluster-plan";
-import { sharedConsole } from "@/server/testing/shared-console";
+import { consoleWithAgents } from "@/server/testing/console-with-agents";
 
 const definition = definitionOfPlan(clusterPlanSchema.parse(threeNodes));
 const address = (ip: string) => ({ name: "Till", type: "ocf:heartbeat:IPaddr2", parameters: { ip } });
 
 describe("the API refuses at the request's own field, before anything is done,", () => {
-  const shared = sharedConsole();
-  const { operate, joinCluster } = shared;
+  const scene = consoleWithAgents();
+  const { operate, joinCluster } = scene;
   let clusterId: string;
   beforeAll(async () => {
     ({ clusterId } = await joinCluster({ definition }));
@@ -54,7 +54,7 @@ describe("the API refuses at the request's own field, before anything is done,",
       rules: [],
       other: [],
     }));
-    const { clusters } = shared.parts;
+    const { clusters } = scene.tested.parts;
     const now = clusters.require(clusterId).definition;
     const bound = { ...now, configuration: { ...now.configuration, constraints: onlyCharlie } } as typeof now;
     const change = { author: "root", reason: "test", creationOperationId: null };

@@ -2,11 +2,11 @@ import { randomUUID } from "node:crypto";
 import { beforeAll, describe, expect, it } from "vitest";
 import { failed, type Identity, keepPulsing, takeTasks } from "@/server/testing/agent-under-test";
 import { eventually } from "@/server/testing/console-under-test";
-import { sharedConsole } from "@/server/testing/shared-console";
+import { consoleWithAgents } from "@/server/testing/console-with-agents";
 
 describe("cancelling an operation", { timeout: 60_000 }, () => {
-  const shared = sharedConsole();
-  const { call, operate, joinCluster, connectAgent } = shared;
+  const scene = consoleWithAgents();
+  const { asOwner, operate, joinCluster, connectAgent } = scene;
   let serverIds: string[];
   let identities: Identity[];
   /** Ends the agent's running tasks. */
@@ -36,15 +36,16 @@ describe("cancelling an operation", { timeout: 60_000 }, () => {
     await eventually("the agent is at it", async () => given > before);
     return body.id;
   };
-  const cancel = (id: string, as?: string) => call("POST", `operations/${id}/cancellation`, {}, as);
+  const cancel = (id: string, as = scene.owner) =>
+    scene.call(as, "POST", `operations/${id}/cancellation`, {});
   const ended = (id: string) =>
     eventually("its end", async () => {
-      const { body } = await call("GET", `operations/${id}`);
+      const { body } = await asOwner("GET", `operations/${id}`);
       return body.state === "running" || body.state === "accepted" ? null : body;
     });
 
   it("ends a check before its next step, names the user, and works only once", async () => {
-    const viewer = await shared.tested.addPerson(shared.cookie, "ann", { console: "viewer", clusters: {} });
+    const viewer = await scene.tested.addPerson(scene.owner, "ann", { console: "viewer", clusters: {} });
     const id = await begin({ type: "configuration.analyse", clusterName: "new", serverIds });
     expect((await cancel(id, viewer)).status).toBe(403);
     expect(await cancel(id)).toMatchObject({ status: 200, body: { state: "running", cancelledBy: "admin" } });
