@@ -1,9 +1,9 @@
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it } from "vitest";
+import { temporaryFolder } from "@/agent/testing/files";
 
 const require = createRequire(import.meta.url);
 const types = join(require.resolve("@grafana/schema"), "../../types");
@@ -22,8 +22,7 @@ function schemaErrors(dashboard: string): string {
       return `(${JSON.stringify(options)}) satisfies Some<Json<import("${module}").Options>>;`;
     }),
   ];
-  const cwd = mkdtempSync(join(tmpdir(), "understudy-dashboard-"));
-  onTestFinished(() => rmSync(cwd, { recursive: true }));
+  const cwd = temporaryFolder();
   writeFileSync(join(cwd, "dashboard.ts"), source.join("\n"));
   const compiler = join(process.cwd(), "node_modules/typescript-7/bin/tsc");
   const options = ["--noEmit", "--strict", "--skipLibCheck", "--module", "preserve"];

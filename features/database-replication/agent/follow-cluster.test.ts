@@ -1,7 +1,7 @@
-import { mkdtemp, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it } from "vitest";
+import { temporaryFolder } from "@/agent/testing/files";
 import { changeOfMembers } from "@/features/database-replication/agent/follow-cluster";
 import { readDatabaseRecords } from "@/features/database-replication/agent/read-records";
 
@@ -30,8 +30,7 @@ it.each([
 );
 
 it("the records of the first release are reported, without the password", async () => {
-  const folder = await mkdtemp(join(tmpdir(), "database-records-"));
-  onTestFinished(() => rm(folder, { recursive: true }));
+  const folder = temporaryFolder();
   expect(await readDatabaseRecords(folder)).toEqual([]);
   await writeFile(
     join(folder, "mariadb.json"),

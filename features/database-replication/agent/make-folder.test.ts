@@ -1,9 +1,8 @@
 import { execFile } from "node:child_process";
-import { chmod, mkdir, mkdtemp, rm, stat, symlink } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { chmod, mkdir, stat, symlink } from "node:fs/promises";
 import { promisify } from "node:util";
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it } from "vitest";
+import { temporaryFolder } from "@/agent/testing/files";
 
 const run = promisify(execFile);
 /** Stands for the database's user. Every Debian system has it, with a group of its name. */
@@ -18,8 +17,7 @@ const makeFolder = (folder: string) =>
 it.runIf(process.getuid?.() === 0)(
   "a link does not give a folder of root to the database's user",
   async () => {
-    const top = await mkdtemp(join(tmpdir(), "make-folder-"));
-    onTestFinished(() => rm(top, { recursive: true }));
+    const top = temporaryFolder();
     await chmod(top, 0o755);
     await mkdir(`${top}/of-root`);
     await makeFolder(`${top}/home`);

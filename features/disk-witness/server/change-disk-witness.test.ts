@@ -135,7 +135,7 @@ describe("a disk that becomes the witness", () => {
     const { take, headers, count } = scene({ refuse: "cluster.wait-online" });
     await expect(take()).rejects.toThrow();
     expect(count("disk-witness.leave")).toBe(nodes.length);
-    expect(headers.size).toBeLessThanOrEqual(1);
+    expect(headers.size).toBe(1);
   });
 
   it("is cleared when a node is lost before SBD was configured anywhere", async () => {

@@ -1,7 +1,6 @@
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { afterEach, beforeEach, expect, it } from "vitest";
+import { beforeEach, expect, it } from "vitest";
+import { temporaryFolder } from "@/agent/testing/files";
 import { type Baseline, hasChanged, mirror } from "@/features/service-protection/agent/mirror";
 
 let top: string;
@@ -9,10 +8,9 @@ const shell = (script: string) => execFileSync("sh", ["-ec", script], { cwd: top
 const pass = (baseline: Baseline | null) => mirror(`${top}/from`, `${top}/to`, { baseline, isLast: true });
 
 beforeEach(() => {
-  top = mkdtempSync(`${tmpdir()}/mirror-`);
+  top = temporaryFolder();
   shell("mkdir from");
 });
-afterEach(() => rmSync(top, { recursive: true }));
 
 async function copyTwice(before: string, change: string, laterMs = 0): Promise<void> {
   shell(`cd from; ${before}`);

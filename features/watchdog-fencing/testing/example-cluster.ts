@@ -2,7 +2,7 @@ import { withWitness } from "@/compiler/editing/edit-witness";
 import { withFencingEnabled } from "@/compiler/editing/with-fencing-enabled";
 import { withoutFenceDevice } from "@/compiler/editing/without-fence-device";
 import { withWatchdog } from "@/features/watchdog-fencing/compiler/with-watchdog";
-import { toProblem } from "@/protocol/problem";
+import { problemOf } from "@/protocol/testing/problem-of";
 import { sampleDefinition } from "@/server/clusters/sample-reports";
 
 export const WITNESS = "00000000-0000-4000-8000-000000000099";
@@ -11,11 +11,4 @@ export const unfenced = withFencingEnabled(withoutFenceDevice(withDevice, "Power
 export const armed = withWatchdog(unfenced);
 
 /** The code with which a check refuses; null: it passes. */
-export function refusalOf(check: () => unknown): string | null {
-  try {
-    check();
-    return null;
-  } catch (thrown) {
-    return toProblem(thrown).code;
-  }
-}
+export const refusalOf = (check: () => unknown): string | null => problemOf(check)?.code ?? null;

@@ -2,8 +2,8 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { TaskContext } from "@/agent/tasks/task-context";
+import { temporaryFolder } from "@/agent/testing/files";
 import { type DiskSearch, rescanDisksOf } from "@/features/storage/disks/agent/rescan-disks";
-import { temporaryFolder } from "@/features/storage/testing/temporary-folder";
 
 const context = { remainingMs: () => 5000 } as TaskContext;
 const GiB = 1024 ** 3;

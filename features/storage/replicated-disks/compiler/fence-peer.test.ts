@@ -1,8 +1,8 @@
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { expect, it } from "vitest";
+import { temporaryFolder, writeFiles } from "@/agent/testing/files";
 import { fencePeerScript } from "@/features/storage/replicated-disks/compiler/fence-peer";
-import { temporaryFolder, writeFiles } from "@/features/storage/testing/temporary-folder";
 
 /** Runs the script with stand-ins for programs. The one named `handler` replaces DRBD's handler at this path. */
 function runScript(handler: string, programs: Record<string, string>, args: string[], peerHost?: string) {

@@ -1,9 +1,9 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, it } from "vitest";
+import { temporaryFolder } from "@/agent/testing/files";
 import { updateRecord } from "@/features/storage/shared-disks/agent/node-record";
 import { loginIn } from "@/features/storage/shared-disks/agent/own-logins";
-import { temporaryFolder } from "@/features/storage/testing/temporary-folder";
 
 const target = "iqn.2026-01.example:array";
 const ofIscsiadm = `# BEGIN RECORD 2.1.8

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
+import { temporaryFolder } from "@/agent/testing/files";
 import { readTransports } from "@/features/storage/shared-disks/agent/read-transports";
-import { temporaryFolder } from "@/features/storage/testing/temporary-folder";
 
 // The lab has no such adapters, so these files are written by the test, not recorded.
 const files = {

@@ -1,13 +1,13 @@
 import { readFile, truncate, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { temporaryFolder } from "@/agent/testing/files";
 import {
   type BlockCopy,
   beginCopy,
   copyChangedBlocks,
 } from "@/features/storage/snapshots/agent/copy-changed-blocks";
 import { BLOCK, recordIn } from "@/features/storage/snapshots/agent/rollback-record";
-import { temporaryFolder } from "@/features/storage/testing/temporary-folder";
 
 const old = Buffer.alloc(3 * 1024 ** 2 + 512, "old data.");
 const changed = Buffer.from(old)

@@ -1,8 +1,8 @@
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { expect, it } from "vitest";
+import { temporaryFolder } from "@/agent/testing/files";
 import { peakMemory } from "@/agent/testing/peak-memory";
-import { temporaryFolder } from "@/features/storage/testing/temporary-folder";
 
 async function rollBack(mib: number): Promise<number> {
   const folder = temporaryFolder();

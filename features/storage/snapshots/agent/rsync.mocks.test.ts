@@ -3,9 +3,9 @@ import { existsSync } from "node:fs";
 import { stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, it, vi } from "vitest";
+import { temporaryFolder, writeFiles } from "@/agent/testing/files";
 import { sshCommand } from "@/features/storage/snapshots/agent/remote-shell";
 import { checkDestination, connect } from "@/features/storage/snapshots/agent/rsync";
-import { temporaryFolder, writeFiles } from "@/features/storage/testing/temporary-folder";
 
 vi.mock("@/features/storage/snapshots/agent/remote-shell", () => ({ sshCommand: vi.fn() }));
 

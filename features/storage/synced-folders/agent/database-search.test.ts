@@ -1,7 +1,7 @@
 import { rm } from "node:fs/promises";
 import { expect, it } from "vitest";
+import { temporaryFolder, writeFiles } from "@/agent/testing/files";
 import { DatabaseSearch } from "@/features/storage/synced-folders/agent/database-search";
-import { temporaryFolder, writeFiles } from "@/features/storage/testing/temporary-folder";
 
 it.each([[["db/ibdata1"]], [["gone", "db"]], [null]])(
   "finds a database after a round with the paths %j, until it is deleted",

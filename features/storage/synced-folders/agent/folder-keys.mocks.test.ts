@@ -1,10 +1,10 @@
 import { writeFileSync } from "node:fs";
 import { expect, it, vi } from "vitest";
 import { authorize } from "@/agent/ssh/authorized-keys";
+import { temporaryFolder } from "@/agent/testing/files";
 import { setPeers } from "@/features/storage/synced-folders/agent/folder-keys";
 import { placesOf } from "@/features/storage/synced-folders/agent/places";
 import { readPeers } from "@/features/storage/synced-folders/agent/unison";
-import { temporaryFolder } from "@/features/storage/testing/temporary-folder";
 
 vi.mock("@/agent/ssh/authorized-keys");
 vi.mock("@/features/storage/synced-folders/agent/places");

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { describe, expect, it, onTestFinished } from "vitest";
+import { temporaryFolder, writeFiles } from "@/agent/testing/files";
 import { Session } from "@/features/storage/synced-folders/agent/session";
-import { temporaryFolder, writeFiles } from "@/features/storage/testing/temporary-folder";
 
 const SERVE = `import sys
 top, *sys.path[:0] = sys.argv[1:]

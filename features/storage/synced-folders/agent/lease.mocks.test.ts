@@ -1,6 +1,6 @@
 import { expect, it, vi } from "vitest";
+import { temporaryFolder } from "@/agent/testing/files";
 import { expiredSince, hasLease, Lease } from "@/features/storage/synced-folders/agent/lease";
-import { temporaryFolder } from "@/features/storage/testing/temporary-folder";
 
 const clock = vi.hoisted(() => ({ seconds: 0 }));
 vi.mock("node:os", async (original) => ({ ...(await original<object>()), uptime: () => clock.seconds }));
