@@ -75,12 +75,11 @@ describe("people", { timeout: 60_000 }, () => {
 
     it("an open screen keeps the session in use, by the socket alone", async () => {
       const { id, cookie } = await person();
+      // A use is recorded only if the last one that the socket knows of is over a minute old.
       await seenMinutesAgo(id, 50);
       const { socket } = await watch(cookie);
       await seenMinutesAgo(id, 50);
       socket.emit("present", {});
-      // What the console knew when the socket began is older than a minute only then.
-      await statusOf(cookie);
       await eventually("used", async () => (await sessionOf(id)).seenAt.getTime() > Date.now() - 10_000);
     });
 
