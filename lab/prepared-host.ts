@@ -7,6 +7,8 @@ import { buildStep } from "@/lab/stand-ins/root";
 /** Arguments: host name, root, folder of the offered packages, then their names. It starts no service. */
 const INSTALL = `name=$1 root=$2 offered=$3; shift 3
 hostname "$name"
+# Postfix is not configured without an active interface.
+ip link set lo up
 mount -t proc proc "$root/proc"
 for folder in tmp dev/shm; do mount -t tmpfs tmpfs "$root/$folder"; done
 mkdir -p "$root/tmp/offered" "$root/tmp/lists/partial"
