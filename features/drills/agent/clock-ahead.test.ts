@@ -160,7 +160,7 @@ describe("a server whose clock may not be set", () => {
     ["fault.clock-not-followed", told({ synchronised: null })],
     // It goes by itself, and others perhaps by it.
     ["fault.clock-not-followed", told({ chrony: { ...chrony, source: null, stratum: 10 } })],
-  ])("is told by %s, and nothing was done", async (code, differences) => {
+  ])("fails with %s, and changes nothing", async (code, differences) => {
     const server = Object.assign(new OneServer(), differences);
     await expect(prepared(60, server)).rejects.toMatchObject({ problem: { code } });
     expect(server.ran).toEqual([]);

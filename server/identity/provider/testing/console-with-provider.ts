@@ -25,7 +25,7 @@ interface Visitor {
   through(location: string, login: string, decline?: boolean): Promise<string>;
 }
 
-/** Starts a console whose identity provider answers 503 until it is told to serve. */
+/** Starts a console and an identity provider, which answers 503 at first. */
 export function consoleWithSilentProvider<P extends Provider>(
   startProvider: () => Promise<P>,
   settings = {},
@@ -95,7 +95,7 @@ export function consoleWithProvider<P extends Provider, V extends Visitor>(
     purpose: "invitation",
     secret: (await scene.invite(name, rights)).secret,
   });
-  /** A signed-in person at a browser, who has confirmed the password. */
+  /** A signed-in browser user with a confirmed password. */
   const withPassword = async () => {
     const { name, id, cookie } = await scene.person();
     await scene.tested.confirm(cookie);
